@@ -1,6 +1,7 @@
 //! A protocol as its author writes it: constants, and functions of its own settings. As [`Role`](faultline_sim::role::Role)
 //! is to `Node`, so is this to [`Protocol`], which everything above sees.
 
+use super::card::{Card, MessageLabel};
 use super::placement::Hashing;
 use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
 use super::setting::Settings;
@@ -12,7 +13,7 @@ use faultline_sim::payload::{Payload, Subject};
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, NodeId, Trace};
+use faultline_sim::trace::{Ending, Message, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use std::borrow::Cow;
@@ -61,6 +62,12 @@ pub trait Definition: Sync {
     }
     fn panels(_moment: &Moment, _world: &World, _settings: &Self::Settings) -> Vec<Panel> {
         Vec::new()
+    }
+    fn cards(_moment: &Moment, _world: &World, _settings: &Self::Settings) -> Vec<Card> {
+        Vec::new()
+    }
+    fn label(_message: &Message, _moment: &Moment, _settings: &Self::Settings) -> Option<MessageLabel> {
+        None
     }
     fn known_as(key: &'static str) -> &'static str {
         key
@@ -160,6 +167,12 @@ impl<D: Definition> Protocol for D {
     }
     fn panels(&self, moment: &Moment, world: &World, values: &Values) -> Vec<Panel> {
         D::panels(moment, world, &D::Settings::of(values))
+    }
+    fn cards(&self, moment: &Moment, world: &World, values: &Values) -> Vec<Card> {
+        D::cards(moment, world, &D::Settings::of(values))
+    }
+    fn label(&self, message: &Message, moment: &Moment, values: &Values) -> Option<MessageLabel> {
+        D::label(message, moment, &D::Settings::of(values))
     }
     fn entries(&self) -> &'static [Entry] {
         D::ENTRIES

@@ -1,5 +1,6 @@
 //! What nearly every file of a protocol names.
 
+pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};
 pub use super::entry::{Change, Claims, Entry, Expectation, Expectations, Expected, Suggestion, suggest};
 pub use super::parameter::{Choice, Choices, Parameter};

@@ -1,5 +1,6 @@
 //! What a protocol tells the laboratory about itself.
 
+use super::card::{Card, MessageLabel};
 use super::entry::Entry;
 use super::parameter::{Parameter, Values};
 use super::placement::Hashing;
@@ -13,9 +14,9 @@ use faultline_sim::role::Role;
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, EventIndex, NodeId, Step, StepKind, Trace};
+use faultline_sim::trace::{Ending, EventIndex, Message, NodeId, Step, StepKind, Trace};
 use faultline_sim::world::World;
-use faultline_text::Text;
+use faultline_text::{Text, say, without_gloss};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -213,11 +214,30 @@ impl Moment<'_> {
         self.topology.name(node)
     }
 
+    /// See [`display_name`].
+    pub fn display_name(&self, node: NodeId) -> Text {
+        display_name(self.topology, node)
+    }
+
     /// Several nodes' names, one after the other.
     pub fn names<'n>(&self, nodes: impl IntoIterator<Item = &'n NodeId>) -> Text {
         let names: Vec<&str> = nodes.into_iter().map(|node| self.name(*node)).collect();
         Text { en: names.join(", ").into(), zh: names.join("、").into() }
     }
+}
+
+/// What pictures call a node: its title, numbered or lettered like its ID where several nodes share the title.
+pub fn display_name(topology: &Topology, node: NodeId) -> Text {
+    let Some(own) = topology.nodes.get(node.index()) else { return Text::same("?") };
+    let (en, zh) = (&own.title.en, without_gloss(&own.title.zh));
+    if topology.nodes.iter().filter(|other| other.title == own.title).count() == 1 {
+        return say!("{en}", "{zh}");
+    }
+    let suffix = match own.name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic()) {
+        "" => own.name.to_ascii_uppercase(),
+        number => number.to_owned(),
+    };
+    say!("{en} {suffix}", "{zh} {suffix}")
 }
 
 /// What a node runs, with its disk, if it is up and runs such a role.
@@ -382,6 +402,15 @@ pub trait Protocol: Sync {
     /// The run's state just after an event and its effects, as panels.
     fn panels(&self, _moment: &Moment, _world: &World, _values: &Values) -> Vec<Panel> {
         Vec::new()
+    }
+    /// Every node's card just after an event and its effects, in the order of the topology. It is called for every event,
+    /// so it reads the nodes and does not scan the trace.
+    fn cards(&self, _moment: &Moment, _world: &World, _values: &Values) -> Vec<Card> {
+        Vec::new()
+    }
+    /// The label of a message that is sent in this event. Without one, the arrow shows the message's term.
+    fn label(&self, _message: &Message, _moment: &Moment, _values: &Values) -> Option<MessageLabel> {
+        None
     }
     /// Where its keys belong, if it has [`Panel::Ring`].
     fn hashing(&self) -> Option<&'static Hashing> {

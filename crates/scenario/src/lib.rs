@@ -25,6 +25,7 @@ pub mod searched_table;
 pub mod share;
 pub mod shop;
 pub mod side_by_side;
+pub mod story;
 pub mod sweep;
 pub mod talk;
 pub mod transcript;

@@ -4,8 +4,10 @@ use super::Scenario;
 use super::beat::{Beat, beats};
 use super::judge::Judge;
 use super::replay::Replay;
+use super::story::Story;
 use faultline_check::chart::{self, Chart};
 use faultline_check::{Measure, Property, Verdict};
+use faultline_protocol::card::Card;
 use faultline_protocol::{self as protocols, Reading};
 use faultline_sim::clock::Clock;
 use faultline_sim::driver::{Act, Driver, Limits, Next};
@@ -17,6 +19,7 @@ use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
+use std::sync::OnceLock;
 
 /// How many events lie between the snapshots of a short run: from the nearest, any of them is reached within a frame.
 pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
@@ -40,6 +43,8 @@ pub struct Run {
     pub(super) snapshots: Vec<Driver>,
     /// What was worked out where the run was made, if that is elsewhere.
     pub(super) worked_out: Option<WorkedOut>,
+    /// Derived when a picture first asks for it: searches never do.
+    pub(super) story: OnceLock<Story>,
 }
 
 /// What needs to know of a run's messages more than a picture does: their names alone do not tell it.
@@ -76,6 +81,8 @@ pub struct Scene {
     pub at: Instant,
     /// One for each node.
     pub nodes: Vec<NodeScene>,
+    /// One for each node; none in a scene that was sketched from the trace or made for words only.
+    pub cards: Vec<Card>,
     pub panels: Vec<Panel>,
     /// What happened and why it matters.
     pub narration: Text,
@@ -141,6 +148,11 @@ impl Run {
         property.said(property.is_so_at_first() != turned, event + 1 >= self.len())
     }
 
+    /// What a picture of the run shows: bands, labels, key steps and the decisive event.
+    pub fn story(&self) -> &Story {
+        self.story.get_or_init(|| Story::of(self))
+    }
+
     /// What it cost, as its protocol measures it.
     pub fn measures(&self) -> Vec<Measure> {
         if let Some(worked_out) = &self.worked_out {
@@ -200,19 +212,22 @@ impl Run {
     /// past, so that one for every event takes a time that grows with the square of a run's length.
     pub fn scenes_in_words(&self) -> impl Iterator<Item = Scene> {
         let mut driver = self.snapshots.first().cloned();
-        (0..self.len()).map_while(move |event| Some(self.step_on(event, driver.as_mut()?, |_, _| Vec::new())))
+        (0..self.len()).map_while(move |event| Some(self.step_on(event, driver.as_mut()?, |_, _| Default::default())))
     }
 
     /// What can be seen just after an event, to the end of which a driver goes from just before it.
     pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
-        self.step_on(event, driver, |moment, world| self.scenario.protocol.panels(moment, world, &self.scenario.values))
+        let Scenario { protocol, values, .. } = &self.scenario;
+        self.step_on(event, driver, |moment, world| {
+            (protocol.cards(moment, world, values), protocol.panels(moment, world, values))
+        })
     }
 
     fn step_on(
         &self,
         event: EventIndex,
         driver: &mut Driver,
-        panels: impl Fn(&protocols::Moment, &World) -> Vec<Panel>,
+        state: impl Fn(&protocols::Moment, &World) -> (Vec<Card>, Vec<Panel>),
     ) -> Scene {
         // The nodes that do not act are shared, and nothing else of the world before is asked for.
         let before = driver.nodes().to_vec();
@@ -231,8 +246,8 @@ impl Run {
         for (node, condition) in protocol.witnessed(&moment.view()) {
             nodes[node.index()].conditions.push(condition);
         }
-        let panels = panels(&moment, driver.world());
-        Scene { event, at, nodes, panels, narration }
+        let (cards, panels) = state(&moment, driver.world());
+        Scene { event, at, nodes, cards, panels, narration }
     }
 
     /// The step at which an event and its effects are over.
@@ -336,6 +351,7 @@ impl Making {
             topology: self.topology,
             snapshots: self.snapshots,
             worked_out: None,
+            story: OnceLock::new(),
             trace,
             ending,
             verdicts,

@@ -16,7 +16,7 @@ use faultline_sim::trace::{Ending, EventIndex, Local, Message, NodeId, Step, Ste
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::any::Any;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// See the module's own words.
 #[derive(Serialize, Deserialize)]
@@ -183,6 +183,7 @@ impl WireRun {
             digest: self.digest,
             snapshots: Vec::new(),
             worked_out: Some(self.worked_out),
+            story: OnceLock::new(),
             scenario,
         })
     }
@@ -211,6 +212,6 @@ impl Run {
                 StretchKind::Condition(condition) => node.conditions.push(condition.clone()),
             }
         }
-        Scene { event, at, nodes, panels: Vec::new(), narration: Text::new("", "") }
+        Scene { event, at, nodes, cards: Vec::new(), panels: Vec::new(), narration: Text::new("", "") }
     }
 }

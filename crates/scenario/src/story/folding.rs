@@ -1,0 +1,108 @@
+//! Decides which messages are folded: heartbeats, repeats, and whatever would push a run's cause out of the frame.
+
+use super::Story;
+use super::key_steps::fault_events;
+use super::observation::{Observation, hash};
+use crate::run::Run;
+use faultline_sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use faultline_sim::trace::{EventIndex, Message, StepKind};
+
+/// A message that occurs this often with the same content and fate is a repeat from its second occurrence on.
+const REPEATS_MIN: u32 = 4;
+/// How many sending instants fit into a frame before the decisive event, and how many more are drawn after it.
+const SENDS_MAX: usize = 30;
+const SENDS_AFTER_MAX: usize = 16;
+
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Importance {
+    Repeat,
+    /// It changes state or says something new.
+    Informative,
+    /// A key step depends on it.
+    Essential,
+}
+
+/// For each message, whether it is folded.
+pub(super) fn folded(run: &Run, observation: &Observation, story: &Story) -> Vec<bool> {
+    let trace = &run.trace;
+    let importance = importance(run, observation, story);
+    let mut folded: Vec<bool> = importance.iter().map(|importance| *importance != Importance::Essential).collect();
+    let sent = |index: usize| trace.event_of(trace.messages[index].sent);
+    let mut optional: Vec<usize> =
+        (0..folded.len()).filter(|index| importance[*index] == Importance::Informative).collect();
+    sort_by_key(&mut optional, |index| sent(*index).abs_diff(story.decisive).min(sent(*index).abs_diff(story.cause)));
+
+    // Messages that leave within one latency of each other share their stretch of the axis.
+    let latency = run.topology.base_latency.as_micros().max(1);
+    let slot = |index: usize| trace.event(sent(index)).at.as_micros() / latency;
+    let side = |index: usize| usize::from(sent(index) > story.decisive);
+    let mut slots = [SortedSet::new(), SortedSet::new()];
+    for index in (0..folded.len()).filter(|index| !folded[*index]) {
+        slots[side(index)].insert(slot(index));
+    }
+    let mut drawn = 0;
+    for index in optional {
+        let (taken, limit) = (&mut slots[side(index)], [SENDS_MAX, SENDS_AFTER_MAX][side(index)]);
+        // Under load, a single slot holds more arrows than anyone can read.
+        if (taken.len() < limit || taken.contains(&slot(index))) && drawn < 3 * (SENDS_MAX + SENDS_AFTER_MAX) {
+            taken.insert(slot(index));
+            folded[index] = false;
+            drawn += 1;
+        }
+    }
+    folded
+}
+
+fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Importance> {
+    let (trace, arrows) = (&run.trace, &observation.arrows);
+    let is_lost = |message: &Message| {
+        message.ends.first().is_some_and(|end| matches!(trace.steps[*end as usize].kind, StepKind::Lose(..)))
+    };
+    let mut counts: SortedMap<u32, u32> = SortedMap::new();
+    let mut occurrences = Vec::new();
+    for (message, arrow) in trace.messages.iter().zip(arrows) {
+        let route = u32::from_le_bytes([message.name.from.0, message.name.to.0, u8::from(is_lost(message)), 0]);
+        let signature = hash(route, &mut arrow.label.long.en.bytes());
+        let count = counts.entry(signature).or_insert(0);
+        *count += 1;
+        occurrences.push((signature, *count));
+    }
+    let is_new = |(signature, nth): &(u32, u32)| *nth == 1 || counts.get(signature) < Some(&REPEATS_MIN);
+    let own = occurrences.iter().zip(arrows).map(|(occurrence, arrow)| is_new(occurrence) && !arrow.label.is_routine);
+    let mut seeds: Vec<Importance> =
+        own.map(|is_new| if is_new { Importance::Informative } else { Importance::Repeat }).collect();
+
+    let mut raise = |event: EventIndex, to: Importance| {
+        let sends = trace.steps_of(event).iter().filter_map(|step| match step.kind {
+            StepKind::Send(message) if !arrows[message as usize].label.is_routine => Some(message),
+            StepKind::Lose(message, _) => Some(message),
+            _ => None,
+        });
+        for message in sends.chain(observation.handled(event)) {
+            if seeds[message as usize] < to {
+                seeds[message as usize] = to;
+            }
+        }
+    };
+    for change in &observation.changes {
+        raise(change.event, Importance::Informative);
+    }
+    for event in story.steps.iter().copied().chain(fault_events(run)) {
+        raise(event, Importance::Essential);
+    }
+
+    // A response is drawn with its request, and a request with its response.
+    let mut importance = seeds.clone();
+    for (child, arrow) in arrows.iter().enumerate() {
+        let Some(parent) = arrow.parent.map(|parent| parent as usize) else { continue };
+        if trace.messages[child].name.to != trace.messages[parent].name.from {
+            continue;
+        }
+        for (from, to) in [(child, parent), (parent, child)] {
+            if importance[to] < seeds[from] && !arrows[to].label.is_routine {
+                importance[to] = seeds[from];
+            }
+        }
+    }
+    importance
+}

@@ -1,0 +1,95 @@
+//! Chooses the decisive event and the key steps.
+
+use super::observation::Observation;
+use crate::run::Run;
+use faultline_check::{PropertyKind, Verdict};
+use faultline_sim::fault::Fault;
+use faultline_sim::sorted::{sort_by, sort_by_key};
+use faultline_sim::trace::{EventIndex, StepKind};
+
+const STEPS_MIN: usize = 5;
+const STEPS_MAX: usize = 10;
+/// The score that makes an event a key step once a run has the minimum.
+const SCORE_MIN: u32 = 170;
+/// What a fault and a violation add to an event's score.
+const FAULT: u32 = 2_000;
+const VIOLATION: u32 = 1_000;
+
+/// The events at which injected faults take effect or end. A message fault takes effect where the message ends.
+pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
+    let trace = &run.trace;
+    let mut events = Vec::new();
+    for (fault, steps) in run.scenario.faults.iter().zip(&trace.struck) {
+        match fault {
+            Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
+                let sent = trace.messages.iter().find(|sent| sent.name == *message);
+                events.extend(sent.map(|sent| trace.event_of(sent.ends.last().copied().unwrap_or(sent.sent))));
+            }
+            Fault::First { .. } => {}
+            _ => events.extend(steps.iter().map(|step| trace.event_of(*step))),
+        }
+    }
+    events
+}
+
+/// The event that causes the failure which the run is asked about; without one, the last event that tells something new.
+pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventIndex {
+    let last = run.len() - 1;
+    let failure = run.asked().and_then(|asked| match asked.verdict {
+        Verdict::Violated { at, .. } => Some((asked, at.min(last))),
+        Verdict::NotYet { .. } => Some((asked, last)),
+        Verdict::Holds | Verdict::NotSeen => None,
+    });
+    if let Some((_, at)) = failure.filter(|(asked, _)| asked.property.kind == PropertyKind::Always) {
+        return at;
+    }
+    let Some(observation) = observation else { return run.beats.last().map_or(last, |beat| beat.event) };
+    let news = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
+    // A liveness failure is established long after its cause: the state that went wrong and stayed so.
+    match failure {
+        Some((_, at)) => observation.alert_at(at).map_or(news.min(at), |alert| alert.from),
+        None => news,
+    }
+}
+
+/// The events that tell most, at most one for each instant.
+pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex) -> Vec<EventIndex> {
+    let mut scores = observation.scores.clone();
+    for (rank, event) in fault_events(run).into_iter().enumerate() {
+        let is_healing = matches!(run.trace.event(event).kind, StepKind::Heal(_));
+        scores[event as usize] += FAULT / (1 + u32::from(is_healing) + rank as u32 / 2);
+    }
+    for judged in &run.verdicts {
+        if let (Verdict::Violated { at, .. }, PropertyKind::Always) = (&judged.verdict, judged.property.kind) {
+            scores[(*at).min(run.len() - 1) as usize] += VIOLATION;
+        }
+    }
+    // The aftermath matters less than what leads to the decisive event.
+    for score in &mut scores[decisive as usize + 1..] {
+        *score /= 3;
+    }
+    let mut candidates: Vec<EventIndex> = (0..run.len()).filter(|event| scores[*event as usize] > 0).collect();
+    sort_by(&mut candidates, |a, b| scores[*b as usize].cmp(&scores[*a as usize]));
+    let at = |event: EventIndex| run.trace.event(event).at;
+    let mut steps = vec![decisive];
+    for event in candidates {
+        let score = scores[event as usize];
+        if steps.len() >= if score >= SCORE_MIN { STEPS_MAX } else { STEPS_MIN } {
+            break;
+        }
+        if !steps.iter().any(|step| *step == event || (at(*step) == at(event) && score < VIOLATION)) {
+            steps.push(event);
+        }
+    }
+    sort_by_key(&mut steps, |event| *event);
+    steps
+}
+
+/// The key steps of a run that was not replayed: faults, decisions and verdicts.
+pub(super) fn from_trace(run: &Run, decisive: EventIndex) -> Vec<EventIndex> {
+    let mut steps: Vec<EventIndex> = run.beats.iter().map(|beat| beat.event).collect();
+    if let Err(index) = steps.binary_search(&decisive) {
+        steps.insert(index, decisive);
+    }
+    steps
+}

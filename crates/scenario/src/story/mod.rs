@@ -1,0 +1,161 @@
+//! What a picture of a run shows: labelled bands and arrows, the key steps, and the event on which the run rests.
+//!
+//! All of it is derived by replaying the run and comparing the nodes' state cards, so it works equally for a catalogue
+//! scenario, an edited one and a counterexample.
+
+mod folding;
+mod key_steps;
+mod observation;
+
+use crate::run::Run;
+use faultline_check::Verdict;
+use faultline_protocol::card::{Band, MessageLabel};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_text::Text;
+use observation::Observation;
+
+/// The longest run that is replayed for its story. A longer one is drawn from its trace alone, without folding.
+pub const EVENTS_MAX: EventIndex = 12_000;
+
+/// See the module documentation.
+#[derive(Clone, Debug, Default)]
+pub struct Story {
+    /// Whether the run was replayed. If not, only `steps`, `decisive`, `cause` and `note` are filled in.
+    pub is_detailed: bool,
+    /// The key steps in ascending order; the decisive event is one of them.
+    pub steps: Vec<EventIndex>,
+    /// The event that decides what the run is asked about. The run rests there.
+    pub decisive: EventIndex,
+    /// The first injected fault before the decisive event, or else the first key step.
+    pub cause: EventIndex,
+    pub note: Option<Note>,
+    pub bands: Vec<BandSpan>,
+    pub expiries: Vec<ExpiryMark>,
+    /// One for each message of the trace.
+    pub arrows: Vec<ArrowStory>,
+    /// In ascending order of events.
+    pub changes: Vec<Change>,
+}
+
+/// The explanation of a failure, at the decisive event.
+#[derive(Clone, Debug)]
+pub struct Note {
+    pub node: NodeId,
+    /// The message whose arrival causes the failure.
+    pub message: Option<MessageIndex>,
+    /// False if the property is only unmet when the run ends.
+    pub is_violation: bool,
+    pub heading: &'static Text,
+    pub text: Text,
+}
+
+/// A band on a node's lifeline.
+#[derive(Clone, Debug)]
+pub struct BandSpan {
+    pub node: NodeId,
+    pub band: Band,
+    /// The first event at or after its start.
+    pub event: EventIndex,
+    pub from: Instant,
+    /// None if it lasts to the end of the run.
+    pub to: Option<Instant>,
+}
+
+/// The spot at which a TTL or a lease ran out between two events.
+#[derive(Clone, Debug)]
+pub struct ExpiryMark {
+    pub node: NodeId,
+    /// The first event after it.
+    pub event: EventIndex,
+    pub at: Instant,
+    pub label: Text,
+}
+
+/// How a message appears in the picture.
+#[derive(Clone, Debug)]
+pub struct ArrowStory {
+    pub label: MessageLabel,
+    /// The message that its sender was handling.
+    pub parent: Option<MessageIndex>,
+    /// Whether it is folded with others of its kind instead of being drawn.
+    pub is_folded: bool,
+}
+
+/// A change of a node's card or status.
+#[derive(Clone, Copy, Debug)]
+pub struct Change {
+    pub event: EventIndex,
+    pub node: NodeId,
+    /// One bit for each field that changed.
+    pub fields: u32,
+}
+
+impl Story {
+    pub(crate) fn of(run: &Run) -> Story {
+        if run.is_empty() {
+            return Story::default();
+        }
+        let observation = Observation::of(run);
+        let decisive = key_steps::decisive(run, observation.as_ref());
+        let steps = match &observation {
+            Some(observation) => key_steps::select(run, observation, decisive),
+            None => key_steps::from_trace(run, decisive),
+        };
+        let first_fault = key_steps::fault_events(run).into_iter().min().filter(|event| *event <= decisive);
+        let cause = first_fault.or(steps.first().copied()).unwrap_or(decisive);
+        let note = note(run, observation.as_ref(), decisive);
+        let story = Story { steps, decisive, cause, note, ..Story::default() };
+        let Some(observation) = observation else { return story };
+        let folded = folding::folded(run, &observation, &story);
+        let Observation { mut arrows, bands, expiries, changes, .. } = observation;
+        for (arrow, is_folded) in arrows.iter_mut().zip(folded) {
+            arrow.is_folded = is_folded;
+        }
+        Story { is_detailed: true, bands, expiries, arrows, changes, ..story }
+    }
+
+    pub fn is_step(&self, event: EventIndex) -> bool {
+        self.steps.binary_search(&event).is_ok()
+    }
+
+    /// The first key step after an event.
+    pub fn next_step(&self, after: EventIndex) -> Option<EventIndex> {
+        self.steps.get(self.steps.partition_point(|step| *step <= after)).copied()
+    }
+
+    /// The last key step before an event.
+    pub fn previous_step(&self, before: EventIndex) -> Option<EventIndex> {
+        self.steps[..self.steps.partition_point(|step| *step < before)].last().copied()
+    }
+
+    pub fn is_folded(&self, message: MessageIndex) -> bool {
+        self.arrows.get(message as usize).is_some_and(|arrow| arrow.is_folded)
+    }
+
+    /// The changes after one event, up to and including another.
+    pub fn changes_between(&self, after: Option<EventIndex>, until: EventIndex) -> &[Change] {
+        let end = self.changes.partition_point(|change| change.event <= until);
+        &self.changes[self.changes[..end].partition_point(|change| Some(change.event) <= after)..end]
+    }
+
+    /// One bit for each field of a node's card that has changed since the key step before this event.
+    pub fn changed_fields(&self, node: NodeId, event: EventIndex) -> u32 {
+        let changes = self.changes_between(self.previous_step(event), event).iter();
+        changes.filter(|change| change.node == node).fold(0, |fields, change| fields | change.fields)
+    }
+}
+
+fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> Option<Note> {
+    let asked = run.asked()?;
+    let (is_violation, text) = match &asked.verdict {
+        Verdict::Violated { why, .. } => (true, why.clone()),
+        Verdict::NotYet { why } => (false, why.clone()),
+        Verdict::Holds | Verdict::NotSeen => return None,
+    };
+    let acting = run.trace.event(decisive).node;
+    let alerted = observation.and_then(|observation| observation.alert_at(decisive)).map(|alert| alert.node);
+    let node = alerted.unwrap_or(acting);
+    let message = observation.filter(|_| is_violation && node == acting).and_then(|seen| seen.handled(decisive));
+    Some(Note { node, message, is_violation, heading: &asked.property.says.broken, text })
+}

@@ -1,0 +1,214 @@
+//! One replay of a run, recording how the nodes' cards change and how new each change is to a reader.
+
+use super::{ArrowStory, BandSpan, Change, EVENTS_MAX, ExpiryMark};
+use crate::Scenario;
+use crate::run::Run;
+use faultline_protocol::Moment;
+use faultline_protocol::card::{Band, Card, FieldValue, MessageLabel};
+use faultline_sim::show::Face;
+use faultline_sim::sorted::SortedMap;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_text::{Text, without_gloss};
+
+/// What the first change of each sort is worth. Its n-th repetition is worth an n-th of that.
+const ALERT: u32 = 600;
+const BAND: u32 = 360;
+const STATUS: u32 = 240;
+const FIELD: u32 = 180;
+const MESSAGE: u32 = 60;
+
+/// An alert on a node's card, from one event until another.
+#[derive(Clone, Copy)]
+pub(super) struct Alert {
+    pub node: NodeId,
+    pub from: EventIndex,
+    to: EventIndex,
+}
+
+#[derive(Default)]
+pub(super) struct Observation {
+    pub bands: Vec<BandSpan>,
+    pub expiries: Vec<ExpiryMark>,
+    pub arrows: Vec<ArrowStory>,
+    pub changes: Vec<Change>,
+    /// For each event, how much it tells a reader.
+    pub scores: Vec<u32>,
+    /// The last event at which something happened for the first time.
+    pub last_novelty: EventIndex,
+    alerts: Vec<Alert>,
+    /// For each event, the message that its node was handling.
+    handled: Vec<Option<MessageIndex>>,
+    /// How often each sort of change has been seen, by a hash of what it says.
+    seen: SortedMap<u32, u32>,
+}
+
+/// What is remembered of a node from one event to the next.
+#[derive(Default)]
+struct Tracked {
+    card: Card,
+    face: Option<Face>,
+    /// Indices into the observation's bands and alerts.
+    band: Option<usize>,
+    alert: Option<usize>,
+    handling: Option<MessageIndex>,
+}
+
+/// FNV-1a of a text without its digits, so that "term 2" and "term 3" are one sort of change.
+pub(super) fn sort_of(seed: u32, text: &str) -> u32 {
+    hash(seed, &mut text.bytes().filter(|byte| !byte.is_ascii_digit()))
+}
+
+pub(super) fn hash(seed: u32, bytes: &mut dyn Iterator<Item = u8>) -> u32 {
+    bytes.fold(0x811c_9dc5 ^ seed.wrapping_mul(0x9e37_79b9), |hash, byte| {
+        (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
+    })
+}
+
+impl Observation {
+    /// None if the run is too long or was made in the worker.
+    pub fn of(run: &Run) -> Option<Observation> {
+        let mut driver = run.snapshots.first().filter(|_| run.len() <= EVENTS_MAX)?.clone();
+        let Scenario { protocol, values, .. } = &run.scenario;
+        let (trace, topology) = (&run.trace, &run.topology);
+        let mut observation = Observation::default();
+        let mut nodes: Vec<Tracked> = topology.nodes.iter().map(|_| Tracked::default()).collect();
+        for event in 0..run.len() {
+            let before = driver.nodes().to_vec();
+            driver.replay_to(run.end_of(event));
+            let moment = Moment { trace, event, before: &before, after: driver.nodes(), topology };
+            observation.scores.push(0);
+            observation.messages(run, &moment, &mut nodes[moment.step().node.index()]);
+            let mut cards = protocol.cards(&moment, driver.world(), values).into_iter();
+            for (index, tracked) in nodes.iter_mut().enumerate() {
+                observation.node(&moment, NodeId(index as u8), tracked, cards.next().unwrap_or_default());
+            }
+        }
+        Some(observation)
+    }
+
+    /// The message that the event's node was handling: the one delivered, or the one whose fsync completes.
+    pub fn handled(&self, event: EventIndex) -> Option<MessageIndex> {
+        *self.handled.get(event as usize)?
+    }
+
+    /// Of the alerts that stand during an event, the one raised last.
+    pub fn alert_at(&self, event: EventIndex) -> Option<Alert> {
+        self.alerts.iter().rev().find(|alert| (alert.from..=alert.to).contains(&event)).copied()
+    }
+
+    fn score(&mut self, event: EventIndex, worth: u32, sort: u32) {
+        let count = self.seen.entry(sort ^ worth).or_insert(0);
+        *count += 1;
+        if *count == 1 {
+            self.last_novelty = event;
+        }
+        self.scores[event as usize] += worth / *count;
+    }
+
+    fn messages(&mut self, run: &Run, moment: &Moment, node: &mut Tracked) {
+        let Scenario { protocol, values, .. } = &run.scenario;
+        let kind = moment.step().kind;
+        let handled = match kind {
+            StepKind::Deliver(message) => Some(message),
+            StepKind::Durable(_) => node.handling,
+            _ => None,
+        };
+        if moment.effects().iter().any(|effect| effect.kind == StepKind::Fsync) {
+            node.handling = handled;
+        }
+        self.handled.push(handled);
+        if let StepKind::Deliver(message) | StepKind::Lose(message, _) = kind
+            && let Some(arrow) = self.arrows.get(message as usize).filter(|arrow| !arrow.label.is_routine)
+        {
+            self.score(moment.event, MESSAGE, sort_of(u32::from(handled.is_some()), &arrow.label.short.en));
+        }
+        for effect in moment.effects() {
+            let StepKind::Send(index) = effect.kind else { continue };
+            let message = run.trace.message(index);
+            let label = protocol.label(message, moment, values);
+            let label = label.unwrap_or_else(|| MessageLabel::of(term(run, message.name.kind)));
+            self.arrows.push(ArrowStory { label, parent: handled, is_folded: false });
+        }
+    }
+
+    fn node(&mut self, moment: &Moment, node: NodeId, tracked: &mut Tracked, card: Card) {
+        let (event, at) = (moment.event, moment.step().at);
+        if let Some(expiry) = tracked.card.expiry.take().filter(|expiry| expiry.at <= at && tracked.band.is_some()) {
+            self.set_band(tracked, node, expiry.then, event, expiry.at);
+            if let Some(label) = expiry.label {
+                self.score(event, BAND, sort_of(0, &label.en));
+                self.expiries.push(ExpiryMark { node, event, at: expiry.at, label });
+            }
+        }
+        // The state in which a node first starts is no news.
+        let is_news = !(moment.step().kind == StepKind::Start && at == Instant::START);
+        let score = self.scores[event as usize];
+        let mut is_changed = self.set_band(tracked, node, card.band.clone(), event, at);
+        if let Some(band) = card.band.as_ref().filter(|_| is_changed && is_news) {
+            self.score(event, BAND, sort_of(band.kind as u32, &band.label.en));
+        }
+        if card.alert != tracked.card.alert {
+            if let Some(open) = tracked.alert.take() {
+                self.alerts[open].to = event;
+            }
+            if let Some(alert) = &card.alert {
+                tracked.alert = Some(self.alerts.len());
+                self.alerts.push(Alert { node, from: event, to: EventIndex::MAX });
+                self.score(event, ALERT, sort_of(0, &alert.en));
+            }
+        }
+        if node == moment.step().node {
+            let face = moment.after[node.index()].face();
+            if let Some(now) = face.as_ref().filter(|_| is_news && face != tracked.face) {
+                self.score(event, STATUS, sort_of(0, &now.word.en));
+            }
+            tracked.face = face;
+        }
+        let mut fields = 0;
+        for (index, (now, before)) in card.fields.iter().zip(&tracked.card.fields).enumerate().take(32) {
+            // A renewal is routine.
+            let is_renewal = matches!((&now.value, &before.value), (FieldValue::Lease(_), FieldValue::Lease(_)));
+            if now != before && is_news && !is_renewal {
+                fields |= 1 << index;
+                self.score(event, FIELD, sort_of(card.icon as u32, &now.label.en));
+            }
+        }
+        is_changed |= fields != 0 || self.scores[event as usize] > score;
+        if is_changed && is_news {
+            self.changes.push(Change { event, node, fields });
+        }
+        tracked.card = card;
+    }
+
+    /// Ends the node's band and starts this one, unless they are equal; says whether it did.
+    fn set_band(
+        &mut self,
+        tracked: &mut Tracked,
+        node: NodeId,
+        band: Option<Band>,
+        event: EventIndex,
+        at: Instant,
+    ) -> bool {
+        if tracked.band.map(|open| &self.bands[open].band) == band.as_ref() {
+            return false;
+        }
+        if let Some(open) = tracked.band.take() {
+            let open = &mut self.bands[open];
+            open.to = Some(at.max(open.from));
+        }
+        if let Some(band) = band {
+            tracked.band = Some(self.bands.len());
+            self.bands.push(BandSpan { node, band, event, from: at, to: None });
+        }
+        true
+    }
+}
+
+/// The protocol's term for a kind of message, without its gloss.
+fn term(run: &Run, kind: &'static str) -> Text {
+    match run.scenario.protocol.terms().iter().find(|term| term.kind == kind) {
+        Some(term) => Text { en: term.label.en.clone(), zh: without_gloss(&term.label.zh).to_owned().into() },
+        None => Text::same(kind),
+    }
+}
