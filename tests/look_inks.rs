@@ -6,6 +6,16 @@ use std::collections::BTreeMap;
 /// Every ink of the look, in the order of its table.
 const INKS: [&str; 12] =
     ["ground", "panel", "hair", "rule", "ink", "muted", "request", "decision", "hold", "wait", "loss", "violation"];
+/// Backgrounds, each with the text colours that are used on it.
+const BACKGROUNDS: [(&str, &[&str]); 7] = [
+    ("surface", &["ink", "muted", "request", "decision", "hold", "wait", "loss", "violation"]),
+    ("flash", &["ink"]),
+    ("request-tint", &["ink", "request"]),
+    ("decision-tint", &["ink", "decision"]),
+    ("hold-tint", &["ink", "hold"]),
+    ("wait-tint", &["ink", "wait"]),
+    ("violation-tint", &["ink", "violation"]),
+];
 /// The inks that marks are drawn in; `ink` draws messages.
 const MARKS: [&str; 7] = ["request", "ink", "decision", "hold", "wait", "loss", "violation"];
 /// The least contrast of text, and of rules and controls.
@@ -38,6 +48,7 @@ fn themes() -> [Inks; 2] {
     for theme in &themes {
         let mut names: Vec<&str> = theme.keys().map(String::as_str).collect();
         let mut expected = INKS.to_vec();
+        expected.extend(BACKGROUNDS.map(|(name, _)| name));
         names.sort_unstable();
         expected.sort_unstable();
         assert_eq!(names, expected, "the style sheet sets these inks and no others");
@@ -166,6 +177,18 @@ fn text_and_rules_contrast_with_ground_and_panel() {
             }
             let ratio = contrast(inks["rule"], inks[ground]);
             assert!(ratio >= RULE_CONTRAST_MIN, "rule on {ground}: {ratio:.2}");
+        }
+    }
+}
+
+#[test]
+fn text_contrasts_with_tinted_backgrounds() {
+    for inks in &themes() {
+        for (background, texts) in BACKGROUNDS {
+            for text in texts {
+                let ratio = contrast(inks[*text], inks[background]);
+                assert!(ratio >= TEXT_CONTRAST_MIN, "{text} on {background}: {ratio:.2}");
+            }
         }
     }
 }

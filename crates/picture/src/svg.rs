@@ -26,8 +26,8 @@ pub enum Inks {
     Both,
 }
 
-/// Name, light, dark: `look.md`'s table. A test holds them equal to the page's style sheet.
-pub const TOKENS: [(&str, &str, &str); 12] = [
+/// The colour tokens: name, light, dark. A test holds them equal to the page's style sheet.
+pub const TOKENS: [(&str, &str, &str); 19] = [
     ("ground", "#F5F7F8", "#0F161B"),
     ("panel", "#E9EEF1", "#1A242B"),
     ("hair", "#CBD5DA", "#2C3942"),
@@ -40,6 +40,13 @@ pub const TOKENS: [(&str, &str, &str); 12] = [
     ("wait", "#5E4400", "#F1BF3C"),
     ("loss", "#5E6B75", "#8D9BA6"),
     ("violation", "#C2183C", "#F2605A"),
+    ("surface", "#FFFFFF", "#151E25"),
+    ("flash", "#FFEBA3", "#54440F"),
+    ("request-tint", "#E4ECFC", "#1E2C42"),
+    ("decision-tint", "#F5EEFD", "#241B33"),
+    ("hold-tint", "#E6F6F0", "#14322D"),
+    ("wait-tint", "#FCF2DB", "#332E1C"),
+    ("violation-tint", "#FDE9ED", "#331C21"),
 ];
 
 /// What a picture shows of a sheet.
