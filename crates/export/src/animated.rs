@@ -1,15 +1,15 @@
-//! The message flow as a picture that plays once, without script: a sheet of bare paper slides off the run at the player's
-//! own pace, and rests at beats while their sentences stand beneath. Whoever wants less motion, or reads it with a program
-//! that knows no animation, sees the whole run with its last sentence.
+//! The message flow as an SVG that plays once, without a script: a cover slides off the run and stops at each key step, whose
+//! cards and sentence are shown meanwhile. With reduced motion, or without support for animation, the last frame is shown.
 
-use super::lines::wrapped;
-use super::picture::{Laid, WIDTH_PX};
+use super::picture::Laid;
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
-use faultline_picture::flow::sheet::LEAD_PX;
-use faultline_picture::pace::{PX_PER_SECOND, next_rest, reading_ms};
+use faultline_picture::flow::{Area, Layout, Sheet, cards};
+use faultline_picture::letters::wrapped;
+use faultline_picture::pace::{PX_PER_SECOND, reading_ms};
 use faultline_picture::path::written;
-use faultline_picture::svg::{self, Extras, View};
+use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, View};
+use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use std::fmt::Write;
 
@@ -25,43 +25,50 @@ pub(super) struct Play {
     /// In pixels from the start of the window, between which it moves evenly.
     pub pen: Vec<(f64, f64)>,
     pub sentences: Vec<(f64, Vec<String>)>,
+    /// The events whose cards are shown: before the first sentence, and with each.
+    pub events: Vec<EventIndex>,
     pub lasting_ms: f64,
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
     let laid = Laid::out(export)?;
-    let sheet = laid.sheet(export);
-    let play = Play::of(export, &laid)?;
-    let (from, to) = laid.window;
-    let width = (to - from) * sheet.geometry.zoom;
-    let extras = Extras {
-        style: play.style(width),
-        over: format!(
-            "<g class=\"cover\" transform=\"translate({wide})\"><rect class=\"ground\" width=\"{wide}\" height=\"{high}\"/>\
-             <path class=\"edge\" d=\"M0 0V{high}\"/></g>",
-            wide = written(width + LEAD_PX),
-            high = written(laid.height()),
-        ),
-        beneath: (play.sentences(), play.sentence_px()),
-    };
-    let title = export.title();
-    Ok(svg::write(
-        &sheet,
-        &View { inks: export.inks, at: None, window: laid.window, title: &title, address: &export.address, extras },
-    ))
+    let (sheet, play, title) = (laid.sheet(export.run, export.language), Play::of(export, &laid)?, export.title());
+    let view = laid.view(export.inks, &title, &export.address);
+    let layout = view.layout(&sheet);
+    let [left, wide, high] = [layout.cards, layout.lanes().width, layout.size().1].map(written);
+    let mut over = format!(
+        "<svg x=\"{left}\" width=\"{wide}\" height=\"{high}\"><g class=\"cover\" transform=\"translate({wide} 0)\">\
+         <rect class=\"ground\" width=\"{wide}\" height=\"{high}\"/><path class=\"edge\" d=\"M1 0V{high}\"/></g></svg>"
+    );
+    // The cards of the last sentence are those of the picture itself.
+    for (number, event) in play.events.iter().enumerate().take(play.sentences.len().max(1)) {
+        let class = number.checked_sub(1).map_or("opening".to_owned(), |number| format!("said{number}"));
+        over += &format!("<g class=\"said {class}\" opacity=\"0\">{}</g>", column(&sheet, &layout, *event));
+    }
+    let extras =
+        Extras { style: play.style(layout.lanes().width), over, beneath: (play.sentences(), play.sentence_px()) };
+    Ok(svg::write(&sheet, &View { extras, ..view }))
+}
+
+/// The column of cards after an event.
+pub(super) fn column(sheet: &Sheet, layout: &Layout, event: EventIndex) -> String {
+    let mut text = String::new();
+    svg::rect(&mut text, "column", Area { x: 0.0, y: 0.0, width: layout.cards, height: layout.size().1 }, 0.0);
+    text + &cards::draw(sheet, layout.cards, &sheet.run.scene(event)).concat()
 }
 
 impl Play {
     pub fn of(export: &Export, laid: &Laid) -> Result<Play, Text> {
-        let (run, part) = (export.run, export.part);
-        let sheet = laid.sheet(export);
+        let (run, part) = (export.run, laid.part);
+        let sheet = laid.sheet(run, export.language);
         let zoom = sheet.geometry.zoom;
         let px = |event| (sheet.axis.px(run.trace.event(event).at) - laid.window.0) * zoom;
-        let width = WIDTH_PX.max((laid.window.1 - laid.window.0) * zoom);
+        let width = HEADS_RIGHT_PX + (laid.window.1 - laid.window.0) * zoom;
         let (mut at_ms, mut event) = (0.0, part.first);
-        let mut play = Play { pen: vec![(0.0, px(event))], sentences: Vec::new(), lasting_ms: 0.0 };
+        let mut play =
+            Play { pen: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], lasting_ms: 0.0 };
         while event < part.last {
-            let rest = next_rest(run, event).filter(|rest| *rest <= part.last);
+            let rest = run.story().next_step(event).filter(|rest| *rest <= part.last);
             let reached = rest.unwrap_or(part.last);
             // The page's pen crosses the axis at this pace, however large the axis is drawn.
             at_ms += (px(reached) - px(event)) / zoom / PX_PER_SECOND * 1_000.0;
@@ -70,11 +77,12 @@ impl Play {
                 let sentence = run.scene(reached).narration;
                 let sentence = sentence.in_language(export.language);
                 play.sentences.push((at_ms, wrapped(sentence, width - 2.0 * MARGIN_PX, SENTENCE_PX)));
+                play.events.push(reached);
                 at_ms += reading_ms(sentence);
                 play.pen.push((at_ms, px(reached)));
             }
             if play.sentences.len() > RESTS_MAX {
-                return Err(too_long("an animation", "动画", RESTS_MAX, "beats", "个节拍"));
+                return Err(too_long("an animation", "动画", RESTS_MAX, "key steps", "个关键步骤"));
             }
             event = reached;
         }
@@ -103,6 +111,8 @@ impl Play {
             rule(format_args!("{}{{{}}}", percent(*at_ms), slid(*px)));
         }
         rule(format_args!("100%{{transform:translateX({}px)}}}}\n", written(width)));
+        let first_ms = self.sentences.first().map_or(self.lasting_ms, |(from, _)| *from);
+        rule(format_args!(".opening{{animation:said {}}}\n", seconds(first_ms)));
         let ends = self.sentences.iter().skip(1).map(|(from, _)| Some(*from)).chain([None]);
         for (number, ((from, _), to)) in self.sentences.iter().zip(ends).enumerate() {
             match to {

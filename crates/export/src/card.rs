@@ -1,14 +1,11 @@
 //! What a shared link shows of a scenario before anybody follows it: its question in large letters over its run, in the
 //! size that sites ask for.
 
-use super::lines::wrapped;
-use super::telling::decided;
-use faultline_picture::flow::Sheet;
-use faultline_picture::flow::camera::{Camera, fitting};
+use super::picture::Laid;
+use faultline_picture::Orientation;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
-use faultline_picture::flow::sheet::{LEAD_PX, TRAIL_PX};
-use faultline_picture::svg::{self, HEADS_RIGHT_PX, Inks, TOKENS, View};
-use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
+use faultline_picture::letters::wrapped;
+use faultline_picture::svg::{self, Inks, TOKENS};
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
 use faultline_text::Language;
@@ -19,19 +16,20 @@ pub const WIDTH_PX: u32 = 1200;
 /// See [`WIDTH_PX`].
 pub const HEIGHT_PX: u32 = 630;
 
-const MARGIN_PX: f64 = 56.0;
+const MARGIN_PX: f64 = 32.0;
 /// The line that says whose card it is: its baseline and its letters.
-const PLACE_PX: (f64, f64) = (80.0, 28.0);
+const PLACE_PX: (f64, f64) = (40.0, 22.0);
 /// The question's letters and its lines: as large as two of them allow, else smaller.
-const QUESTIONS_PX: [(f64, f64); 5] = [(56.0, 68.0), (48.0, 60.0), (40.0, 52.0), (32.0, 42.0), (24.0, 34.0)];
+const QUESTIONS_PX: [(f64, f64); 3] = [(36.0, 46.0), (30.0, 40.0), (24.0, 34.0)];
 const QUESTION_LINES_MAX: usize = 2;
 /// Letters in bold are wider than the estimate, which is of plain ones.
 const BOLD: f64 = 1.08;
 /// What is left between the question and the run.
-const BETWEEN_PX: f64 = 24.0;
-/// How much larger than on the page the run is drawn: a card is mostly seen at half of its size. The largest at which it
-/// is seen whole; of longer runs the last, with the part in which they are decided.
-const SCALES: [f64; 4] = [2.0, 1.8, 1.6, 1.4];
+const BETWEEN_PX: f64 = 18.0;
+/// How much larger than on the page the run is drawn at most: a card is mostly seen at half its size.
+const SCALE_MAX: f64 = 1.3;
+/// The least height of a lane before scaling.
+const LANE_PX_MIN: f64 = 56.0;
 
 /// The card of a scenario as SVG, in plain colours: what turns pictures into pixels knows no custom properties.
 pub fn write(listed: Listed, run: &Run, language: Language) -> String {
@@ -51,7 +49,7 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     let mut card = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{wide}\" height=\"{high}\" viewBox=\"0 0 {wide} {high}\">\n\
          <style>.said{{font-family:sans-serif;font-weight:600;fill:var(--ink)}}.said.place{{font-weight:400;fill:var(--muted)}}</style>\n\
-         <rect width=\"{wide}\" height=\"{high}\" fill=\"var(--ground)\"/>\n"
+         <rect width=\"{wide}\" height=\"{high}\" fill=\"var(--surface)\"/>\n"
     );
     let mut line = |class: &str, y: f64, size: f64, text: &str| {
         let text = svg::escaped(text);
@@ -63,44 +61,16 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     for (number, text) in lines.iter().enumerate() {
         line("said", PLACE_PX.0 + (number + 1) as f64 * leading, letter, text);
     }
-    let (flow, scale) = flow(run, language, room, high - top - MARGIN_PX / 2.0);
-    // The names of the nodes begin where the words do.
-    let left = MARGIN_PX - NAMES_PX * scale;
-    card.push_str(&format!("<g transform=\"translate({left} {top}) scale({scale})\">\n{flow}</g>\n</svg>\n"));
+    let (flow, scale) = flow(run, language, wide, high - top);
+    card.push_str(&format!("<g transform=\"translate(0 {top}) scale({scale})\">\n{flow}</g>\n</svg>\n"));
     plain(&card)
 }
 
-/// Where the names of nodes begin in a picture.
-const NAMES_PX: f64 = 12.0;
-
-/// The run in a room of so many pixels, and how much larger it is to be drawn.
+/// The run's resting frame in a room of so many pixels, and the scale at which it fills that.
 fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
-    let axis = Axis::of(run, Scale::Folded);
-    let flow = Flow::of(run, &axis);
-    let lanes = run.topology.nodes.len();
-    let laid = |scale: f64| {
-        let across = (high / scale - RULER_RIGHT_PX).max(0.0);
-        (wide / scale - HEADS_RIGHT_PX, Geometry::fit(Orientation::Right, lanes, across, flow.breaks().len()), across)
-    };
-    let fits = |scale: &f64| {
-        let (view, geometry, across) = laid(*scale);
-        geometry.across <= across && LEAD_PX + flow.length() + TRAIL_PX <= view
-    };
-    let mut scale = SCALES.into_iter().find(fits).unwrap_or(SCALES[SCALES.len() - 1]);
-    let (_, geometry, across) = laid(scale);
-    if geometry.across > across {
-        // So many lanes stand as near to each other as they may, and then smaller.
-        scale = high / (geometry.across + RULER_RIGHT_PX);
-    }
-    let (view, geometry, _) = laid(scale);
-    let zoom = fitting(view, flow.length());
-    let decided = axis.px(run.trace.event(decided(run)).at);
-    let camera = Camera::new(view / zoom, flow.length());
-    let start = camera.start(decided);
-    let sheet = Sheet { run, axis: &axis, flow: &flow, geometry: geometry.zoomed(zoom), language };
-    let window = (start, (start + camera.view).min(sheet.end()));
-    let view = View { inks: Inks::Light, at: None, window, title: "", address: "", extras: Default::default() };
-    (svg::write(&sheet, &view), scale)
+    let scale = SCALE_MAX.min(high / (RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
+    let laid = Laid::resting(run, Orientation::Right, (wide / scale, high / scale));
+    (svg::write(&laid.sheet(run, language), &laid.view(Inks::Light, "", "")), scale)
 }
 
 /// The same picture with the colours themselves in the places of their names.
@@ -127,17 +97,5 @@ mod tests {
                 assert!(card.matches("<path ").count() > 3, "{id}: no run is drawn");
             }
         }
-    }
-
-    #[test]
-    fn a_long_run_shows_where_it_is_decided() {
-        let listed = Catalogue(CATALOGUE).entry("2pc-coordinator-dies").expect("it is in the catalogue");
-        let run = Run::of(listed.scenario());
-        let (narrow, scale) = flow(&run, Language::English, 400.0, 400.0);
-        let (wide, larger) = flow(&run, Language::English, 4_000.0, 400.0);
-        assert!(scale < larger);
-        let arrows = |picture: &str| picture.matches("data-message").count();
-        assert!(arrows(&narrow) <= arrows(&wide));
-        assert!(narrow.contains("class=\"head"), "the nodes keep their names");
     }
 }

@@ -1,8 +1,8 @@
 //! The message flow as a GIF: the same play as the picture that plays by itself ([`super::animated`]), for places that show
-//! neither SVG nor scripts. The browser paints one picture, of the whole run with all of its sentences beneath; every frame
-//! is cut from it.
+//! neither SVG nor scripts. The browser paints one picture, of the whole run with its sentences and cards beneath;
+//! every frame is cut from it.
 
-use super::animated::{Play, SENTENCE_PX, write_sentence};
+use super::animated::{Play, SENTENCE_PX, column, write_sentence};
 use super::carrier::is_picture;
 use super::palette::{Colour, Palette};
 use super::picture::Laid;
@@ -31,9 +31,12 @@ pub struct Film {
     sheet: String,
     width: u32,
     height: u32,
-    /// How high the lanes with their ruler are, and the place of each sentence beneath, in pixels.
+    /// The heights of the title, of the title with the flow, and of each sentence, in pixels.
+    title: usize,
     lanes: usize,
     sentence: usize,
+    /// The corner of each column of cards: before the first sentence, and with each.
+    columns: Vec<(usize, usize)>,
     moments: Vec<Moment>,
     ground: Colour,
     ink: Colour,
@@ -53,17 +56,16 @@ impl Film {
     /// The error is a sentence: the part is too long for a film.
     pub fn of(export: &Export) -> Result<Film, Text> {
         let inks = if export.inks == Inks::Dark { Inks::Dark } else { Inks::Light };
-        let export = &export.telling();
         let laid = Laid::out(export)?;
-        let sheet = laid.sheet(export);
-        let play = Play::of(export, &laid)?;
-        // What is painted has whole pixels.
-        let (from, to) = laid.window;
-        let along = ((to - from) * sheet.geometry.zoom).ceil();
-        let window = (from, from + along / sheet.geometry.zoom);
-        let width = HEADS_RIGHT_PX + along;
-        let height = laid.height() + play.sentences.len() as f64 * play.sentence_px();
-        let moments = moments(&play, along);
+        let (sheet, play, title) = (laid.sheet(export.run, export.language), Play::of(export, &laid)?, export.title());
+        let view = laid.view(inks, &title, &export.address);
+        let layout = view.layout(&sheet);
+        let (width, flow_px) = (layout.size().0.round(), layout.size().1);
+        let (title_px, sentences_px) = (view.title_px(width), play.sentences.len() as f64 * play.sentence_px());
+        let per_row = (width / layout.cards) as usize;
+        let beneath_px = sentences_px + play.events.len().div_ceil(per_row) as f64 * flow_px;
+        let height = title_px + flow_px + beneath_px;
+        let moments = moments(&play, width - layout.cards);
         if width > WIDTH_PX_MAX || width * height > PIXELS_MAX || moments.len() > FRAMES_MAX {
             return Err(too_long("a GIF", " GIF ", FRAMES_MAX, "frames", "帧"));
         }
@@ -72,18 +74,23 @@ impl Film {
             write_sentence(&mut beneath, lines, number as f64 * play.sentence_px());
         }
         beneath.push_str("</g>");
-        let extras =
-            Extras { beneath: (beneath, play.sentences.len() as f64 * play.sentence_px()), ..Extras::default() };
-        let title = export.title();
-        let view = View { inks, at: None, window, title: &title, address: &export.address, extras };
+        let mut columns = Vec::new();
+        for (number, event) in play.events.iter().enumerate() {
+            let (x, y) = ((number % per_row) as f64 * layout.cards, sentences_px + (number / per_row) as f64 * flow_px);
+            beneath += &format!("<g transform=\"translate({x} {y})\">{}</g>", column(&sheet, &layout, *event));
+            columns.push((x as usize, (title_px + flow_px + y) as usize));
+        }
+        let view = View { extras: Extras { beneath: (beneath, beneath_px), ..Extras::default() }, ..view };
         Ok(Film {
             sheet: svg::write(&sheet, &view),
             width: width as u32,
             height: height as u32,
-            lanes: laid.height() as usize,
+            title: title_px as usize,
+            lanes: (title_px + flow_px) as usize,
+            columns,
             sentence: play.sentence_px() as usize,
             moments,
-            ground: colour("ground", inks),
+            ground: colour("surface", inks),
             ink: colour("ink", inks),
         })
     }
@@ -91,6 +98,11 @@ impl Film {
     /// The picture that has to be painted for it, as SVG.
     pub fn sheet(&self) -> &str {
         &self.sheet
+    }
+
+    /// The width and the height of that picture.
+    pub fn size(&self) -> (u32, u32) {
+        (self.width, self.height)
     }
 
     /// How many frames it has.
@@ -126,7 +138,12 @@ impl Film {
         let width = self.width as usize;
         let mut seen = picture[..width * self.lanes].to_vec();
         if let Some(bare) = moment.bare.filter(|bare| *bare < width) {
-            for row in seen.chunks_exact_mut(width) {
+            let (left, top) = self.columns[moment.said.map_or(0, |said| said + 1)];
+            let cards = HEADS_RIGHT_PX as usize;
+            for (row, source) in
+                seen.chunks_exact_mut(width).skip(self.title).zip(picture.chunks_exact(width).skip(top))
+            {
+                row[..cards].copy_from_slice(&source[left..left + cards]);
                 row[bare] = INK;
                 row[bare + 1..].fill(GROUND);
             }
@@ -201,7 +218,7 @@ fn moments(play: &Play, along: f64) -> Vec<Moment> {
     let mut moments: Vec<Moment> = Vec::new();
     let said = |at_ms: f64| play.sentences.partition_point(|(from, _)| *from <= at_ms).checked_sub(1);
     let mut add = |at_ms: f64, px: f64| {
-        let bare = HEADS_RIGHT_PX + (px + NIB_PX).min(along);
+        let bare = HEADS_RIGHT_PX + (px + NIB_PX).min(along - 1.0).max(0.0);
         moments.push(Moment { at_ms, bare: Some(bare.round() as usize), said: said(at_ms) });
     };
     let end = (play.lasting_ms, along);

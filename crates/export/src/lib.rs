@@ -8,13 +8,11 @@ pub mod encoding;
 pub mod film;
 pub mod history;
 pub mod json;
-mod lines;
 mod mermaid;
 mod palette;
 mod picture;
 mod shiviz;
 mod table;
-mod telling;
 #[cfg(test)]
 mod tests;
 pub mod wire;
@@ -31,7 +29,7 @@ use faultline_text::{Language, Text};
 pub enum Form {
     /// The message flow as a still picture.
     Picture,
-    /// The same for a phone: the part that decides the run, in words that can be read there.
+    /// The same for a phone, with time running down.
     Small,
     /// The message flow, drawn once before the reader's eyes, without any script.
     Animation,
@@ -127,9 +125,9 @@ impl<'a> Export<'a> {
     /// The run in a form. The error is a sentence: the part is longer than the form, or whoever reads it, can take.
     pub fn write(&self, form: Form) -> Result<String, Text> {
         match form {
-            Form::Picture => picture::write(&self.telling()),
-            Form::Small => picture::write_small(&self.briefly()),
-            Form::Animation => animated::write(&self.telling()),
+            Form::Picture => picture::write(self),
+            Form::Small => picture::write_small(self),
+            Form::Animation => animated::write(self),
             Form::Mermaid => mermaid::write(self),
             Form::ShiViz => Ok(shiviz::write(self)),
             Form::Json => Ok(json::write(self)),

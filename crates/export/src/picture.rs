@@ -1,90 +1,98 @@
-//! The message flow as a picture that stands by itself.
+//! The message flow as a file. By default it is the page's resting frame, which reaches from the cause to the decisive event.
 
-use super::{Export, too_long};
-use faultline_picture::flow::Sheet;
-use faultline_picture::flow::camera::fitting;
+use super::{Export, Part, too_long};
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
-use faultline_picture::flow::sheet::{LEAD_PX, TRAIL_PX};
-use faultline_picture::svg::{self, HEADS_RIGHT_PX, View};
+use faultline_picture::flow::sheet::LEAD_PX;
+use faultline_picture::flow::{Layout, Sheet};
+use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, Inks, View};
 use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
-use faultline_text::Text;
+use faultline_scenario::run::Run;
+use faultline_text::{Language, Text};
 
-/// How wide a picture of a short run is, in pixels: a column of a post.
-pub(super) const WIDTH_PX: f64 = 888.0;
-/// The same of one that is seen on a phone, between messages.
-const SMALL_WIDTH_PX: f64 = 480.0;
-/// How wide a picture can get: beyond this nobody looks at it as one.
+/// The usual width of a picture in pixels, and how far it grows to include the cause.
+const WIDTH_PX: f64 = 1_040.0;
+const WIDTH_TO_CAUSE_PX_MAX: f64 = 1_380.0;
+/// The widest picture of a chosen range.
 const WIDTH_PX_MAX: f64 = 12_000.0;
-/// How far lanes stand apart, and what is left at the outer two, in pixels.
-const LANE_PX: f64 = 80.0;
-const SMALL_LANE_PX: f64 = 56.0;
+const SMALL_PX: (f64, f64) = (390.0, 560.0);
 
-/// A run laid out as a picture wants it.
+/// A run laid out for a file.
 pub(super) struct Laid {
     axis: Axis,
     flow: Flow,
     geometry: Geometry,
     /// The part of the axis that is drawn, in pixels along it.
     pub window: (f64, f64),
+    /// The events that are shown as past.
+    pub part: Part,
 }
 
 impl Laid {
-    /// The error is a sentence: the part is too long for one picture.
-    pub fn out(export: &Export) -> Result<Laid, Text> {
-        Laid::over(export, (WIDTH_PX, LANE_PX))
-    }
-
-    /// The same over so many pixels, if the part is no longer, with so many for each lane.
-    fn over(export: &Export, (width_px, lane_px): (f64, f64)) -> Result<Laid, Text> {
-        let run = export.run;
+    /// The resting frame in a picture of this size.
+    pub fn resting(run: &Run, orientation: Orientation, size: (f64, f64)) -> Laid {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
-        let px = |event| axis.px(run.trace.event(event).at);
-        let end = flow.length() + TRAIL_PX;
-        let window = (px(export.part.first) - LEAD_PX, (px(export.part.last) + TRAIL_PX).min(end));
-        let lanes = run.topology.nodes.len();
-        let across = lanes as f64 * lane_px;
-        let zoom = fitting(width_px - HEADS_RIGHT_PX, window.1 - window.0 - LEAD_PX - TRAIL_PX);
-        let geometry = Geometry::fit(Orientation::Right, lanes, across, flow.breaks().len()).zoomed(zoom);
-        if (window.1 - window.0) * zoom > WIDTH_PX_MAX {
+        let Layout { geometry, camera, .. } = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
+        let last = run.story().decisive;
+        let start = camera.start(axis.px(run.trace.event(last).at));
+        let laid = Laid { axis, flow, geometry, window: (start, start + camera.view), part: Part { first: 0, last } };
+        laid.starting_at(run, start)
+    }
+
+    fn starting_at(self, run: &Run, start: f64) -> Laid {
+        let first = if start > 0.0 { run.trace.event_at(self.axis.instant(start)) + 1 } else { 0 };
+        let part = Part { first: first.min(self.part.last), ..self.part };
+        Laid { window: (start, self.window.1), part, ..self }
+    }
+
+    /// The range that the link names, or else the resting frame. Fails if the range is too long for one picture.
+    pub fn out(export: &Export) -> Result<Laid, Text> {
+        let lanes = export.run.topology.nodes.len() as f64;
+        let lane_px = (520.0 / lanes).clamp(58.0, 104.0).floor();
+        Laid::of(export, Orientation::Right, (WIDTH_PX, RULER_RIGHT_PX + lanes * lane_px + 4.0))
+    }
+
+    fn of(export: &Export, orientation: Orientation, size: (f64, f64)) -> Result<Laid, Text> {
+        let run = export.run;
+        let mut laid = Laid::resting(run, orientation, size);
+        let px = |event| laid.axis.px(run.trace.event(event).at);
+        let (zoom, view) = (laid.geometry.zoom, laid.window.1 - laid.window.0);
+        if export.link.play.is_none() {
+            let earliest = laid.window.1 - (WIDTH_TO_CAUSE_PX_MAX - HEADS_RIGHT_PX) / zoom;
+            let cause = (px(run.story().cause) - 2.0 * LEAD_PX).max(-LEAD_PX);
+            let start = if cause >= earliest { cause.min(laid.window.0) } else { laid.window.0 };
+            return Ok(laid.starting_at(run, start));
+        }
+        let (from, to) = (px(export.part.first) - LEAD_PX, px(export.part.last));
+        let trail = laid.flow.trail(orientation);
+        let zoom = ((view * zoom - trail) / (to - from)).clamp(1.0, 3.0);
+        if (to - from) * zoom > WIDTH_PX_MAX {
             return Err(too_long("a picture", "图片", WIDTH_PX_MAX as usize, "pixels", "像素"));
         }
-        Ok(Laid { axis, flow, geometry, window })
+        (laid.geometry, laid.window, laid.part) = (laid.geometry.zoomed(zoom), (from, to + trail / zoom), export.part);
+        Ok(laid)
     }
 
-    pub fn sheet<'a>(&'a self, export: &Export<'a>) -> Sheet<'a> {
-        Sheet {
-            run: export.run,
-            axis: &self.axis,
-            flow: &self.flow,
-            geometry: self.geometry,
-            language: export.language,
-        }
+    pub fn sheet<'a>(&'a self, run: &'a Run, language: Language) -> Sheet<'a> {
+        Sheet { run, axis: &self.axis, flow: &self.flow, geometry: self.geometry, language }
     }
 
-    /// How high the lanes and the ruler are, in pixels.
-    pub fn height(&self) -> f64 {
-        self.geometry.across + RULER_RIGHT_PX
+    /// The window, with the playhead at its last event. Its length is whole pixels.
+    pub fn view<'a>(&self, inks: Inks, title: &'a str, address: &'a str) -> View<'a> {
+        let (from, zoom) = (self.window.0, self.geometry.zoom);
+        let window = (from, from + ((self.window.1 - from) * zoom).round() / zoom);
+        View { inks, at: Some(self.part.last), window, title, address, extras: Extras::default() }
     }
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    drawn(export, &Laid::out(export)?)
+    Ok(drawn(export, &Laid::out(export)?))
 }
 
 pub(super) fn write_small(export: &Export) -> Result<String, Text> {
-    drawn(export, &Laid::over(export, (SMALL_WIDTH_PX, SMALL_LANE_PX))?)
+    Ok(drawn(export, &Laid::of(export, Orientation::Down, SMALL_PX)?))
 }
 
-fn drawn(export: &Export, laid: &Laid) -> Result<String, Text> {
-    let title = export.title();
-    let view = View {
-        inks: export.inks,
-        at: None,
-        window: laid.window,
-        title: &title,
-        address: &export.address,
-        extras: Default::default(),
-    };
-    Ok(svg::write(&laid.sheet(export), &view))
+fn drawn(export: &Export, laid: &Laid) -> String {
+    svg::write(&laid.sheet(export.run, export.language), &laid.view(export.inks, &export.title(), &export.address))
 }

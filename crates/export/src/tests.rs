@@ -3,7 +3,6 @@
 use super::*;
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_sim::time::Instant;
 use faultline_sim::trace::{StepKind, Trace};
 use std::collections::BTreeMap;
 
@@ -141,7 +140,7 @@ fn an_animation_ends_with_the_whole_run_and_moves_only_for_those_who_want_it() {
 /// Programs for documents and slides know no custom properties, and paint black what they do not understand.
 #[test]
 fn every_mark_of_a_picture_says_itself_how_it_is_painted() {
-    for (theme, ground, ink) in [("", "#F5F7F8", "#14212B"), ("?theme=dark", "#0F161B", "#E4EBEF")] {
+    for (theme, ground, ink) in [("", "#FFFFFF", "#14212B"), ("?theme=dark", "#151E25", "#E4EBEF")] {
         let text = written(&format!("1/2pc-coordinator-dies{theme}"), Form::Picture);
         assert!(!text.contains("var("), "a colour is only named");
         assert!(text.contains(&format!("<rect class=\"ground\" fill=\"{ground}\"")));
@@ -157,26 +156,23 @@ fn every_mark_of_a_picture_says_itself_how_it_is_painted() {
 }
 
 #[test]
-fn a_picture_of_a_long_run_shows_where_it_is_decided_unless_told_otherwise() {
+fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise() {
     let width =
         |text: &str| -> f64 { text.split(" width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap() };
-    let mut long = 0;
+    let mut without_cause = Vec::new();
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
-        let link = Link::of_entry(listed);
-        let export = Export::of(run, &link).unwrap();
-        let telling = export.telling().part;
-        let id = listed.entry.id;
-        assert!(telling.contains(telling::decided(run)), "{id}");
-        assert!(width(&export.write(Form::Picture).unwrap()) < 1_400.0, "{id}");
-        if telling != export.part && run.len() < 200 {
-            long += 1;
-            let link = Link { play: Some(Range { from: Some(Instant::START), to: None }), ..link.clone() };
-            let whole = Export::of(run, &link).unwrap();
-            assert_eq!(whole.telling().part, export.part);
-            assert!(width(&whole.write(Form::Picture).unwrap()) > 1_200.0, "{id}");
+        let (link, id) = (Link::of_entry(listed), listed.entry.id);
+        let part = picture::Laid::out(&Export::of(run, &link).unwrap()).unwrap().part;
+        assert_eq!(part.last, run.story().decisive, "{id}");
+        if !part.contains(run.story().cause) {
+            without_cause.push(id);
         }
     }
-    assert!(long > 3, "only {long} runs are long");
+    assert!(without_cause.len() < 20, "{} pictures lack their cause: {without_cause:?}", without_cause.len());
+    let picture = written("1/raft-leader-cut-off", Form::Picture);
+    assert!(width(&picture) < 1_400.0);
+    assert!(picture.contains("<text class=\"caption\"") && picture.contains(">Server 1<"), "a title and node names");
+    assert!(width(&written("1/raft-leader-cut-off?play=0us-", Form::Picture)) > width(&picture));
 }
 
 /// Mermaid counts letters, as JavaScript does: a Chinese one takes three bytes and is one letter.
@@ -199,9 +195,9 @@ fn a_link_with_an_empty_part_gets_a_sentence() {
 #[test]
 fn an_instant_stands_whole_in_a_picture_or_not_at_all() {
     for id in ["redis-lock-pause", "2pc-coordinator-dies", "zookeeper-lock-herd"] {
-        for form in [Form::Picture, Form::Small, Form::Animation] {
+        for form in [Form::Picture, Form::Animation] {
             let picture = written(&format!("1/{id}"), form);
-            let ticks = picture.split("<text class=\"tick middle\"").skip(1);
+            let ticks = picture.split("<text class=\"tick\"").skip(1);
             let mut count = 0;
             for tick in ticks {
                 let middle: f64 = tick.split(" x=\"").nth(1).and_then(|x| x.split('"').next()?.parse().ok()).unwrap();

@@ -1,8 +1,8 @@
 //! The folded axis of time: a 1 ms message and a 30 s lease readable on one screen.
 //!
-//! Neighbouring instants that matter (those at which something happens) stand `32 px × log2(1 + gap / u)` apart, never
-//! nearer than 12 px nor farther than 160 px, `u` being the protocol's base latency. Each distance depends on one gap
-//! only, so that an insertion moves nothing before it.
+//! Its stations are the instants at which something is drawn. Neighbours are `32 px × log2(1 + gap / u)` apart, within
+//! limits, where `u` is the protocol's base latency. Each distance depends on one gap only, so an insertion moves nothing
+//! before it.
 
 use super::repeat::Repeat;
 use faultline_scenario::run::Run;
@@ -12,10 +12,16 @@ use faultline_sim::trace::Ending;
 
 /// How far apart two instants stand that lie one base latency apart, in pixels.
 const UNIT_PX: f64 = 32.0;
-/// The least distance of two neighbouring instants in pixels.
+/// The least distance between neighbouring stations, in pixels; less where a story has chosen them, because they are few.
 pub const GAP_PX_MIN: f64 = 12.0;
-/// The greatest distance of two neighbouring instants in pixels; a gap that reaches it is cut.
-pub const GAP_PX_MAX: f64 = 160.0;
+const STORY_GAP_PX_MIN: f64 = 4.0;
+/// With more bands than this, their ends are not stations.
+const BANDS_MAX: usize = 96;
+/// The greatest distance of two neighbouring instants in pixels.
+pub const GAP_PX_MAX: f64 = 64.0;
+
+/// A gap of this many base latencies is marked as cut.
+const CUT_UNITS: u64 = 10;
 
 /// How instants become pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -42,18 +48,24 @@ pub struct Gap {
 pub struct Axis {
     scale: Scale,
     unit_micros: u64,
+    gap_px_min: f64,
     /// The instants that matter, ascending, and where each stands.
     instants: Vec<Instant>,
     pixels: Vec<f64>,
-    /// A stretch of the run that only repeats itself: it takes 160 px.
+    /// A stretch of the run that only repeats itself, in a run without a story.
     repeat: Option<Repeat>,
 }
 
 impl Axis {
     /// The axis through ascending instants; repeated ones count once. The start of the run is always on it.
     pub fn through(instants: impl IntoIterator<Item = Instant>, unit: Span, scale: Scale) -> Axis {
+        Axis::spaced(&mut instants.into_iter(), unit, scale, GAP_PX_MIN)
+    }
+
+    fn spaced(instants: &mut dyn Iterator<Item = Instant>, unit: Span, scale: Scale, gap_px_min: f64) -> Axis {
         let mut axis = Axis {
             scale,
+            gap_px_min,
             unit_micros: unit.as_micros().max(1),
             instants: vec![Instant::START],
             pixels: vec![0.0],
@@ -75,16 +87,20 @@ impl Axis {
         let unit = runs.iter().map(|run| run.topology.base_latency).min().unwrap_or(Span::millis(1));
         // A tail is folded only where no other run still has something of its own to show.
         let repeat = match (scale, runs) {
-            (Scale::Folded, [run]) => Repeat::of(&run.trace, run.ending).or_else(|| Repeat::between(run)),
+            (Scale::Folded, [run]) if !run.story().is_detailed => {
+                Repeat::of(&run.trace, run.ending).or_else(|| Repeat::between(run))
+            }
             _ => None,
         };
         let mut instants = Vec::new();
         for run in runs {
-            instants.extend(instants_of(run));
+            instants.extend(instants_of(run, scale));
         }
         sort_by(&mut instants, Instant::cmp);
-        let kept = instants.into_iter().filter(|at| repeat.is_none_or(|folded| *at <= folded.from || *at >= folded.to));
-        let mut axis = Axis::through(kept, unit, scale);
+        let mut kept =
+            instants.into_iter().filter(|at| repeat.is_none_or(|folded| *at <= folded.from || *at >= folded.to));
+        let has_stories = runs.iter().all(|run| run.story().is_detailed);
+        let mut axis = Axis::spaced(&mut kept, unit, scale, if has_stories { STORY_GAP_PX_MIN } else { GAP_PX_MIN });
         if let (Some(repeat), [run]) = (repeat, runs) {
             if axis.end() == repeat.from {
                 axis.instants.push(run.scenario.until.max_instant(run.trace.end()));
@@ -99,7 +115,7 @@ impl Axis {
     pub fn extended(&self, run: &Run) -> Axis {
         let mut axis = self.clone();
         if axis.repeat.is_none() {
-            for instant in instants_of(run) {
+            for instant in instants_of(run, self.scale) {
                 axis.push(instant);
             }
         }
@@ -118,7 +134,7 @@ impl Axis {
     fn distance(&self, gap: Span) -> f64 {
         let units = gap.as_micros() as f64 / self.unit_micros as f64;
         match self.scale {
-            Scale::Folded => (UNIT_PX * (1.0 + units).log2()).clamp(GAP_PX_MIN, GAP_PX_MAX),
+            Scale::Folded => (UNIT_PX * (1.0 + units).log2()).clamp(self.gap_px_min, GAP_PX_MAX),
             Scale::True => UNIT_PX * units,
         }
     }
@@ -182,7 +198,7 @@ impl Axis {
                 to_px: self.pixels[next],
                 lasting: self.instants[next].since(self.instants[next - 1]),
             })
-            .filter(|gap| self.scale == Scale::Folded && gap.to_px - gap.from_px >= GAP_PX_MAX)
+            .filter(|gap| self.scale == Scale::Folded && gap.lasting.as_micros() >= CUT_UNITS * self.unit_micros)
     }
 
     /// The folded stretch, if there is one, and where it begins and ends.
@@ -205,10 +221,27 @@ impl Axis {
     }
 }
 
-/// Ascending: the instants of the run's events, and its horizon if it was still going on there.
-fn instants_of(run: &Run) -> impl Iterator<Item = Instant> + '_ {
-    let horizon = (run.ending == Ending::Horizon).then(|| run.scenario.until.max_instant(run.trace.end()));
-    run.trace.events.iter().map(|step| run.trace.steps[*step as usize].at).chain(horizon)
+/// A run's stations in ascending order, with its horizon if it was still going on there.
+fn instants_of(run: &Run, scale: Scale) -> Vec<Instant> {
+    let (trace, story) = (&run.trace, run.story());
+    let at = |step: &u32| trace.steps[*step as usize].at;
+    let mut instants: Vec<Instant> = Vec::new();
+    if story.is_detailed && scale == Scale::Folded {
+        for (message, _) in trace.messages.iter().zip(&story.arrows).filter(|(_, arrow)| !arrow.is_folded) {
+            instants.extend(message.ends.iter().chain([&message.sent]).map(at));
+        }
+        for band in story.bands.iter().filter(|_| story.bands.len() <= BANDS_MAX) {
+            instants.extend(band.to.into_iter().chain([band.from]));
+        }
+        instants.extend(trace.struck.iter().flatten().map(at));
+        instants.extend(story.steps.iter().map(|step| trace.event(*step).at));
+        instants.push(trace.end());
+        sort_by(&mut instants, Instant::cmp);
+    } else {
+        instants.extend(trace.events.iter().map(at));
+    }
+    instants.extend((run.ending == Ending::Horizon).then(|| run.scenario.until.max_instant(trace.end())));
+    instants
 }
 
 /// A span from the start as an instant.
@@ -242,15 +275,15 @@ mod tests {
         assert_eq!(axis.px(at(5)), 32.0, "one base latency is 32 px");
         assert_eq!(axis.px(at(20)), 32.0 + 64.0, "three base latencies are 32 px × log2(4)");
         assert_eq!(axis.px(at(21)), 96.0 + 12.0, "never nearer than 12 px");
-        assert_eq!(axis.px(at(30_021)), 108.0 + 160.0, "never farther than 160 px");
+        assert_eq!(axis.px(at(30_021)), 108.0 + 64.0, "never farther than 64 px");
     }
 
     #[test]
     fn a_gap_at_the_limit_says_how_long_it_is() {
         let axis = axis(&[5, 30_005, 30_010]);
         let gaps: Vec<Gap> = axis.gaps(0.0, axis.length()).collect();
-        assert_eq!(gaps, [Gap { from_px: 32.0, to_px: 192.0, lasting: Span::seconds(30) }]);
-        assert_eq!(axis.gaps(193.0, axis.length()).count(), 0);
+        assert_eq!(gaps, [Gap { from_px: 32.0, to_px: 96.0, lasting: Span::seconds(30) }]);
+        assert_eq!(axis.gaps(97.0, axis.length()).count(), 0);
     }
 
     #[test]

@@ -13,7 +13,7 @@ const STYLE: &str = include_str!("../styles/picture.css");
 const PICTURE: &str = ".paper ";
 
 /// What a picture needs of a mark: how its strokes, faces and letters look. All else is for a page that moves.
-const SAID: [&str; 9] = [
+const SAID: [&str; 10] = [
     "fill",
     "stroke",
     "stroke-width",
@@ -22,11 +22,9 @@ const SAID: [&str; 9] = [
     "shape-rendering",
     "text-anchor",
     "font-weight",
+    "font-size",
     "opacity",
 ];
-
-/// What the words of a label stand on: not every program can paint strokes beneath letters, so it is an element of its own.
-const CASING: &str = "casing";
 
 /// What a rule says of the elements of one name, or of all, that have its classes.
 struct Rule {
@@ -53,17 +51,8 @@ pub(super) fn inked(picture: &str, inks: Inks) -> (String, String) {
         };
         let (classes, rest) = rest.split_once('"').unwrap_or((rest, ""));
         let said = known.entry(format!("{name} {classes}")).or_insert_with(|| of(&rules, name, classes));
-        let mut said = said.clone();
-        if name == "text" && said.contains_key("stroke") {
-            let casing = Said::from_iter(said.clone().into_iter().filter(|(key, _)| *key != "fill"));
-            text.push_str(&format!("<text class=\"{CASING}\" aria-hidden=\"true\" fill=\"none\""));
-            write(&mut text, &casing, is_dark);
-            text.push_str(&format!("{rest}</text>"));
-            known.entry(format!("text {CASING}")).or_insert_with(|| Said::from([("stroke", casing["stroke"])]));
-            said.retain(|key, _| !key.starts_with("stroke"));
-        }
         text.push_str(&format!("<{name} class=\"{classes}\""));
-        write(&mut text, &said, is_dark);
+        write(&mut text, said, is_dark);
         text.push_str(rest);
     }
     let dark = if inks == Inks::Both { in_dark(&known) } else { String::new() };

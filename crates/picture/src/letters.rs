@@ -1,7 +1,9 @@
 //! How wide and high a label is, without asking a browser: an estimate per letter that no common font exceeds.
 
-/// The size of labels in pixels; nothing on a picture is smaller.
+/// The font size in pixels that the estimates are for.
 pub const LABEL_PX: f64 = 13.0;
+/// How much wider bold text is.
+pub const BOLD: f64 = 1.1;
 /// How high a line of labels is with Latin letters only, and with Han characters (their fonts have tall boxes).
 pub const LATIN_HEIGHT_PX: f64 = 17.0;
 pub const HAN_HEIGHT_PX: f64 = 20.0;
@@ -43,9 +45,55 @@ fn width_em(letter: char) -> f64 {
     }
 }
 
+/// A sentence in lines no longer than `room` pixels when its letters are so large: broken at spaces, and between Han
+/// characters.
+pub fn wrapped(sentence: &str, room: f64, letter_px: f64) -> Vec<String> {
+    let px = |text: &str| width(text) * letter_px / LABEL_PX;
+    let mut lines = vec![String::new()];
+    for word in words(sentence) {
+        match lines.last_mut().filter(|line| line.is_empty() || px(line) + px(word.trim_end()) <= room) {
+            Some(line) => line.push_str(word),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines.iter().map(|line| line.trim_end().to_owned()).collect()
+}
+
+/// What stays together in a line: words with the space behind them, Han characters one by one with the punctuation behind
+/// them.
+fn words(sentence: &str) -> Vec<&str> {
+    const CLOSING: &str = "，。；：、！？）”";
+    const OPENING: &str = "（“";
+    let mut words = Vec::new();
+    let mut start = 0;
+    let mut before = ' ';
+    for (place, letter) in sentence.char_indices() {
+        let new = (before == ' ' || is_han(before) || is_han(letter))
+            && !CLOSING.contains(letter)
+            && !OPENING.contains(before)
+            && letter != ' ';
+        if new && place > start {
+            words.push(&sentence[start..place]);
+            start = place;
+        }
+        before = letter;
+    }
+    words.push(&sentence[start..]);
+    words
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn lines_break_at_spaces_and_between_han_characters() {
+        assert_eq!(words("p1 may go on"), ["p1 ", "may ", "go ", "on"]);
+        assert_eq!(words("协调者（c）崩溃。"), ["协", "调", "者", "（c）", "崩", "溃。"]);
+        let lines = wrapped("the coordinator dies with every promise in hand", 136.0, 15.0);
+        assert!(lines.len() > 2, "{lines:?}");
+        assert_eq!(lines.join(" "), "the coordinator dies with every promise in hand");
+    }
 
     #[test]
     fn han_characters_are_one_em_and_latin_letters_about_half_of_that() {

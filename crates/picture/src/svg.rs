@@ -1,21 +1,26 @@
-//! A flow as the text of an SVG picture, from the same paths that the page draws: for the command line, the README and
-//! the tests of the look.
+//! SVG text: the elements that pictures are made of, and a flow as a file of its own.
 
+use super::flow::camera::Camera;
 use super::flow::draw::Drawn;
 use super::flow::labels::Label;
-use super::flow::place::Anchor;
-use super::flow::ruler::{RULER_DOWN_PX, RULER_RIGHT_PX, Tick};
+use super::flow::ruler::Tick;
 use super::flow::sheet::{LEAD_PX, Sheet};
-use super::flow::{Geometry, Orientation, Target};
+use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
 use super::inked::inked;
+use super::letters::{self, BOLD};
 use super::path::{Path, written};
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
-/// How wide the column of node names is when time runs right, and how high their row when it runs down.
-pub const HEADS_RIGHT_PX: f64 = 88.0;
-pub const HEADS_DOWN_PX: f64 = 40.0;
+/// The width of the column of cards in a file where time runs right.
+pub const HEADS_RIGHT_PX: f64 = 232.0;
+#[deprecated = "see `Layout::cards`"]
+#[doc(hidden)]
+pub const HEADS_DOWN_PX: f64 = 122.0;
+
+/// The font size and the line height of a file's title, and its margin.
+const TITLE_PX: (f64, f64, f64) = (16.0, 22.0, 10.0);
 
 /// The colours of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +57,7 @@ pub const TOKENS: [(&str, &str, &str); 19] = [
 /// What a picture shows of a sheet.
 pub struct View<'a> {
     pub inks: Inks,
-    /// As it stands with the pen at this event; at the run's end if there is none.
+    /// The playhead's event. Without one there is no playhead, and the cards show the end of the window.
     pub at: Option<EventIndex>,
     /// From where to where, in pixels along the axis.
     pub window: (f64, f64),
@@ -68,7 +73,7 @@ pub struct View<'a> {
 pub struct Extras {
     /// Rules for it.
     pub style: String,
-    /// Over the lanes and the ruler; its zero is where the window begins.
+    /// Over the flow, in the coordinates of its [`Layout`].
     pub over: String,
     /// Beneath everything, with its height in pixels; its zero is its own corner.
     pub beneath: (String, f64),
@@ -81,113 +86,71 @@ impl View<'_> {
     }
 }
 
-/// A sheet as a picture that stands by itself.
+impl View<'_> {
+    /// The layout of this view of a sheet.
+    pub fn layout(&self, sheet: &Sheet) -> Layout {
+        let cards = if sheet.geometry.orientation == Orientation::Right {
+            HEADS_RIGHT_PX
+        } else {
+            cards::extent(&sheet.geometry, f64::MAX)
+        };
+        Layout {
+            geometry: sheet.geometry,
+            camera: Camera::new(self.window.1 - self.window.0, sheet.flow.length()),
+            cards,
+        }
+    }
+
+    fn title_lines(&self, width: f64) -> Vec<String> {
+        let lines = letters::wrapped(self.title, (width - 2.0 * TITLE_PX.2) / BOLD, TITLE_PX.0);
+        lines.into_iter().filter(|line| !line.is_empty()).collect()
+    }
+
+    /// The height of the title in a picture of this width.
+    pub fn title_px(&self, width: f64) -> f64 {
+        let lines = self.title_lines(width).len() as f64;
+        if lines > 0.0 { lines * TITLE_PX.1 + 2.0 * TITLE_PX.2 } else { 0.0 }
+    }
+}
+
+/// A sheet as a file of its own, under its title.
 pub fn write(sheet: &Sheet, view: &View) -> String {
-    let (from, to) = view.window;
-    let sheet = &sheet.from_origin(from);
-    let geometry = sheet.geometry;
-    let (ruler, heads) = match geometry.orientation {
-        Orientation::Right => (RULER_RIGHT_PX, HEADS_RIGHT_PX),
-        Orientation::Down => (RULER_DOWN_PX, HEADS_DOWN_PX),
-    };
-    let along = (to - from) * geometry.zoom;
-    let across = ruler + geometry.across;
-    // Down: the ruler stands before the lanes; right: beneath them.
-    let (width, lanes_high, (x, y)) = match geometry.orientation {
-        Orientation::Right => (heads + along, across, (heads, 0.0)),
-        Orientation::Down => (across, heads + along, (ruler, heads)),
-    };
-    let (language, letters) = match sheet.language {
+    let layout = view.layout(sheet);
+    let last = sheet.run.trace.event_at(sheet.axis.instant(view.window.1));
+    let mut layers = layout.still(sheet, view.window.0, &sheet.run.scene(view.at.unwrap_or(last)));
+    if view.at.is_none() {
+        layers.playhead.clear();
+    }
+    let (language, font) = match sheet.language {
         Language::English => ("en", "system-ui, Arial, sans-serif"),
         Language::SimplifiedChinese => {
             ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', Arial, sans-serif")
         }
     };
     let Extras { style, over, beneath: (beneath, beneath_px) } = &view.extras;
-    let (w, h, high) = (written(width), written(lanes_high + beneath_px), written(lanes_high));
-    let mut text = format!("<rect class=\"ground\" width=\"{w}\" height=\"{h}\"/>\n");
-    // What reaches beyond the window is cut off, on the side of the names too.
-    let (wide, tall) = (written(width - x), written(lanes_high - y));
-    let (x, y) = (written(x), written(y));
-    text.push_str(&format!("<svg x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{tall}\">\n"));
-    draw(&mut text, sheet, view);
-    text.push_str("</svg>\n");
-    strip(&mut text, sheet, view, ruler, heads);
-    names(&mut text, sheet, ruler);
-    text.push_str(&format!("<svg x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{tall}\">{over}</svg>\n"));
-    text.push_str(&format!("<g transform=\"translate(0 {high})\">{beneath}</g>\n"));
+    let (width, flow_px) = layout.size();
+    let top = view.title_px(width);
+    let height = top + flow_px + beneath_px;
+    let mut text = String::new();
+    rect(&mut text, "ground", Area { x: 0.0, y: 0.0, width, height }, 0.0);
+    for (line, number) in view.title_lines(width).iter().zip(0u32..) {
+        words(&mut text, "caption", TITLE_PX.2, TITLE_PX.2 + TITLE_PX.0 + f64::from(number) * TITLE_PX.1, line);
+    }
+    let [top, flow_px, w, h] = [top, flow_px, width, height].map(written);
+    text += &format!(
+        "\n<g transform=\"translate(0 {top})\">{}{over}\n<g transform=\"translate(0 {flow_px})\">{beneath}</g></g>\n",
+        layout.compose(&layers)
+    );
     let (text, dark) = inked(&text, view.inks);
     let rules =
         if dark.is_empty() && style.is_empty() { String::new() } else { format!("<style>\n{dark}{style}</style>\n") };
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"paper\" role=\"img\" width=\"{w}\" height=\"{h}\" \
-         viewBox=\"0 0 {w} {h}\" lang=\"{language}\" font-family=\"{letters}\" font-size=\"13\">\n\
+         viewBox=\"0 0 {w} {h}\" lang=\"{language}\" font-family=\"{font}\" font-size=\"13\">\n\
          <title>{}</title>\n<metadata>{}</metadata>\n{rules}{text}</svg>\n",
         escaped(view.title),
         escaped(view.address),
     )
-}
-
-/// The marks of the window and their labels.
-fn draw(text: &mut String, sheet: &Sheet, view: &View) {
-    let (from, to) = view.window;
-    let layers = [
-        sheet.draw_lasting(from, to),
-        sheet.draw_entering(from),
-        sheet.draw_arrows(from, to),
-        sheet.draw_points(from, to),
-    ];
-    for layer in &layers {
-        marks(text, layer);
-        text.push('\n');
-    }
-    let at = view.at.unwrap_or(EventIndex::MAX);
-    for page in sheet.page_at(from)..=sheet.page_at(to) {
-        let (start, end) = sheet.page_ends(page);
-        for label in sheet.labels(page).visible(sheet, at, (start.max(from), end.min(to)), f64::INFINITY) {
-            self::label(text, label);
-            text.push('\n');
-        }
-    }
-}
-
-/// The ruler's instants and durations.
-fn strip(text: &mut String, sheet: &Sheet, view: &View, ruler: f64, heads: f64) {
-    let (from, to) = view.window;
-    let geometry = sheet.geometry;
-    let extent = written((to - from) * geometry.zoom);
-    let place = match geometry.orientation {
-        Orientation::Right => format!(
-            "x=\"{}\" y=\"{}\" width=\"{extent}\" height=\"{}\"",
-            written(heads),
-            written(geometry.across),
-            written(ruler)
-        ),
-        Orientation::Down => {
-            format!("x=\"0\" y=\"{}\" width=\"{}\" height=\"{extent}\"", written(heads), written(ruler))
-        }
-    };
-    text.push_str(&format!("<svg {place}>\n"));
-    for page in sheet.page_at(from)..=sheet.page_at(to) {
-        for tick in sheet.ruler(page).iter().filter(|tick| tick.fits(from, to)) {
-            self::tick(text, &geometry, tick);
-            text.push('\n');
-        }
-    }
-    text.push_str("</svg>\n");
-}
-
-/// The nodes' names at the head of their lanes.
-fn names(text: &mut String, sheet: &Sheet, ruler: f64) {
-    for (index, node) in sheet.run.topology.nodes.iter().enumerate() {
-        let lane = sheet.geometry.lane(NodeId(index as u8));
-        let (class, x, y) = match sheet.geometry.orientation {
-            Orientation::Right => ("head start", 12.0, lane + 4.5),
-            Orientation::Down => ("head", ruler + lane, 24.0),
-        };
-        words(text, class, x, y, node.name);
-        text.push('\n');
-    }
 }
 
 /// Writes marks, the lower layers first. Of one layer, what is painted alike is one path, because every element costs
@@ -202,10 +165,6 @@ pub fn marks(text: &mut String, drawn: &[Drawn]) {
             text.push(' ');
             text.push_str(stroke.class.1);
             text.push('"');
-            if stroke.class.0 == "break" {
-                // Whatever its length: it is drawn from end to end while it tears.
-                text.push_str(" pathLength=\"1\"");
-            }
             for (name, values) in &stroke.speaks_of {
                 text.push(' ');
                 text.push_str(name);
@@ -261,39 +220,78 @@ impl Stroke {
     }
 }
 
-/// Writes a label: one element.
+/// Writes a label with its background: one element.
 pub fn label(text: &mut String, label: &Label) {
+    if label.points_at.is_some() {
+        return note::write(text, label);
+    }
     let point = label.point();
-    let anchor = match label.anchor {
-        Anchor::Start => "start",
-        Anchor::Middle => "middle",
-        Anchor::End => "end",
-    };
-    words(text, &format!("{} {anchor}", label.class), point.x, point.y, &label.text);
+    text.push_str("<g>");
+    rect(text, &label.class.replacen("label", "tag", 1), label.area, 5.0);
+    words(text, label.class, point.x, point.y, &label.text);
+    text.push_str("</g>");
 }
 
-/// Writes a word of the ruler with its stroke, on a strip of its own that begins at zero across: one element.
+/// Writes a tick of the ruler: one element.
 pub fn tick(text: &mut String, geometry: &Geometry, tick: &Tick) {
-    let (stroke_to, class, across) = match geometry.orientation {
-        Orientation::Right => (4.0, "tick middle", 18.0),
-        Orientation::Down => (4.0, "tick start", 1.0),
-    };
-    text.push_str("<g>");
-    if let Some(along) = tick.stroke {
-        let (from, to) = match geometry.orientation {
-            Orientation::Right => (geometry.point(along, 0.0), geometry.point(along, stroke_to)),
-            Orientation::Down => {
-                (geometry.point(along, RULER_DOWN_PX - stroke_to), geometry.point(along, RULER_DOWN_PX))
-            }
-        };
-        let mut path = Path::default();
-        path.stroke((from.x, from.y), (to.x, to.y));
-        text.push_str(&format!("<path class=\"stroke\" d=\"{}\"/>", path.text()));
+    words(text, "tick", geometry.point(tick.along, 0.0).x, 17.5, &tick.text);
+}
+
+pub fn rect(text: &mut String, class: &str, area: Area, radius: f64) {
+    let [x, y, width, height, radius] = [area.x, area.y, area.width, area.height, radius].map(written);
+    text.push_str(&format!(
+        "<rect class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\"/>"
+    ));
+}
+
+pub fn path(text: &mut String, class: &str, path: Path) {
+    text.push_str(&format!("<path class=\"{class}\" d=\"{}\"/>", path.text()));
+}
+
+/// A class of text, and how wide that is set.
+#[derive(Clone, Copy)]
+pub struct Style<'a> {
+    pub class: &'a str,
+    /// The font size in pixels, times [`BOLD`] for bold text.
+    pub size: f64,
+}
+
+impl Style<'_> {
+    pub const NAME: Style<'static> = Style { class: "name", size: 13.0 * BOLD };
+    pub const NAME_ABOVE: Style<'static> = Style { class: "name small middle", size: 12.0 * BOLD };
+    pub const ID: Style<'static> = Style { class: "key tiny", size: 11.0 };
+    pub const PILL: Style<'static> = Style { class: "status", size: 11.0 * BOLD };
+    pub const KEY: Style<'static> = Style { class: "key small", size: 12.0 };
+    pub const KEY_ABOVE: Style<'static> = Style { class: "key tiny middle", size: 11.0 };
+    pub const VALUE: Style<'static> = Style { class: "datum", size: 13.0 * BOLD };
+    pub const VALUE_BELOW: Style<'static> = Style { class: "datum small middle", size: 12.0 * BOLD };
+
+    pub fn width(&self, words: &str) -> f64 {
+        letters::width(words) * self.size / letters::LABEL_PX
     }
-    let point = geometry.point(tick.along, across);
-    let y = if geometry.orientation == Orientation::Right { point.y } else { point.y + 4.5 };
-    words(text, class, point.x, y, &tick.text);
-    text.push_str("</g>");
+
+    /// Writes text into `room` pixels: condensed if it is a little too wide, and otherwise shortened in the middle, because
+    /// names and values end in their number.
+    pub fn write(&self, text: &mut String, (x, y): (f64, f64), words: &str, room: f64) {
+        const CONDENSED_MAX: f64 = 1.45;
+        if self.width(words) <= room {
+            return self::words(text, self.class, x, y, words);
+        }
+        let mut letters: Vec<char> = words.chars().collect();
+        let kept = letters.iter().rev().take(3).take_while(|letter| letter.is_ascii_digit()).count();
+        let mut shown = words.to_owned();
+        while self.width(&shown) > room * CONDENSED_MAX && letters.len() > kept + 1 {
+            letters.remove(letters.len() - kept - 1);
+            let (start, end) = letters.split_at(letters.len() - kept);
+            shown = start.iter().chain(&['…']).chain(end).collect();
+        }
+        let [x, y, room] = [x, y, room.min(self.width(&shown)).max(1.0)].map(written);
+        text.push_str(&format!(
+            "<text class=\"{}\" x=\"{x}\" y=\"{y}\" textLength=\"{room}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
+            self.class,
+            escaped(&shown)
+        ));
+    }
 }
 
 /// Writes words at a point of their baseline.

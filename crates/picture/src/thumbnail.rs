@@ -1,13 +1,13 @@
 //! A whole run in 144 × 32 pixels: its lanes, its arrows, and where it breaks.
 
 use super::axis::{Axis, Scale};
-use super::flow::draw::bar_side;
 use super::flow::lanes::Orientation;
 use super::flow::marks::{Arrow, Shape};
 use super::flow::{Flow, Geometry};
 use super::path::Path;
 use faultline_scenario::run::Run;
 use faultline_sim::payload::Tone;
+use faultline_sim::show::ConditionKind;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{NodeId, StretchKind};
 
@@ -122,7 +122,9 @@ fn waits(run: &Run, axis: &Axis, scale: f64) -> Vec<(NodeId, f64, f64)> {
         .iter()
         .step_by(every)
         .filter_map(|stretch| match &stretch.what {
-            StretchKind::Condition(condition) if bar_side(condition.kind) < 0.0 => {
+            StretchKind::Condition(condition)
+                if matches!(condition.kind, ConditionKind::WaitsForLock | ConditionKind::InDoubt) =>
+            {
                 let px = |event| axis.px(trace.event(event).at);
                 Some((stretch.node, px(stretch.from), stretch.to.map_or(f64::INFINITY, px)))
             }

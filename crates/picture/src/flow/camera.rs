@@ -1,12 +1,12 @@
-//! Which piece of the paper is in view: the pen stands still and the paper moves.
+//! Which part of the axis is in view: the playhead stays near the far edge, so that as much of the past as possible shows.
 
 use super::sheet::{LEAD_PX, TRAIL_PX};
 
-/// Where the pen usually stands, and where if the paper ahead stays blank.
-pub const PEN_AT: f64 = 0.62;
-const PEN_LOOKING_BACK_AT: f64 = 0.85;
+#[deprecated = "the playhead keeps a distance from the far edge: see `Camera::with_trail`"]
+#[doc(hidden)]
+pub const PEN_AT: f64 = 0.85;
 /// How far beyond the pen marks already show: what happens at its instant is drawn whole.
-pub const NIB_PX: f64 = 9.0;
+pub const NIB_PX: f64 = 8.0;
 /// How far beyond the pen a label may begin, in pixels: beside the arrow that has just left, but not farther along a bar
 /// of which that much is not yet there.
 pub const LABEL_AHEAD_PX: f64 = 44.0;
@@ -15,7 +15,7 @@ pub const LABEL_AHEAD_PX: f64 = 44.0;
 pub const TILE_PX: f64 = 240.0;
 
 /// The most that a short run is drawn larger to fit its window.
-pub const FIT_MAX: f64 = 2.5;
+pub const FIT_MAX: f64 = 3.0;
 
 /// How much larger a run of that length is drawn in a view of so many pixels: a short one fits it.
 pub fn fitting(view_px: f64, length: f64) -> f64 {
@@ -28,26 +28,36 @@ pub struct Camera {
     pub view: f64,
     /// The last instant's place on the axis.
     pub length: f64,
-    /// Where the pen stands in a longer run, as a part of the view.
-    pen_at: f64,
+    /// How much of the view lies ahead of the playhead.
+    trail: f64,
 }
 
 impl Camera {
     pub fn new(view: f64, length: f64) -> Camera {
-        Camera { view, length, pen_at: PEN_AT }
+        Camera { view, length, trail: TRAIL_PX }
     }
 
-    /// The same with most of the view behind the pen.
+    /// The same with so much of the view ahead of the playhead.
+    #[must_use]
+    pub fn with_trail(self, trail: f64) -> Camera {
+        Camera { trail, ..self }
+    }
+
+    #[deprecated = "every camera has most of its view behind the playhead"]
+    #[doc(hidden)]
     #[must_use]
     pub fn looking_back(self) -> Camera {
-        Camera { pen_at: PEN_LOOKING_BACK_AT, ..self }
+        self
     }
 
-    /// Where the view begins with the pen at a place. Short runs fit; in longer ones the pen stays at its place in the view,
-    /// except that no bare paper is shown before the start or after the end.
-    pub fn start(&self, pen: f64) -> f64 {
-        let (first, last) = (-LEAD_PX, self.length + TRAIL_PX - self.view);
-        (pen - self.pen_at * self.view).min(last).max(first)
+    /// Where the canvas ends.
+    pub fn end(&self) -> f64 {
+        self.length + self.trail
+    }
+
+    /// Where the view begins with the playhead at a place.
+    pub fn start(&self, playhead: f64) -> f64 {
+        (playhead.min(self.length) + self.trail - self.view).max(-LEAD_PX)
     }
 
     /// The first and the last tile that meet the view.
@@ -66,7 +76,7 @@ impl Camera {
 
     /// The first and the last tile of the paper.
     fn all(&self) -> (i64, i64) {
-        (tile_at(-LEAD_PX), tile_at(self.length + TRAIL_PX))
+        (tile_at(-LEAD_PX), tile_at(self.end()))
     }
 }
 
@@ -91,13 +101,13 @@ mod tests {
         assert_eq!(short.start(500.0), -LEAD_PX);
         let long = Camera::new(1_000.0, 50_000.0);
         assert_eq!(long.start(0.0), -LEAD_PX, "no bare paper before the start");
-        assert_eq!(long.start(20_000.0), 20_000.0 - 620.0);
+        assert_eq!(long.start(20_000.0), 20_000.0 + TRAIL_PX - 1_000.0);
         assert_eq!(long.start(50_000.0) + 1_000.0, 50_000.0 + TRAIL_PX, "no bare paper after the end");
     }
 
     #[test]
     fn only_what_is_shorter_than_the_view_is_drawn_larger() {
-        assert_eq!(fitting(800.0, 312.0), 2.0);
+        assert_eq!(fitting(800.0, 400.0 - LEAD_PX - TRAIL_PX), 2.0);
         assert_eq!(fitting(800.0, 10.0), FIT_MAX);
         assert_eq!(fitting(800.0, 2_000.0), 1.0);
     }

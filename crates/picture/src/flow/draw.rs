@@ -1,11 +1,11 @@
-//! Marks as strokes and shapes: the only place that knows what a mark looks like. The page and the picture writer both
-//! put these paths on their sheets; classes get their inks and widths from `crates/picture/styles/picture.css`.
+//! Marks as SVG paths. Their classes get colours and widths from `crates/picture/styles/picture.css`.
 
-use super::crossing;
-use super::lanes::Orientation;
+use super::bands::{band_of, label_class};
+use super::lanes::{Area, Orientation};
 use super::marks::{Mark, Shape, Side, Target};
 use super::sheet::Sheet;
 use crate::path::Path;
+use faultline_protocol::card::BandKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::trace::NodeId;
@@ -30,15 +30,12 @@ pub struct Piece {
     pub path: String,
 }
 
-/// A bar's edges beside its lifeline: 8 px wide.
-pub(super) const BAR_NEAR: f64 = 3.0;
-pub(super) const BAR_FAR: f64 = 11.0;
-/// How far hatching strokes stand apart along the bar: 5 px across their own way.
-const HATCH_PX: f64 = 7.0;
-/// How far from a lifeline the paused double line stands.
-const DOUBLE_PX: f64 = 2.0;
+/// The distance between hatching strokes, and half the period of a partition's zigzag.
+const HATCH_PX: f64 = 10.0;
+const ZIGZAG_PX: f64 = 7.0;
+const CORNER_PX: f64 = 5.0;
 
-/// The class of an arrow, by what its message weighs.
+/// The class of an arrow, by the tone of its message.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Request => "arrow request",
@@ -47,268 +44,274 @@ pub fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// The sign of the side on which a condition's bar stands: what is held after the lifeline, what is awaited before it.
+#[deprecated = "bands are centred on their lifeline"]
+#[doc(hidden)]
 pub fn bar_side(kind: ConditionKind) -> f64 {
-    match kind {
-        ConditionKind::Holds | ConditionKind::BelievesToHold | ConditionKind::Leads => 1.0,
-        ConditionKind::WaitsForLock | ConditionKind::InDoubt => -1.0,
-    }
+    if band_of(kind) == BandKind::Waiting { -1.0 } else { 1.0 }
 }
 
-/// How a condition's bar is painted. Bars of one class stand on one side.
-pub(super) fn bar_class(kind: ConditionKind) -> &'static str {
-    match kind {
-        ConditionKind::Holds | ConditionKind::Leads => "fill",
-        ConditionKind::BelievesToHold => "outline",
-        ConditionKind::WaitsForLock | ConditionKind::InDoubt => "hatch",
-    }
-}
-
-/// Draws a mark on a layer. What stands at an arrow's ends lies on one of its own.
+/// Draws a mark on a layer.
 pub fn draw(sheet: &Sheet, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) {
-    let pen = Pen { sheet };
-    let (from, to) = (mark.from, mark.to);
-    let (class, pieces) = match &mark.shape {
-        Shape::Line { node, paused } => ("lifeline", vec![pen.lifeline(*node, from, to, *paused)]),
-        Shape::Bar { node, kind } => ("span", vec![pen.bar(*node, *kind, from, to.min(sheet.end()))]),
-        Shape::Arrow(arrow) => {
-            let class = tone_class(arrow.tone);
-            let [way, pieces] = pen.arrow(arrow);
-            if !pieces.is_empty() {
-                drawn.push(Drawn { target: None, class, layer: crossing::layer_of_ends(arrow.tone), pieces });
-            }
-            (class, way)
-        }
-        Shape::Durable { node, tone } => {
-            let class = if matches!(tone, Tone::Decision(_)) { "square decision" } else { "square" };
+    let painter = Painter { sheet };
+    let (from, to) = (mark.from, mark.to.min(sheet.end()));
+    let glyph = |class, node, shape: &dyn Fn(&mut Path, f64, f64)| {
+        let (x, y) = painter.at(from, sheet.geometry.lane(node));
+        vec![piece(class, &|path| shape(path, x, y))]
+    };
+    let (class, pieces) = match mark.shape {
+        Shape::Line { node, .. } => {
+            let lane = sheet.geometry.lane(node);
             (
-                "durable",
-                vec![pen.around(class, from, *node, |path, x, y| {
-                    path.outline(&[(x - 2.5, y - 2.5), (x + 2.5, y - 2.5), (x + 2.5, y + 2.5), (x - 2.5, y + 2.5)]);
+                "lifeline",
+                vec![piece("line", &|path| {
+                    path.stroke(painter.at(from, lane), painter.at(to, lane));
                 })],
             )
         }
+        Shape::Bar { node, kind } => ("band", painter.band(node, band_of(kind), (from, to), [false; 2])),
+        Shape::Band { node, kind, opens, closes } => ("band", painter.band(node, kind, (from, to), [opens, closes])),
+        Shape::Outage { node, opens, closes } => ("outage", painter.outage(node, (from, to), [opens, closes])),
+        Shape::Arrow(ref arrow) => {
+            let is_culprit = sheet.run.story().note.as_ref().is_some_and(|note| note.message == Some(arrow.message));
+            (if is_culprit { "arrow culprit" } else { tone_class(arrow.tone) }, painter.arrow(arrow))
+        }
+        Shape::Fold { lanes, is_lost } => ("fold", painter.fold(lanes, (from, to), is_lost)),
+        Shape::Durable { node, .. } => (
+            "durable",
+            glyph("square", node, &|path, x, y| {
+                path.outline(&[(x - 2.5, y - 2.5), (x + 2.5, y - 2.5), (x + 2.5, y + 2.5), (x - 2.5, y + 2.5)]);
+            }),
+        ),
         Shape::Timer { node } => (
             "timer",
-            vec![pen.around("hollow", from, *node, |path, x, y| {
-                path.outline(&[(x - 5.0, y), (x, y - 5.0), (x + 5.0, y), (x, y + 5.0)]);
-            })],
+            glyph("hollow", node, &|path, x, y| {
+                path.outline(&[(x - 5.5, y), (x, y - 5.5), (x + 5.5, y), (x, y + 5.5)]);
+            }),
         ),
-        Shape::Down { node } => ("down", vec![pen.around("cross", from, *node, cross)]),
+        Shape::Down { node } => ("down", glyph("cross", node, &cross)),
         Shape::Restart { node } => (
             "restart",
-            vec![pen.around("hollow", from, *node, |path, x, y| {
-                let (tip, base) = (6.0, 4.0);
+            glyph("hollow", node, &|path, x, y| {
                 match sheet.geometry.orientation {
-                    Orientation::Right => path.outline(&[(x - base, y - 5.0), (x + tip, y), (x - base, y + 5.0)]),
-                    Orientation::Down => path.outline(&[(x - 5.0, y - base), (x, y + tip), (x + 5.0, y - base)]),
+                    Orientation::Right => path.outline(&[(x - 4.0, y - 5.0), (x + 6.0, y), (x - 4.0, y + 5.0)]),
+                    Orientation::Down => path.outline(&[(x - 5.0, y - 4.0), (x, y + 6.0), (x + 5.0, y - 4.0)]),
                 };
-            })],
+            }),
         ),
         Shape::Clock { node } => (
             "clock",
-            vec![pen.around("hollow", from, *node, |path, x, y| {
+            glyph("hollow", node, &|path, x, y| {
                 path.circle(x, y, 6.0).to(x, y - 4.0).line(x, y).line(x + 3.0, y);
-            })],
+            }),
         ),
         Shape::Intervention { node } => (
             "intervention",
-            vec![pen.around("hollow", from, *node, |path, x, y| {
+            glyph("hollow", node, &|path, x, y| {
                 path.outline(&[(x - 5.5, y - 5.0), (x + 5.5, y - 5.0), (x, y + 5.0)]);
-            })],
+            }),
         ),
-        Shape::Disconnected { node } => {
-            let side = |path: &mut Path, x: f64, y: f64, by: f64| {
-                match sheet.geometry.orientation {
-                    Orientation::Right => path.stroke((x + by, y - 5.0), (x + by, y + 5.0)),
-                    Orientation::Down => path.stroke((x - 5.0, y + by), (x + 5.0, y + by)),
-                };
-            };
-            let ground = pen.around("ground", from, *node, |path, x, y| side(path, x, y, 0.0));
-            let ends = pen.around("ends", from, *node, |path, x, y| {
-                side(path, x, y, -2.5);
-                side(path, x, y, 2.5);
-            });
-            ("disconnected", vec![ground, ends])
-        }
+        Shape::Disconnected { node } => ("disconnected", vec![painter.slashes(from, &[node], "ends")]),
         Shape::Wall { after, one_way, slow, opens, closes } => {
-            ("wall", pen.wall(*after, from, to.min(sheet.end()), *one_way, *slow, [*opens, *closes]))
+            ("wall", painter.wall(after, (from, to), one_way, slow, [opens, closes]))
         }
-        Shape::Gap { .. } => ("gap", pen.gap((from + to) / 2.0)),
-        Shape::Repeat { .. } => ("repeat", pen.gap((from + to) / 2.0)),
-        Shape::Break { .. } => ("break", vec![pen.tear(from)]),
+        Shape::Gap { .. } | Shape::Repeat { .. } => {
+            let along = (from + to) / 2.0;
+            let nodes = (0..sheet.geometry.lanes as u8).map(NodeId);
+            let up: Vec<NodeId> =
+                nodes.filter(|node| !sheet.flow.is_down(sheet.run, sheet.axis, *node, along)).collect();
+            ("gap", vec![painter.slashes(along, &up, "strokes")])
+        }
+        Shape::Break { event } => {
+            let note = sheet.run.story().note.as_ref();
+            let class = if note.is_some_and(|note| note.is_violation) { "spot" } else { "spot unmet" };
+            let node = note.map_or(sheet.run.trace.event(event).node, |note| note.node);
+            (
+                "break",
+                glyph(class, node, &|path, x, y| {
+                    path.circle(x, y, 6.0);
+                }),
+            )
+        }
     };
     if !pieces.is_empty() {
         drawn.push(Drawn { target: mark.target, class, layer, pieces });
     }
 }
 
-pub(super) fn cross(path: &mut Path, x: f64, y: f64) {
-    path.stroke((x - 4.0, y - 4.0), (x + 4.0, y + 4.0)).stroke((x - 4.0, y + 4.0), (x + 4.0, y - 4.0));
+pub(super) fn piece(class: &'static str, draw: &dyn Fn(&mut Path)) -> Piece {
+    let mut path = Path::default();
+    draw(&mut path);
+    Piece { class, path: path.text() }
 }
 
-/// What draws on one sheet.
-pub(super) struct Pen<'a> {
+pub(super) fn cross(path: &mut Path, x: f64, y: f64) {
+    path.stroke((x - 4.5, y - 4.5), (x + 4.5, y + 4.5)).stroke((x - 4.5, y + 4.5), (x + 4.5, y - 4.5));
+}
+
+/// Diagonal strokes across an area. `phase` is where the area's corner lies on the whole canvas, so that tiles join.
+pub(super) fn hatch(path: &mut Path, area: Area, phase: f64) {
+    let mut diagonal = HATCH_PX - phase.rem_euclid(HATCH_PX);
+    while diagonal < area.width + area.height {
+        let (x, y) = (diagonal.min(area.width), diagonal.min(area.height));
+        path.stroke((area.x + diagonal - y, area.y + y), (area.x + x, area.y + diagonal - x));
+        diagonal += HATCH_PX;
+    }
+}
+
+pub(super) struct Painter<'a> {
     pub sheet: &'a Sheet<'a>,
 }
 
-impl Pen<'_> {
-    /// A place along and across, displaced by the breaks before it, as a point.
+impl Painter<'_> {
+    /// A place along and across, as a point.
     pub(super) fn at(&self, along: f64, across: f64) -> (f64, f64) {
-        let point = self.sheet.geometry.point(along, across + self.sheet.flow.shift(along));
+        let point = self.sheet.geometry.point(along, across);
         (point.x, point.y)
     }
 
-    pub(super) fn lane(&self, node: NodeId) -> f64 {
-        self.sheet.geometry.lane(node)
-    }
-
-    /// A small shape around a node's line.
-    fn around(&self, class: &'static str, along: f64, node: NodeId, shape: impl Fn(&mut Path, f64, f64)) -> Piece {
-        let (x, y) = self.at(along, self.lane(node));
-        let mut path = Path::default();
-        shape(&mut path, x, y);
-        Piece { class, path: path.text() }
-    }
-
-    /// The pieces of a straight way between the breaks that it crosses: each its own start and end.
-    pub(super) fn between_breaks(&self, from: (f64, f64), to: (f64, f64)) -> Vec<((f64, f64), (f64, f64))> {
-        let mut pieces = Vec::new();
-        let mut start = from;
-        let crossed = self.sheet.flow.breaks().iter().filter(|at| at.px > from.0 && at.px < to.0);
-        for (number, at) in crossed.enumerate() {
-            let across = from.1 + (to.1 - from.1) * (at.px - from.0) / (to.0 - from.0);
-            // The piece before the break ends where the paper is not yet displaced.
-            let before = self.sheet.flow.shift(from.0) + number as f64 * super::BREAK_PX;
-            let end = self.sheet.geometry.point(at.px, across + before);
-            pieces.push((self.at(start.0, start.1), (end.x, end.y)));
-            start = (at.px, across);
-        }
-        pieces.push((self.at(start.0, start.1), self.at(to.0, to.1)));
-        pieces
-    }
-
-    fn lifeline(&self, node: NodeId, from: f64, to: f64, paused: bool) -> Piece {
-        let lane = self.lane(node);
-        let mut path = Path::default();
-        let beside: &[f64] = if paused { &[-DOUBLE_PX, DOUBLE_PX] } else { &[0.0] };
-        for by in beside {
-            for (start, end) in self.between_breaks((from, lane + by), (to, lane + by)) {
-                path.stroke(start, end);
-            }
-        }
-        Piece { class: if paused { "line paused" } else { "line" }, path: path.text() }
-    }
-
-    fn bar(&self, node: NodeId, kind: ConditionKind, from: f64, to: f64) -> Piece {
-        let (lane, side) = (self.lane(node), bar_side(kind));
-        let (near, far) = (lane + side * BAR_NEAR, lane + side * BAR_FAR);
-        let mut path = Path::default();
-        for (start, end) in self.between_breaks((from, 0.0), (to, 0.0)) {
-            // Only along matters here; the displacement is that of the piece's own start.
-            let (along, _) = self.sheet.geometry.along_across(super::Point { x: start.0, y: start.1 });
-            let (until, _) = self.sheet.geometry.along_across(super::Point { x: end.0, y: end.1 });
-            let shift = self.sheet.flow.shift(along);
-            let at = |along: f64, across: f64| {
-                let point = self.sheet.geometry.point(along, across + shift);
-                (point.x, point.y)
+    /// The outline of a strip around a lane. An end that a tile cuts stays open; the others are rounded.
+    fn strip(&self, path: &mut Path, lane: f64, reach: f64, (from, to): (f64, f64), [opens, closes]: [bool; 2]) {
+        let zoom = self.sheet.geometry.zoom;
+        let corner = CORNER_PX.min(reach - 1.0).min((to - from) * zoom / 2.0);
+        // Goes from one side of the lane around an end to the other side.
+        let around = |path: &mut Path, end: f64, inward: f64, side: f64| {
+            let (inner, edge, flat) = (end + inward * corner / zoom, side * reach, side * (reach - corner));
+            let points = [(inner, edge), (end, edge), (end, flat), (end, -flat), (end, -edge), (inner, -edge)];
+            let [a, b, c, d, e, f] = points.map(|(along, across)| self.at(along, lane + across));
+            path.line(a.0, a.1).bow(b.0, b.1, c.0, c.1).line(d.0, d.1).bow(e.0, e.1, f.0, f.1);
+        };
+        let (near, far) = (lane - reach, lane + reach);
+        let go = |path: &mut Path, (x, y): (f64, f64), is_start: bool| {
+            if is_start {
+                path.to(x, y)
+            } else {
+                path.line(x, y)
             };
-            match kind {
-                ConditionKind::Holds | ConditionKind::Leads => {
-                    path.outline(&[at(along, near), at(until, near), at(until, far), at(along, far)]);
-                }
-                ConditionKind::BelievesToHold => {
-                    let (near, far) = (near + side * 0.75, far - side * 0.75);
-                    path.outline(&[at(along, near), at(until, near), at(until, far), at(along, far)]);
-                }
-                ConditionKind::WaitsForLock | ConditionKind::InDoubt => {
-                    // Counted from the start of the axis, so that pieces of one bar meet without a seam.
-                    let zoom = self.sheet.geometry.zoom;
-                    let first = (along * zoom / HATCH_PX).floor() - 2.0;
-                    let last = (until * zoom / HATCH_PX).ceil();
-                    let width = BAR_FAR - BAR_NEAR;
-                    for number in first as i64..=last as i64 {
-                        let foot = number as f64 * HATCH_PX;
-                        let (low, high) = ((along * zoom - foot).max(0.0), (until * zoom - foot).min(width));
-                        if high > low {
-                            let end = |by: f64| at((foot + by) / zoom, near + side * by);
-                            path.stroke(end(low), end(high));
-                        }
-                    }
-                }
+        };
+        match (opens, closes) {
+            (true, true) => {
+                go(path, self.at(from + corner / zoom, near), true);
+                around(path, to, -1.0, -1.0);
+                around(path, from, 1.0, 1.0);
+            }
+            (true, false) | (false, true) => {
+                let (cut, end, inward) = if opens { (to, from, 1.0) } else { (from, to, -1.0) };
+                go(path, self.at(cut, near), true);
+                around(path, end, inward, -1.0);
+                go(path, self.at(cut, far), false);
+            }
+            (false, false) => {
+                path.stroke(self.at(from, near), self.at(to, near)).stroke(self.at(from, far), self.at(to, far));
             }
         }
-        Piece { class: bar_class(kind), path: path.text() }
+    }
+
+    fn band(&self, node: NodeId, kind: BandKind, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
+        let geometry = self.sheet.geometry;
+        let (lane, reach) = (geometry.lane(node), geometry.band_reach());
+        // Neighbouring bands keep apart, and the pieces of one band overlap.
+        let to = to + if ends[1] { -1.5 } else { 0.6 } / geometry.zoom;
+        let class = label_class(kind).trim_start_matches("label ");
+        let outline = piece(class, &|path| self.strip(path, lane, reach, (from, to), ends));
+        if ends != [false; 2] {
+            return vec![outline];
+        }
+        let corners = [(from, -reach), (to, -reach), (to, reach), (from, reach)];
+        let corners = corners.map(|(along, across)| self.at(along, lane + across));
+        vec![
+            piece(fill_class(kind), &|path| {
+                path.outline(&corners);
+            }),
+            outline,
+        ]
+    }
+
+    fn outage(&self, node: NodeId, (from, to): (f64, f64), ends: [bool; 2]) -> Vec<Piece> {
+        let geometry = self.sheet.geometry;
+        let (lane, reach) = (geometry.lane(node), geometry.outage_reach());
+        let area = geometry.area(from, to, lane - reach, lane + reach);
+        vec![
+            piece("hatch", &|path| hatch(path, area, geometry.along_px(from))),
+            piece("border", &|path| self.strip(path, lane, reach, (from, to), ends)),
+        ]
+    }
+
+    fn fold(&self, (low, high): (NodeId, NodeId), (from, to): (f64, f64), is_lost: bool) -> Vec<Piece> {
+        let geometry = self.sheet.geometry;
+        let sides = [geometry.lane(low) + geometry.band_reach(), geometry.lane(high) - geometry.band_reach()];
+        let strokes = if geometry.along_px(to - from) >= 32.0 { 6 } else { 4 };
+        vec![piece(if is_lost { "zigzag lost" } else { "zigzag" }, &|path| {
+            for turn in 0..=strokes {
+                let (x, y) =
+                    self.at(from + (to - from) * f64::from(turn) / f64::from(strokes), sides[turn as usize % 2]);
+                if turn == 0 {
+                    path.to(x, y)
+                } else {
+                    path.line(x, y)
+                };
+            }
+        })]
     }
 
     fn wall(
         &self,
         after: NodeId,
-        from: f64,
-        to: f64,
+        (from, to): (f64, f64),
         one_way: Option<Side>,
         slow: bool,
-        [opens, closes]: [bool; 2],
+        ends: [bool; 2],
     ) -> Vec<Piece> {
-        let across = self.sheet.geometry.at_lane(f64::from(after.0) + 0.5);
-        let mut path = Path::default();
-        for (start, end) in self.between_breaks((from, across), (to, across)) {
-            path.stroke(start, end);
-        }
-        let mut feet = Path::default();
-        let (low, high) = match one_way {
-            None => (-7.0, 7.0),
-            Some(Side::After) => (-9.0, 0.0),
-            Some(Side::Before) => (0.0, 9.0),
-        };
-        for (wanted, along) in [(opens, from), (closes, to)] {
-            if wanted {
-                feet.stroke(self.at(along, across + low), self.at(along, across + high));
+        let geometry = self.sheet.geometry;
+        let across = geometry.at_lane(f64::from(after.0) + 0.5);
+        let line = piece(if slow { "slow" } else { "partition" }, &|path| {
+            if slow {
+                path.stroke(self.at(from, across), self.at(to, across));
+                return;
             }
-        }
-        let mut pieces = vec![Piece { class: if slow { "slow" } else { "dash" }, path: path.text() }];
-        if !feet.is_empty() {
-            pieces.push(Piece { class: "feet", path: feet.text() });
-        }
-        pieces
+            // Counted from the start of the axis, so that the pieces of one wall join.
+            let tooth = ZIGZAG_PX / geometry.zoom;
+            let offset = |along: f64| 7.0 * ((along / tooth).rem_euclid(2.0) - 1.0).abs() - 3.5;
+            let (x, y) = self.at(from, across + offset(from));
+            path.to(x, y);
+            let teeth = ((from / tooth).floor() as i64 + 1..=(to / tooth).floor() as i64).map(|it| it as f64 * tooth);
+            for along in teeth.chain([to]) {
+                let (x, y) = self.at(along, across + offset(along));
+                path.line(x, y);
+            }
+        });
+        // A one-way wall has feet on the side whose messages it stops.
+        let Some(side) = one_way.filter(|_| ends != [false; 2]) else { return vec![line] };
+        let reach = if side == Side::After { -11.0 } else { 11.0 };
+        let feet = piece("feet", &|path| {
+            for (_, along) in ends.iter().zip([from, to]).filter(|(is_end, _)| **is_end) {
+                path.stroke(self.at(along, across), self.at(along, across + reach));
+            }
+        });
+        vec![line, feet]
     }
 
-    /// Two slanted strokes on every lane that has a line, and bare ground between them, through bars too.
-    fn gap(&self, along: f64) -> Vec<Piece> {
-        /// Along and across: how far the strokes lean, how far they reach, and how far the ground does.
-        const LEAN: f64 = 2.5;
-        const REACH: f64 = 6.0;
-        const GROUND: f64 = BAR_FAR + 1.0;
-        let mut ground = Path::default();
-        let mut strokes = Path::default();
-        for node in (0..self.sheet.geometry.lanes as u8).map(NodeId) {
-            if self.sheet.flow.is_down(self.sheet.run, self.sheet.axis, node, along) {
-                continue;
+    /// Two slanted strokes across each of these lanes.
+    fn slashes(&self, along: f64, nodes: &[NodeId], class: &'static str) -> Piece {
+        let geometry = self.sheet.geometry;
+        piece(class, &|path| {
+            for lane in nodes.iter().map(|node| geometry.lane(*node)) {
+                for by in [-2.0, 2.0] {
+                    let end = |lean: f64, across: f64| self.at(along + (by + lean) / geometry.zoom, lane + across);
+                    path.stroke(end(-2.0, 5.0), end(2.0, -5.0));
+                }
             }
-            let (x, y) = self.at(along, self.lane(node));
-            let slanted = |path: &mut Path, by: f64, reach: f64| {
-                let lean = LEAN * reach / REACH;
-                let ends = [(by - lean, reach), (by + lean, -reach)].map(|(along, across)| {
-                    match self.sheet.geometry.orientation {
-                        Orientation::Right => (x + along, y + across),
-                        Orientation::Down => (x + across, y + along),
-                    }
-                });
-                path.stroke(ends[0], ends[1]);
-            };
-            slanted(&mut ground, 0.0, GROUND);
-            slanted(&mut strokes, -2.5, REACH);
-            slanted(&mut strokes, 2.5, REACH);
-        }
-        vec![Piece { class: "ground", path: ground.text() }, Piece { class: "strokes", path: strokes.text() }]
+        })
     }
+}
 
-    /// The paper's break: a line through all lanes.
-    fn tear(&self, along: f64) -> Piece {
-        let (top, bottom) =
-            (self.sheet.geometry.point(along, 0.0), self.sheet.geometry.point(along, self.sheet.geometry.across));
-        let mut path = Path::default();
-        path.stroke((top.x, top.y), (bottom.x, bottom.y));
-        Piece { class: "tear", path: path.text() }
+/// The class of the middle of a band that spans a whole tile: it has no outline of its own.
+fn fill_class(kind: BandKind) -> &'static str {
+    match kind {
+        BandKind::Value => "value plain",
+        BandKind::Held => "held plain",
+        BandKind::Leader => "leader plain",
+        BandKind::Waiting => "waiting plain",
+        BandKind::FalseBelief => "belief plain",
+        BandKind::Wrong => "wrong plain",
     }
 }

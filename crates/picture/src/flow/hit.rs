@@ -30,7 +30,6 @@ impl Sheet<'_> {
     /// A point on the sheet in the run's own terms.
     pub fn here(&self, point: Point) -> Here {
         let (along, across) = self.geometry.along_across(point);
-        let across = across - self.flow.shift(along);
         let node = self.geometry.nearest_lane(across);
         let at = self.axis.instant(along.clamp(0.0, self.flow.length()));
         Here {
@@ -93,16 +92,13 @@ impl Sheet<'_> {
     }
 
     fn segments(&self, arrow: &Arrow) -> Vec<(Point, Point)> {
-        let at = |along: f64, across: f64| self.geometry.point(along, across + self.flow.shift(along));
-        let start = at(arrow.sent, self.geometry.lane(arrow.sender));
-        arrow.legs.iter().map(|leg| (start, at(leg.at, self.geometry.at_lane(leg.lane)))).collect()
+        arrow.legs.iter().map(|leg| self.segment(arrow, leg)).collect()
     }
 
     fn area_of_mark(&self, mark: &Mark) -> Option<Area> {
         let (from, to) = (mark.from, mark.to.min(self.end()));
-        let shift = self.flow.shift(from);
         let beside = |node: NodeId, near: f64, far: f64, wide: f64| {
-            let lane = self.geometry.lane(node) + shift;
+            let lane = self.geometry.lane(node);
             self.geometry.area(
                 from - wide / self.geometry.zoom,
                 to + wide / self.geometry.zoom,
@@ -115,10 +111,7 @@ impl Sheet<'_> {
                 let points = self.segments(arrow).into_iter().flat_map(|(a, b)| [a, b]);
                 enclosing(points)?
             }
-            Shape::Bar { node, kind } => {
-                let side = super::draw::bar_side(*kind);
-                beside(*node, side * super::draw::BAR_NEAR, side * super::draw::BAR_FAR, 0.0)
-            }
+            Shape::Bar { node, .. } => beside(*node, -self.geometry.band_reach(), self.geometry.band_reach(), 0.0),
             Shape::Durable { node, .. }
             | Shape::Timer { node }
             | Shape::Down { node }
@@ -127,11 +120,18 @@ impl Sheet<'_> {
             | Shape::Intervention { node }
             | Shape::Disconnected { node } => beside(*node, -5.0, 5.0, 5.0),
             Shape::Wall { after, .. } => {
-                let across = self.geometry.at_lane(f64::from(after.0) + 0.5) + shift;
+                let across = self.geometry.at_lane(f64::from(after.0) + 0.5);
                 self.geometry.area(from, to, across - 4.0, across + 4.0)
             }
-            Shape::Break { .. } => self.geometry.area(from - 1.0, from + 1.0, 0.0, self.geometry.across),
-            Shape::Line { .. } | Shape::Gap { .. } | Shape::Repeat { .. } => return None,
+            Shape::Fold { lanes: (low, high), .. } => {
+                self.geometry.area(from, to, self.geometry.lane(*low), self.geometry.lane(*high))
+            }
+            Shape::Break { .. }
+            | Shape::Line { .. }
+            | Shape::Band { .. }
+            | Shape::Outage { .. }
+            | Shape::Gap { .. }
+            | Shape::Repeat { .. } => return None,
         })
     }
 
@@ -140,7 +140,7 @@ impl Sheet<'_> {
         let trace = &self.run.trace;
         let on_lane = |node: NodeId, event: EventIndex| {
             let along = self.axis.px(trace.event(event.min(trace.events.len().saturating_sub(1) as u32)).at);
-            let lane = self.geometry.lane(node) + self.flow.shift(along);
+            let lane = self.geometry.lane(node);
             self.geometry.area(along, along, lane, lane)
         };
         let area = match target {

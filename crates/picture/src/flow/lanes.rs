@@ -44,19 +44,17 @@ impl Area {
     }
 }
 
-/// How far everything after a break stands displaced, in pixels across the lanes.
-pub const BREAK_PX: f64 = 6.0;
-/// How far after its event a break runs through the paper, in pixels along it: half the least distance of neighbours.
-pub const BREAK_AFTER_PX: f64 = 6.0;
-/// The nearest that lanes stand, in pixels.
-pub const LANE_GAP_PX_MIN: f64 = 28.0;
-/// The farthest that lanes stand when time runs to the right.
-pub const LANE_GAP_PX_MAX: f64 = 112.0;
-
-/// The room beside the first and the last lane for bars and labels, in pixels across.
-const MARGIN_BEFORE_RIGHT: f64 = 40.0;
-const MARGIN_AFTER_RIGHT: f64 = 36.0;
-const MARGIN_DOWN: f64 = 22.0;
+#[deprecated = "a violation no longer displaces the lanes"]
+#[doc(hidden)]
+pub const BREAK_PX: f64 = 0.0;
+#[deprecated = "a violation is marked at its event"]
+#[doc(hidden)]
+pub const BREAK_AFTER_PX: f64 = 0.0;
+/// The least distance between lanes when time runs right, and when it runs down, in pixels.
+pub const LANE_GAP_PX_MIN: f64 = 34.0;
+const LANE_GAP_DOWN_PX_MIN: f64 = 46.0;
+/// The greatest distance between lanes when time runs right.
+pub const LANE_GAP_PX_MAX: f64 = 168.0;
 
 /// Where lanes and instants stand. *Along* is the way of time, *across* the way of the lanes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -75,25 +73,17 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    /// Spreads the lanes over a sheet of that many pixels across, leaving room for `breaks` displacements. If the lanes
-    /// would stand too close the sheet grows.
-    pub fn fit(orientation: Orientation, lanes: usize, across: f64, breaks: usize) -> Geometry {
-        let shift = breaks as f64 * BREAK_PX;
-        let (before, after) = match orientation {
-            Orientation::Right => (MARGIN_BEFORE_RIGHT, MARGIN_AFTER_RIGHT + shift),
-            Orientation::Down => (MARGIN_DOWN, MARGIN_DOWN + shift),
+    /// Gives each lane an equal share of so many pixels across. If the lanes would be too close, the sheet grows. The last
+    /// argument is unused.
+    pub fn fit(orientation: Orientation, lanes: usize, across: f64, _breaks: usize) -> Geometry {
+        let (least, most) = match orientation {
+            Orientation::Right => (LANE_GAP_PX_MIN, LANE_GAP_PX_MAX),
+            Orientation::Down => (LANE_GAP_DOWN_PX_MIN, f64::MAX),
         };
-        let gaps = lanes.saturating_sub(1).max(1) as f64;
-        let lane_gap_max = match orientation {
-            Orientation::Right => LANE_GAP_PX_MAX,
-            Orientation::Down => f64::MAX,
-        };
-        let lane_gap = ((across - before - after) / gaps).clamp(LANE_GAP_PX_MIN, lane_gap_max).floor();
-        let needed = before + after + lane_gap * lanes.saturating_sub(1) as f64;
-        // What is left over lies on both sides alike.
-        let first_lane = before + (across - needed).max(0.0) / 2.0;
-        let across = needed.max(across);
-        Geometry { orientation, lanes, origin: 0.0, zoom: 1.0, across, first_lane: first_lane.round(), lane_gap }
+        let lane_gap = ((across - 4.0) / lanes.max(1) as f64).clamp(least, most).floor();
+        let across = across.max(lane_gap * lanes as f64 + 4.0);
+        let first_lane = ((across - lane_gap * lanes.saturating_sub(1) as f64) / 2.0).round();
+        Geometry { orientation, lanes, origin: 0.0, zoom: 1.0, across, first_lane, lane_gap }
     }
 
     /// The same lanes with the axis drawn larger or smaller.

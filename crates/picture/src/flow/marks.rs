@@ -1,5 +1,6 @@
 //! The marks of the message flow as plain data: where each stands along the axis and among the lanes.
 
+use faultline_protocol::card::BandKind;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::show::ConditionKind;
@@ -57,10 +58,16 @@ impl Mark {
 /// What a mark looks like.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
-    /// A piece of a lifeline; double while the node is paused.
+    /// A piece of a lifeline.
     Line { node: NodeId, paused: bool },
-    /// A bar beside the lifeline while a condition lasts.
+    /// A condition that lasts, in a run without a story.
     Bar { node: NodeId, kind: ConditionKind },
+    /// A piece of a band, and whether the band starts and ends on it.
+    Band { node: NodeId, kind: BandKind, opens: bool, closes: bool },
+    /// A piece of the hatching while a node is crashed or paused.
+    Outage { node: NodeId, opens: bool, closes: bool },
+    /// Folded messages between these lanes.
+    Fold { lanes: (NodeId, NodeId), is_lost: bool },
     /// A message, from its send to each of its ends.
     Arrow(Arrow),
     /// Records became durable.
@@ -83,7 +90,7 @@ pub enum Shape {
     Gap { lasting: Span },
     /// The tail that only repeats itself.
     Repeat { period: Span },
-    /// A property breaks: the paper breaks.
+    /// The event that causes a failure.
     Break { event: EventIndex },
 }
 

@@ -4,36 +4,43 @@
 //! marks ([`marks`]), drawn ([`draw`]) and labelled ([`labels`]). So a run of 100,000 events costs what is on screen.
 
 mod arrow;
+mod bands;
 pub mod camera;
-mod crossing;
+pub mod cards;
 pub mod draw;
+mod folds;
+#[doc(hidden)]
 pub mod heads;
 pub mod hit;
 pub mod labels;
 pub mod lanes;
+pub mod layout;
 pub mod marks;
+pub(crate) mod note;
 pub mod pending;
 pub mod place;
 mod places;
 pub mod ruler;
 pub mod sheet;
 mod walls;
+mod wanted;
 mod ways;
 pub mod words;
 
 pub use lanes::{Area, Geometry, Orientation, Point};
+pub use layout::{Layers, Layout};
 pub use marks::{Mark, MarkKind, Shape, Target};
 pub use sheet::Sheet;
 
-use super::axis::{Axis, GAP_PX_MAX};
+use super::axis::{Axis, GAP_PX_MAX, Scale};
 use super::interval::Intervals;
 use super::repeat::Repeat;
 use faultline_check::Verdict;
 use faultline_scenario::run::Run;
 use faultline_sim::sorted::{SortedMap, sort_by};
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind, StretchKind};
-use lanes::{BREAK_AFTER_PX, BREAK_PX};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
+use folds::Fold;
 use marks::struck_kind;
 use walls::Wall;
 
@@ -45,12 +52,11 @@ pub fn broken_at(run: &Run) -> Option<EventIndex> {
     }
 }
 
-/// The place where the paper tears: what the run is asked about breaks.
+/// The event that causes the violation of what the run is asked about.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Break {
-    /// The violating event.
     pub event: EventIndex,
-    /// Where the break runs through the paper, in pixels along the axis.
+    /// In pixels along the axis.
     pub px: f64,
 }
 
@@ -59,15 +65,16 @@ pub struct Break {
 pub struct Flow {
     messages: Intervals,
     stretches: Intervals,
+    bands: Intervals,
+    /// Whether routine messages are folded and disk writes left out.
+    is_summary: bool,
+    folds: Vec<Fold>,
+    has_note: bool,
     walls: Vec<Wall>,
     /// Where what is asked about breaks.
     broken: Option<Break>,
     /// Where each kind of mark first appears: the index of the message, stretch, event or fault.
     first: SortedMap<MarkKind, u32>,
-    /// The first message of each kind.
-    first_of_kind: SortedMap<&'static str, MessageIndex>,
-    /// Whether messages speak of several subjects, so that labels must say which.
-    several_subjects: bool,
     /// What only repeats itself, and is folded.
     repeat: Option<Repeat>,
     length: f64,
@@ -87,23 +94,22 @@ impl Flow {
             let to = stretch.to.map_or(end, |event| trace.event(event).at);
             (trace.event(stretch.from).at, to, index as u32)
         }));
-        let broken = broken_at(run).map(|event| Break { event, px: axis.px(trace.event(event).at) + BREAK_AFTER_PX });
-        let mut first_of_kind = SortedMap::new();
-        for (index, message) in trace.messages.iter().enumerate() {
-            first_of_kind.entry(message.name.kind).or_insert(index as MessageIndex);
-        }
-        let subject = trace.messages.iter().map(|message| message.name.subject).find(|subject| subject.0 > 0);
-        let several_subjects = subject.is_some_and(|first| {
-            trace.messages.iter().any(|message| message.name.subject.0 > 0 && message.name.subject != first)
-        });
+        let story = run.story();
+        let event = story.note.as_ref().filter(|note| note.is_violation).map(|_| story.decisive);
+        let broken = event.map(|event| Break { event, px: axis.px(trace.event(event).at) });
+        let is_summary = story.is_detailed && axis.scale() == Scale::Folded;
         Flow {
             messages,
             stretches,
+            bands: Intervals::over(
+                story.bands.iter().zip(0..).map(|(band, at)| (band.from, band.to.unwrap_or(end), at)),
+            ),
+            is_summary,
+            folds: if is_summary { folds::folds(run, axis) } else { Vec::new() },
+            has_note: story.note.is_some(),
             walls: walls::walls(run, axis),
             broken,
             first: first_appearances(run),
-            first_of_kind,
-            several_subjects,
             repeat: axis.repeat().map(|(repeat, ..)| repeat),
             length: axis.length(),
         }
@@ -114,14 +120,25 @@ impl Flow {
         self.length
     }
 
-    /// Where the paper tears, if it does.
+    /// The violation marker, if the run has one.
     pub fn breaks(&self) -> &[Break] {
         self.broken.as_slice()
     }
 
-    /// How far everything at a place along the axis stands displaced across it, in pixels.
-    pub fn shift(&self, along: f64) -> f64 {
-        if self.broken.is_some_and(|at| at.px <= along) { BREAK_PX } else { 0.0 }
+    #[deprecated = "a violation no longer displaces the lanes"]
+    #[doc(hidden)]
+    pub fn shift(&self, _along: f64) -> f64 {
+        0.0
+    }
+
+    /// How many pixels of a picture lie ahead of the playhead: enough for the note, if there is one.
+    pub fn trail(&self, orientation: Orientation) -> f64 {
+        match (orientation, self.has_note) {
+            (Orientation::Right, true) => 168.0,
+            (Orientation::Right, false) => 128.0,
+            (Orientation::Down, true) => 30.0 + note::height(note::LINES_DOWN_MAX),
+            (Orientation::Down, false) => 48.0,
+        }
     }
 
     /// The kinds of marks in use, for a list of what they mean.
@@ -146,17 +163,7 @@ impl Flow {
     /// Lifelines, bars, walls, gaps and the folded tail in a window, cut at its edges.
     pub fn lasting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = self.lifelines(run, axis, from, to);
-        for index in self.stretches.meeting(axis.instant(from), axis.instant(to)) {
-            let stretch = &run.trace.stretches[index as usize];
-            let (start, end) = self.ends_of(run, axis, index);
-            if let (StretchKind::Condition(condition), true) = (&stretch.what, start < to && end > from) {
-                let shape = Shape::Bar { node: stretch.node, kind: condition.kind };
-                let target = Some(Target::Stretch(index));
-                marks.push(Mark { from: start.max(from), to: end.min(to), target, shape });
-            }
-        }
-        marks.extend(self.walls.iter().filter(|wall| wall.from < to && wall.to > from).map(|wall| wall.mark(from, to)));
-        // What stands in the middle of a gap belongs to the window that the middle lies in: it is drawn over the bars.
+        // A gap or a fold belongs to the window that holds its middle.
         let inside = |from_px: f64, to_px: f64| (from..to).contains(&((from_px + to_px) / 2.0));
         let gaps = axis.gaps(from - GAP_PX_MAX, to).filter(|gap| inside(gap.from_px, gap.to_px));
         marks.extend(gaps.map(|gap| Mark {
@@ -169,6 +176,38 @@ impl Flow {
             let shape = Shape::Repeat { period: repeat.period };
             marks.push(Mark { from: px, to: end, target: None, shape });
         }
+        for fold in self.folds.iter().filter(|fold| inside(fold.from, fold.to)) {
+            let (target, shape) =
+                (Target::Message(fold.message), Shape::Fold { lanes: fold.lanes, is_lost: fold.is_lost });
+            marks.push(Mark { from: fold.from, to: fold.to, target: Some(target), shape });
+        }
+        marks.extend(self.stretch_marks(run, axis, from, to));
+        marks.extend(self.band_marks(run, axis, from, to));
+        marks.extend(self.walls.iter().filter(|wall| wall.from < to && wall.to > from).map(|wall| wall.mark(from, to)));
+        marks
+    }
+
+    /// Outages in a window, and the conditions of a run without a story.
+    fn stretch_marks(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+        let mut marks = Vec::new();
+        for index in self.stretches.meeting(axis.instant(from), axis.instant(to)) {
+            let stretch = &run.trace.stretches[index as usize];
+            let (node, (start, end)) = (stretch.node, self.ends_of(run, axis, index));
+            let (target, shape) = match (&stretch.what, run.trace.event(stretch.from).kind) {
+                _ if start >= to || end <= from => continue,
+                (StretchKind::Condition(_), _) if run.story().is_detailed => continue,
+                (StretchKind::Condition(it), _) => (Some(Target::Stretch(index)), Shape::Bar { node, kind: it.kind }),
+                (what, cause) => {
+                    // A crash has its own mark.
+                    let fault = match cause {
+                        StepKind::Strike(fault) if *what == StretchKind::Paused => Some(Target::Fault(fault)),
+                        _ => None,
+                    };
+                    (fault, Shape::Outage { node, opens: start >= from, closes: end <= to })
+                }
+            };
+            marks.push(Mark { from: start.max(from), to: end.min(to), target, shape });
+        }
         marks
     }
 
@@ -179,7 +218,7 @@ impl Flow {
         (px(stretch.from), stretch.to.map_or(f64::INFINITY, px))
     }
 
-    /// Each node's line in a window: gone while it is down, double while it is paused.
+    /// Each node's line in a window: it is absent while the node is down.
     pub(super) fn lifelines(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut interrupted: Vec<(NodeId, f64, f64, bool)> = self
             .stretches
@@ -247,11 +286,13 @@ impl Flow {
             let node = step.node;
             let (at, here) = (axis.px(step.at), Target::Event { node, event: event as EventIndex });
             match step.kind {
-                StepKind::Durable(record) => {
+                StepKind::Durable(record) if !self.is_summary => {
                     let tone = trace.local(record).payload.tone();
                     add(at, Some(here), Shape::Durable { node, tone });
                 }
-                StepKind::Fire(_) => add(at, Some(here), Shape::Timer { node }),
+                StepKind::Fire(_) if !self.is_summary || has_visible_effect(run, axis, event as EventIndex) => {
+                    add(at, Some(here), Shape::Timer { node });
+                }
                 StepKind::Disconnected(_) => add(at, Some(here), Shape::Disconnected { node }),
                 StepKind::Strike(fault) => {
                     let shape = match run.scenario.faults.get(usize::from(fault)).and_then(struck_kind) {
@@ -266,12 +307,25 @@ impl Flow {
                 _ => {}
             }
         }
-        if let Some(at) = self.broken {
-            let node = trace.event(at.event).node;
-            add(at.px, Some(Target::Event { node, event: at.event }), Shape::Break { event: at.event });
+        let story = run.story();
+        for expiry in story.expiries.iter().filter(|expiry| (first..=last).contains(&expiry.at)) {
+            add(axis.px(expiry.at), None, Shape::Timer { node: expiry.node });
+        }
+        if let Some(note) = &story.note {
+            let event = story.decisive;
+            add(axis.px(trace.event(event).at), Some(Target::Event { node: note.node, event }), Shape::Break { event });
         }
         marks
     }
+}
+
+/// Whether a timer that fires at an event sends a message that is drawn, or changes a card at a station of the axis.
+fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
+    let (story, steps) = (run.story(), run.trace.steps_of(event));
+    let at = steps[0].at;
+    let sends = steps.iter().any(|step| matches!(step.kind, StepKind::Send(message) if !story.is_folded(message)));
+    let changes = || !story.changes_between(event.checked_sub(1), event).is_empty() && axis.nearest(axis.px(at)) == at;
+    at > Instant::START && (sends || changes())
 }
 
 fn is_intervention(run: &Run, fault: u16) -> bool {

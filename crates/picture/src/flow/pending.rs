@@ -19,8 +19,8 @@ pub fn pending(sheet: &Sheet, event: EventIndex, numbered: &[(usize, MessageInde
         let message = trace.message(*index);
         let sent = sheet.axis.px(trace.steps[message.sent as usize].at);
         let along = pen + (FIRST_PX + NEXT_PX * f64::from(place)) / geometry.zoom;
-        let from = geometry.point(sent, geometry.lane(message.name.from) + sheet.flow.shift(sent));
-        let to = geometry.point(along, geometry.lane(message.name.to) + sheet.flow.shift(pen));
+        let from = geometry.point(sent, geometry.lane(message.name.from));
+        let to = geometry.point(along, geometry.lane(message.name.to));
         let mut way = Path::default();
         way.stroke((from.x, from.y), (to.x, to.y));
         text += &format!(

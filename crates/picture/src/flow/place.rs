@@ -1,16 +1,16 @@
 //! Finds room for labels: the same input always gives the same places. Each label has a list of places that it could
 //! take, the best first; it takes the one that costs least among those that overlap no other label and leave no edge.
 
-use super::draw::{BAR_FAR, BAR_NEAR, bar_side};
 use super::labels::{Label, Page};
 use super::lanes::{Area, Orientation, Point};
-use super::marks::{Mark, MarkKind, Shape, Target};
+use super::marks::{Mark, Shape, Target};
+use super::note;
 use super::places::places;
 use super::sheet::Sheet;
+use super::wanted::Priority;
 use crate::letters;
-use faultline_sim::sorted::{SortedSet, sort_by, sort_by_key};
-use faultline_sim::trace::{EventIndex, NodeId};
-use faultline_text::Language;
+use faultline_sim::sorted::{sort_by, sort_by_key};
+use faultline_sim::trace::EventIndex;
 use std::vec::IntoIter;
 
 /// Which point of a text its position is.
@@ -21,31 +21,23 @@ pub enum Anchor {
     End,
 }
 
-/// Towards which lanes the arrows of a fan go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Toward {
-    Before,
-    After,
-    Both,
-}
-
-/// What a label stands beside.
+/// What a label belongs to.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Spot {
-    /// The sending end of arrows that go `slope` pixels along for each pixel across.
-    Send { toward: Toward, slope: f64 },
-    /// A bar on that side of its lifeline; the label may slide along it.
-    Bar { side: f64, until: f64 },
+    /// An arrow or a fold; the label sits on it.
+    Line {
+        start: Point,
+        end: Point,
+    },
     /// A small mark on a lifeline.
     Point,
-    /// The cross of a lost message.
-    Lost,
-    /// A wall; the label may slide along it.
-    Wall { until: f64 },
-    /// The break, at an edge of the paper.
-    Break,
-    /// The folded tail, in its middle.
-    Tail { until: f64 },
+    /// An outage or a wall; the label may slide along it.
+    Stretch {
+        until: f64,
+    },
+    /// A small mark between lanes.
+    Beside,
+    Note,
 }
 
 /// A label that a page would like to have.
@@ -54,39 +46,39 @@ pub(super) struct Wanted {
     pub event: EventIndex,
     pub target: Option<Target>,
     pub along: f64,
-    /// Across, before any displacement.
     pub across: f64,
     pub spot: Spot,
     /// What it may say, the longest first.
     pub texts: Vec<String>,
     pub class: &'static str,
-    /// The lowest is placed first.
-    pub priority: u8,
-    /// The kind of mark whose word it is, if several marks would do: the first that finds room carries it.
-    pub word_of: Option<MarkKind>,
+    pub priority: Priority,
 }
 
-/// What it costs to stand over an arrow, a bar or small mark, a lifeline; and to take the next place of the list.
-const OVER_ARROW: f64 = 5.0;
-const OVER_MARK: f64 = 7.0;
-const OVER_LANE_RIGHT: f64 = 6.0;
-const OVER_LANE_DOWN: f64 = 3.0;
-const NEXT: f64 = 1.0;
-/// On the other side of the break it would seem to speak of something else.
-const ACROSS_BREAK: f64 = 12.0;
-/// A longer text must not cost more than this; otherwise the shorter one is tried.
-const LONG_COST_MAX: f64 = 8.0;
-/// From a lifeline to a label beside it, and beyond a bar.
-pub(super) const NEAR: f64 = 4.0;
-pub(super) const BEYOND_BAR: f64 = BAR_FAR + 2.0;
+/// What it costs a label to cover an arrow, an arrowhead or a small mark, a band, and a lifeline.
+const OVER_ARROW: f64 = 2.0;
+const OVER_MARK: f64 = 9.0;
+const OVER_BAND_RIGHT: f64 = 40.0;
+const OVER_BAND_DOWN: f64 = 1.0;
+const OVER_LANE: f64 = 1.5;
+/// What it costs to use a shorter text, and the most that a label may cost.
+const SHORTER: f64 = 7.0;
+const COST_MAX: f64 = 36.0;
+
+pub(super) const LABEL_HEIGHT_PX: f64 = 18.0;
+const LABEL_FONT_PX: f64 = 12.0;
+
+/// The width of a label with its padding.
+pub(super) fn label_width(text: &str, class: &str) -> f64 {
+    let is_regular = matches!(class, "label request" | "label reply" | "label decision" | "label elapsed");
+    letters::width(text) * LABEL_FONT_PX / letters::LABEL_PX * if is_regular { 1.0 } else { letters::BOLD } + 7.0
+}
 
 /// A page whose labels are being placed: so many of them take long that it is done in pieces.
 pub struct Placing {
-    /// Priority first, then time; the order of gathering settles the rest.
+    /// By priority, then by distance from the decisive event.
     wanted: IntoIter<Wanted>,
     room: Room,
     page: Page,
-    said: SortedSet<MarkKind>,
 }
 
 impl Placing {
@@ -96,20 +88,17 @@ impl Placing {
         mut wanted: Vec<Wanted>,
         obstacles: impl Iterator<Item = &'m Mark>,
     ) -> Placing {
-        sort_by(&mut wanted, |a, b| a.priority.cmp(&b.priority).then(a.along.total_cmp(&b.along)));
+        let distance = |wanted: &Wanted| wanted.event.abs_diff(sheet.run.story().decisive);
+        sort_by(&mut wanted, |a, b| a.priority.cmp(&b.priority).then(distance(a).cmp(&distance(b))));
         let room = Room::new(sheet, ends, obstacles);
-        Placing { wanted: wanted.into_iter(), room, page: Page::default(), said: SortedSet::new() }
+        Placing { wanted: wanted.into_iter(), room, page: Page::default() }
     }
 
     /// Finds room for so many more labels on the sheet that they were gathered from; says whether others are left.
     pub fn go_on(&mut self, sheet: &Sheet, count: usize) -> bool {
         for wanted in self.wanted.by_ref().take(count) {
-            if wanted.word_of.is_some_and(|kind| self.said.contains(&kind)) {
-                continue;
-            }
             match self.room.best(sheet, &wanted, true) {
                 Some(label) => {
-                    self.said.extend(wanted.word_of);
                     self.room.take(sheet, label.area);
                     self.page.placed.push(label);
                 }
@@ -128,10 +117,6 @@ impl Placing {
     }
 }
 
-/// The only labels in bold letters, and how much wider these are.
-const BOLD_CLASS: &str = "label violation";
-const BOLD_WIDER: f64 = 1.12;
-
 /// How long a stretch of the axis shares one entry of the index over obstacles, in pixels.
 const BUCKET_PX: f64 = 96.0;
 
@@ -146,7 +131,8 @@ struct Room {
 #[derive(Default)]
 struct Bucket {
     arrows: Vec<Standing<(Point, Point)>>,
-    marks: Vec<Standing<Area>>,
+    /// Each with what it costs to cover it.
+    marks: Vec<Standing<(Area, f64)>>,
     labels: Vec<Area>,
 }
 
@@ -179,52 +165,51 @@ impl Room {
 
     fn add(&mut self, sheet: &Sheet, mark: &Mark) {
         let geometry = sheet.geometry;
-        let point = |along: f64, across: f64| geometry.point(along, across + sheet.flow.shift(along));
-        let beside = |room: &mut Room, node: NodeId, from: f64, to: f64, near: f64, far: f64| {
-            let shift = sheet.flow.shift(from);
-            let lane = geometry.lane(node) + shift;
-            room.add_area(sheet, geometry.area(from, to, lane + near, lane + far));
-        };
+        let around = |Point { x, y }: Point, by: f64| Area { x: x - by, y: y - by, width: 2.0 * by, height: 2.0 * by };
+        // Covering the future costs little: it is only drawn faintly in the resting frame.
+        let resting = sheet.axis.px(sheet.run.trace.event(sheet.run.story().decisive).at);
         match &mark.shape {
             Shape::Arrow(arrow) => {
                 for leg in &arrow.legs {
-                    let start = point(arrow.sent, geometry.lane(arrow.sender));
-                    let end = point(leg.at, geometry.at_lane(leg.lane));
+                    let (start, end) = sheet.segment(arrow, leg);
                     let buckets = self.buckets_of(arrow.sent, leg.at);
-                    let arrow = Standing { shape: (start, end), first_bucket: *buckets.start() };
+                    let line = Standing { shape: (start, end), first_bucket: *buckets.start() };
                     for bucket in &mut self.buckets[buckets] {
-                        bucket.arrows.push(arrow);
+                        bucket.arrows.push(line);
+                    }
+                    if arrow.sent < resting && sheet.run.story().is_detailed {
+                        self.add_area(sheet, around(end, 4.0), OVER_MARK);
                     }
                 }
             }
-            Shape::Bar { node, kind } => {
-                let side = bar_side(*kind);
-                beside(self, *node, mark.from, mark.to.min(sheet.end()), side * BAR_NEAR, side * BAR_FAR);
-            }
-            Shape::Durable { node, .. } => {
-                let by = 3.0 / geometry.zoom;
-                beside(self, *node, mark.from - by, mark.to + by, -3.0, 3.0);
+            Shape::Band { node, .. } | Shape::Bar { node, .. } => {
+                let (lane, reach) = (geometry.lane(*node), geometry.band_reach());
+                let cost = match geometry.orientation {
+                    Orientation::Right if mark.from <= resting && geometry.lane_gap >= 42.0 => OVER_BAND_RIGHT,
+                    Orientation::Right => OVER_MARK,
+                    Orientation::Down => OVER_BAND_DOWN,
+                };
+                self.add_area(sheet, geometry.area(mark.from, mark.to, lane - reach, lane + reach), cost);
             }
             Shape::Timer { node }
             | Shape::Down { node }
             | Shape::Restart { node }
             | Shape::Clock { node }
-            | Shape::Intervention { node }
-            | Shape::Disconnected { node } => {
-                let by = 5.0 / geometry.zoom;
-                beside(self, *node, mark.from - by, mark.to + by, -5.0, 5.0);
+            | Shape::Intervention { node } => {
+                self.add_area(sheet, around(geometry.point(mark.from, geometry.lane(*node)), 5.0), OVER_MARK);
             }
             Shape::Break { .. } => {
-                self.add_area(sheet, geometry.area(mark.from - 1.0, mark.from + 1.0, 0.0, geometry.across));
+                let lane = sheet.run.story().note.as_ref().map_or(0.0, |note| geometry.lane(note.node));
+                self.add_area(sheet, around(geometry.point(mark.from, lane), 7.0), COST_MAX);
             }
-            Shape::Line { .. } | Shape::Wall { .. } | Shape::Gap { .. } | Shape::Repeat { .. } => {}
+            _ => {}
         }
     }
 
-    fn add_area(&mut self, sheet: &Sheet, area: Area) {
+    fn add_area(&mut self, sheet: &Sheet, area: Area, cost: f64) {
         let (from, to) = sheet.geometry.along_of(&area);
         let buckets = self.buckets_of(from, to);
-        let mark = Standing { shape: area, first_bucket: *buckets.start() };
+        let mark = Standing { shape: (area, cost), first_bucket: *buckets.start() };
         for bucket in &mut self.buckets[buckets] {
             bucket.marks.push(mark);
         }
@@ -240,39 +225,29 @@ impl Room {
 
     /// The label at the best of its places; none if all would overlap a label (when that matters) or leave the page.
     fn best(&self, sheet: &Sheet, wanted: &Wanted, among_labels: bool) -> Option<Label> {
-        let height = match sheet.language {
-            Language::English => letters::LATIN_HEIGHT_PX,
-            Language::SimplifiedChinese => letters::HAN_HEIGHT_PX,
-        };
-        for (tried, text) in wanted.texts.iter().enumerate() {
-            let width = letters::width(text) * if wanted.class == BOLD_CLASS { BOLD_WIDER } else { 1.0 };
-            let places = places(sheet, wanted, width, height);
-            let mut best: Option<(f64, Area, Anchor)> = None;
-            for (index, (area, anchor)) in places.into_iter().enumerate() {
-                let (from, to) = sheet.geometry.along_of(&area);
-                let is_apart = sheet.flow.shift((from + to) / 2.0) != sheet.flow.shift(wanted.along);
-                let away = if is_apart { ACROSS_BREAK } else { 0.0 };
-                let (least, limit) =
-                    (index as f64 * NEXT + away, best.as_ref().map_or(f64::INFINITY, |(cost, ..)| *cost));
-                if least >= limit {
-                    continue;
-                }
-                if self.is_free(sheet, &area, among_labels) {
+        let is_note = wanted.spot == Spot::Note;
+        let is_vital = wanted.priority <= Priority::Fault;
+        let (mut limit, mut best) = (if is_vital { f64::INFINITY } else { COST_MAX }, None);
+        for (rank, text) in wanted.texts.iter().enumerate() {
+            let (width, height) =
+                if is_note { note::size(text) } else { (label_width(text, wanted.class), LABEL_HEIGHT_PX) };
+            for (area, distance) in places(sheet, wanted, width, height) {
+                let least = distance + SHORTER * rank as f64;
+                if least < limit && self.is_free(sheet, &area, among_labels) {
                     let cost = least + self.cost(sheet, &area, limit - least);
-                    best = if cost < limit { Some((cost, area, anchor)) } else { best };
+                    if cost < limit {
+                        (limit, best) = (cost, Some((text, area)));
+                    }
                 }
             }
-            let last = tried + 1 == wanted.texts.len();
-            // What broke is said in full, even across the lanes.
-            let crosses = matches!(wanted.spot, Spot::Break);
-            if let Some((cost, area, anchor)) = best
-                && (last || crosses || cost <= LONG_COST_MAX)
-            {
-                let (text, class) = (text.clone(), wanted.class);
-                return Some(Label { event: wanted.event, target: wanted.target, text, class, area, anchor });
+            // A note is only shortened if it does not fit at all.
+            if is_note && best.is_some() {
+                break;
             }
         }
-        None
+        let ((text, area), &Wanted { event, target, class, .. }) = (best?, wanted);
+        let points_at = is_note.then(|| sheet.geometry.point(wanted.along, wanted.across));
+        Some(Label { event, target, text: text.clone(), class, area, anchor: Anchor::Middle, points_at })
     }
 
     fn is_free(&self, sheet: &Sheet, area: &Area, among_labels: bool) -> bool {
@@ -292,28 +267,24 @@ impl Room {
     fn cost(&self, sheet: &Sheet, area: &Area, limit: f64) -> f64 {
         let geometry = sheet.geometry;
         let (from, to) = sheet.geometry.along_of(area);
-        let shift = sheet.flow.shift(from);
         let (low, high) = match geometry.orientation {
             Orientation::Right => (area.y, area.y + area.height),
             Orientation::Down => (area.x, area.x + area.width),
         };
         let lanes = (0..geometry.lanes)
-            .map(|lane| geometry.at_lane(lane as f64) + shift)
+            .map(|lane| geometry.at_lane(lane as f64))
             .filter(|lane| *lane > low && *lane < high)
             .count() as f64;
-        let over_lane = match geometry.orientation {
-            Orientation::Right => OVER_LANE_RIGHT,
-            Orientation::Down => OVER_LANE_DOWN,
-        };
-        let mut cost = lanes * over_lane;
+        let mut cost = lanes * OVER_LANE;
         let buckets = self.buckets_of(from, to);
         let first = *buckets.start();
         for (index, bucket) in buckets.clone().zip(&self.buckets[buckets]) {
             // What stands in several buckets counts in the first of them that the area meets.
-            let marks = bucket.marks.iter().filter(|one| one.shape.meets(area) && one.first_bucket.max(first) == index);
+            let marks =
+                bucket.marks.iter().filter(|one| one.shape.0.meets(area) && one.first_bucket.max(first) == index);
             let arrows =
                 bucket.arrows.iter().filter(|one| crosses(one.shape, area) && one.first_bucket.max(first) == index);
-            for over in marks.map(|_| OVER_MARK).chain(arrows.map(|_| OVER_ARROW)) {
+            for over in marks.map(|one| one.shape.1).chain(arrows.map(|_| OVER_ARROW)) {
                 if cost >= limit {
                     return cost;
                 }

@@ -1,171 +1,87 @@
-//! Where a label could stand beside what it speaks of, whichever way time runs.
+//! The candidate positions of a label, whichever way time runs.
 
 use super::lanes::{Area, Orientation, Point};
-use super::place::{Anchor, BEYOND_BAR, NEAR, Spot, Toward, Wanted};
+use super::place::{Spot, Wanted};
 use super::sheet::Sheet;
 
-/// A label that is wider than this is a sentence.
-const WORD_PX_MAX: f64 = 100.0;
+/// Where along an arrow its label may sit, the best first.
+const FRACTIONS: [f64; 9] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82, 0.11, 0.89];
 
-/// The places that a label could take, the best first.
-pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) -> Vec<(Area, Anchor)> {
+/// The areas that a label of this size could take, each with what it costs to be so far from the best one.
+pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) -> Vec<(Area, f64)> {
     let geometry = sheet.geometry;
-    let Point { x, y } = geometry.point(wanted.along, wanted.across + sheet.flow.shift(wanted.along));
-    let area = |x: f64, y: f64| Area { x, y, width, height };
-    // Beside a point: to the right of it, to its left, above and below it; `by` is the distance kept.
-    let right = |by: f64, down: f64| (area(x + by, y - height / 2.0 + down), Anchor::Start);
-    let left = |by: f64, down: f64| (area(x - by - width, y - height / 2.0 + down), Anchor::End);
-    let above = |by: f64| (area(x - 3.0, y - by - height), Anchor::Start);
-    let below = |by: f64| (area(x - 3.0, y + by), Anchor::Start);
-    let above_back = |by: f64| (area(x + 3.0 - width, y - by - height), Anchor::End);
-    let below_back = |by: f64| (area(x + 3.0 - width, y + by), Anchor::End);
-    let above_middle = |by: f64| (area(x - width / 2.0, y - by - height), Anchor::Middle);
-    let below_middle = |by: f64| (area(x - width / 2.0, y + by), Anchor::Middle);
-    let slides = |until: f64| {
-        let extent = if geometry.orientation == Orientation::Right { width } else { height };
-        [0.0, 24.0, 48.0, 96.0, 160.0, 240.0, 400.0]
-            .into_iter()
-            .filter(move |by| *by == 0.0 || wanted.along + (by + extent) / geometry.zoom <= until.min(sheet.end()))
+    let is_down = geometry.orientation == Orientation::Down;
+    let origin = geometry.point(wanted.along, wanted.across);
+    let (half, mut places) = (width / 2.0, Vec::new());
+    let mut add = |x: f64, y: f64, cost: f64| {
+        // A phone's outer lanes lie close to its edges.
+        let left = if is_down { (x - half).min(geometry.across - width - 1.0).max(1.0) } else { x - half };
+        places.push((Area { x: left, y: y - height / 2.0, width, height }, cost));
     };
-    match (wanted.spot, geometry.orientation) {
-        (Spot::Send { toward, slope }, Orientation::Right) => {
-            // Between the lifeline and the arrow that slants away from it.
-            let wedge = |side: f64| {
-                let by = slope * geometry.zoom * (height + 6.0) + 6.0;
-                (area(x + by, if side > 0.0 { y + 3.0 } else { y - 3.0 - height }), Anchor::Start)
-            };
-            let (mut first, mut second) = (
-                vec![
-                    above(NEAR),
-                    above(BEYOND_BAR),
-                    above_back(NEAR),
-                    above_back(BEYOND_BAR),
-                    above(BEYOND_BAR + height),
-                ],
-                vec![
-                    below(NEAR),
-                    below(BEYOND_BAR),
-                    below_back(NEAR),
-                    below_back(BEYOND_BAR),
-                    below(BEYOND_BAR + height),
-                ],
-            );
-            match toward {
-                Toward::After => second.insert(0, wedge(1.0)),
-                Toward::Before => {
-                    first.insert(0, wedge(-1.0));
-                    std::mem::swap(&mut first, &mut second);
-                }
-                Toward::Both => {}
-            }
-            first.extend(second);
-            first
-        }
-        (Spot::Send { toward, .. }, Orientation::Down) => {
-            let upper = -height / 2.0 + 2.0;
-            let (mut first, second) = (
-                vec![right(NEAR, upper), right(BEYOND_BAR, upper), right(NEAR, upper - height), right(BEYOND_BAR, 0.0)],
-                vec![
-                    left(NEAR, upper),
-                    left(BEYOND_BAR, upper),
-                    left(NEAR, 0.0),
-                    left(BEYOND_BAR, 0.0),
-                    left(NEAR, upper - height),
-                ],
-            );
-            if toward == Toward::Before {
-                let mut mirrored = vec![left(NEAR, upper), left(BEYOND_BAR, upper), left(NEAR, upper - height)];
-                mirrored.extend([
-                    right(NEAR, upper),
-                    right(BEYOND_BAR, upper),
-                    right(NEAR, 0.0),
-                    right(BEYOND_BAR, 0.0),
-                ]);
-                mirrored.extend([right(NEAR, height / 2.0), left(NEAR, height / 2.0)]);
-                return mirrored;
-            }
-            first.extend(second);
-            first.extend([left(NEAR, height / 2.0), right(NEAR, height / 2.0)]);
-            first
-        }
-        (Spot::Bar { side, until }, Orientation::Right) => slides(until)
-            .map(|by| {
-                let y = if side > 0.0 { y + BEYOND_BAR } else { y - BEYOND_BAR - height };
-                (area(x + by, y), Anchor::Start)
-            })
-            .collect(),
-        (Spot::Bar { side, until }, Orientation::Down) => slides(until)
-            .map(|by| match side > 0.0 {
-                true => (area(x + BEYOND_BAR, y + by), Anchor::Start),
-                false => (area(x - BEYOND_BAR - width, y + by), Anchor::End),
-            })
-            .collect(),
-        (Spot::Point, Orientation::Right) => vec![
-            above(7.0),
-            below(7.0),
-            above(BEYOND_BAR),
-            below(BEYOND_BAR),
-            above_back(7.0),
-            below_back(7.0),
-            above_back(BEYOND_BAR),
-            below_back(BEYOND_BAR),
-            above(BEYOND_BAR + height),
-            below(BEYOND_BAR + height),
-        ],
-        (Spot::Point, Orientation::Down) => {
-            let mut places = Vec::new();
-            for down in [0.0, height / 2.0 + 3.0, -height / 2.0 - 3.0] {
-                places.extend([right(9.0, down), left(9.0, down), right(BEYOND_BAR, down), left(BEYOND_BAR, down)]);
-            }
-            places
-        }
-        (Spot::Lost, _) => vec![
-            right(9.0, 0.0),
-            above_middle(7.0),
-            below_middle(7.0),
-            left(9.0, 0.0),
-            right(9.0, height),
-            right(9.0, -height),
-            left(9.0, height),
-            left(9.0, -height),
-        ],
-        (Spot::Wall { until }, Orientation::Right) => slides(until)
-            .flat_map(|by| [area(x + 5.0 + by, y - 3.0 - height), area(x + 5.0 + by, y + 3.0)])
-            .map(|area| (area, Anchor::Start))
-            .collect(),
-        (Spot::Wall { until }, Orientation::Down) => slides(until)
-            .flat_map(|by| {
-                [(area(x + 5.0, y + 5.0 + by), Anchor::Start), (area(x - 5.0 - width, y + 5.0 + by), Anchor::End)]
-            })
-            .collect(),
-        (Spot::Tail { until }, _) => {
-            let middle = geometry.along_px(until - wanted.along) / 2.0;
-            let by = [0.0, -height, height, -2.0 * height, 2.0 * height];
-            by.map(|by| (area(x - width / 2.0, y + middle - height / 2.0 + by), Anchor::Middle)).to_vec()
-        }
-        (Spot::Break, Orientation::Right) => {
-            let bottom = geometry.across - height - 1.0;
-            // A sentence goes before the tear where there is paper for it: less is in view ahead of the pen than behind it.
-            let goes_before = width > WORD_PX_MAX && wanted.along * geometry.zoom > width;
-            let sides = [(x + 6.0, Anchor::Start), (x - 6.0 - width, Anchor::End)];
-            let mut places = Vec::new();
-            for y in [1.0, bottom] {
-                for (x, anchor) in &sides[usize::from(goes_before)..] {
-                    places.push((area(*x, y), *anchor));
+    let Point { x, y } = origin;
+    match wanted.spot {
+        Spot::Line { start, end } => {
+            let is_too_wide = is_down && width > (end.x - start.x).abs() + 28.0;
+            for (rank, fraction) in FRACTIONS.into_iter().enumerate() {
+                let (x, y) = (start.x + (end.x - start.x) * fraction, start.y + (end.y - start.y) * fraction);
+                let cost = 0.3 * rank as f64 + if is_too_wide { 5.0 } else { 0.0 };
+                add(x, y, cost);
+                for side in [1.0, -1.0] {
+                    if is_down {
+                        add(x, y - side * 11.0, cost + 2.0);
+                    } else {
+                        add(x + side * (half - 12.0).max(0.0), y, cost + 1.5);
+                    }
                 }
             }
-            places
         }
-        (Spot::Break, Orientation::Down) => {
-            let end = geometry.across - width - 2.0;
-            vec![
-                (area(end, y + 4.0), Anchor::End),
-                (area(end, y - 4.0 - height), Anchor::End),
-                (area(2.0, y + 4.0), Anchor::Start),
-                (area(2.0, y - 4.0 - height), Anchor::Start),
-                (area(end, y + 4.0 + height), Anchor::End),
-                (area(2.0, y + 4.0 + height), Anchor::Start),
-            ]
+        Spot::Point if is_down => {
+            for (rank, by) in [0.0, -14.0, 14.0].into_iter().enumerate() {
+                add(x + half + 10.0, y + by, rank as f64);
+                add(x - half - 10.0, y + by, rank as f64 + 0.5);
+            }
+        }
+        Spot::Point => {
+            let clear = geometry.band_reach() + height / 2.0 + 2.0;
+            for (rank, by) in [clear, -clear, clear + height + 1.0, -clear - height - 1.0].into_iter().enumerate() {
+                for (aside, cost) in [(0.0, 0.0), (half - 8.0, 0.5), (8.0 - half, 1.0)] {
+                    add(x + aside, y - by, rank as f64 + cost);
+                }
+            }
+        }
+        Spot::Stretch { until } => {
+            let room = geometry.along_px(until.min(sheet.end()) - wanted.along);
+            let clear = geometry.band_reach() + height / 2.0 + 2.0;
+            for by in [0.0, 20.0, 44.0, 80.0, 140.0].into_iter().filter(|by| *by == 0.0 || *by < room) {
+                if is_down {
+                    add(x, y + by + 17.0, by / 20.0);
+                } else {
+                    for (aside, cost) in [(0.0, -5.0), (-clear, 0.5), (clear, 1.0)] {
+                        add(x + by + half + 8.0, y + aside, by / 20.0 + cost);
+                    }
+                }
+            }
+        }
+        Spot::Beside => {
+            for (rank, (aside, down)) in [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0)].into_iter().enumerate() {
+                add(x + aside * (half + 8.0), y + down * (height / 2.0 + 7.0), rank as f64);
+            }
+        }
+        Spot::Note if is_down => add(x, y + 26.0 + height / 2.0, 0.0),
+        Spot::Note => {
+            let right = x + sheet.trail() - 14.0;
+            let rows = ((geometry.across - height - 4.0) / 8.0).max(0.0) as u32;
+            for column in 0..8 {
+                for row in 0..=rows {
+                    let (left, top) = (right - width - 36.0 * f64::from(column), 2.0 + 8.0 * f64::from(row));
+                    let (dx, dy) = (x - x.clamp(left, left + width), y - y.clamp(top, top + height));
+                    let distance = dx.hypot(dy);
+                    if distance >= 15.0 {
+                        add(left + half, top + height / 2.0, distance * 0.07 + f64::from(column) * 0.3);
+                    }
+                }
+            }
         }
     }
+    places
 }

@@ -1,15 +1,22 @@
-//! The ruler along the axis: what time it is, and how long the gaps are that the axis cuts short.
+//! The ruler above the lanes, and the playhead with its time. Where time runs down there is no ruler.
 
+use super::lanes::{Area, Geometry, Orientation};
 use super::sheet::Sheet;
 use super::words::repeats;
 use crate::letters;
+use crate::path::Path;
+use crate::svg::{self, Style};
+use faultline_scenario::words::instant;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
-use faultline_text::Language;
 
-/// How wide the ruler is across the axis: beneath the lanes when time runs right, beside them when it runs down.
-pub const RULER_RIGHT_PX: f64 = 24.0;
-pub const RULER_DOWN_PX: f64 = 64.0;
+/// The height of the ruler.
+pub const RULER_RIGHT_PX: f64 = 26.0;
+#[deprecated = "there is no ruler where time runs down"]
+#[doc(hidden)]
+pub const RULER_DOWN_PX: f64 = 0.0;
+/// How much of the ruler the playhead's time covers on either side.
+const PLAYHEAD_REACH_PX: f64 = 40.0;
 
 /// So far before a page an instant is looked for that its first one may read like, in pixels along the axis.
 const EDGE_PX: f64 = 200.0;
@@ -21,7 +28,7 @@ pub struct Tick {
     pub along: f64,
     /// How much of the axis its box takes, in pixels along it.
     pub extent: f64,
-    /// Where its stroke stands; a gap's word stands between two strokes and has none.
+    /// Where its stroke stands; none for the period of a folded tail.
     pub stroke: Option<f64>,
     pub text: String,
 }
@@ -32,34 +39,33 @@ impl Tick {
         self.along - self.extent / 2.0 >= from && self.along + self.extent / 2.0 <= to
     }
 
+    /// Whether it is whole in a window and clear of the playhead's time.
+    pub fn is_visible(&self, (from, to): (f64, f64), playhead: f64, zoom: f64) -> bool {
+        self.fits(from, to) && (self.along - playhead).abs() > self.extent / 2.0 + PLAYHEAD_REACH_PX / zoom
+    }
+
     fn meets(&self, other: &Tick) -> bool {
-        let room = (self.extent + other.extent) / 2.0 + 8.0;
+        let room = (self.extent + other.extent) * 0.75 + 8.0;
         (self.along - other.along).abs() < room
     }
 }
 
-/// The words of a page: every gap's duration, then instants from the left where there is room.
+/// The ticks of a page: instants from the left, where there is room.
 pub(super) fn page(sheet: &Sheet, page: usize) -> Vec<Tick> {
     let (from, to) = sheet.page_ends(page);
-    let tick = |along: f64, stroke: Option<f64>, text: String| {
-        let extent = match (sheet.geometry.orientation, sheet.language) {
-            (super::Orientation::Right, _) => letters::width(&text),
-            (super::Orientation::Down, Language::English) => letters::LATIN_HEIGHT_PX,
-            (super::Orientation::Down, Language::SimplifiedChinese) => letters::HAN_HEIGHT_PX,
-        };
-        Tick { along, extent: extent / sheet.geometry.zoom, stroke, text }
+    if sheet.geometry.orientation == Orientation::Down {
+        return Vec::new();
+    }
+    let tick = |along: f64, stroke: Option<f64>, text: String| Tick {
+        along,
+        extent: letters::width(&text) / sheet.geometry.zoom,
+        stroke,
+        text,
     };
     let inside = |tick: &Tick| tick.fits(from, to);
     let mut ticks: Vec<Tick> = Vec::new();
     if let Some((repeat, px, end)) = sheet.axis.repeat() {
-        // Too long for the narrow ruler of a phone: there it stands among the labels.
-        if sheet.geometry.orientation == super::Orientation::Right {
-            let text = repeats(repeat.period).in_language(sheet.language).to_string();
-            ticks.push(tick((px + end) / 2.0, None, text));
-        }
-    }
-    for gap in sheet.axis.gaps(from, to) {
-        ticks.push(tick((gap.from_px + gap.to_px) / 2.0, None, format!("+{}", gap.lasting.short())));
+        ticks.push(tick((px + end) / 2.0, None, repeats(repeat.period).in_language(sheet.language).to_string()));
     }
     ticks.retain(inside);
     // Instants that read the same are one, across the edge of a page too.
@@ -80,7 +86,18 @@ pub(super) fn page(sheet: &Sheet, page: usize) -> Vec<Tick> {
     ticks
 }
 
-/// An instant as said on the ruler: three digits of its unit, and no more than its neighbours need.
-fn instant(at: Instant) -> String {
-    at.since(Instant::START).short()
+/// The playhead at the origin: a line across the lanes, with its time on the ruler.
+pub fn playhead(geometry: &Geometry, at: Instant) -> String {
+    let (mut text, mut line) = (String::new(), Path::default());
+    let end = geometry.from_origin(0.0).point(0.0, geometry.across);
+    let is_ruled = geometry.orientation == Orientation::Right;
+    line.stroke((0.0, if is_ruled { -4.0 } else { 0.0 }), (end.x, end.y));
+    svg::path(&mut text, "edge", line);
+    if is_ruled {
+        let time = instant(at);
+        let width = Style::PILL.width(&time) + 14.0;
+        svg::rect(&mut text, "pill fault", Area { x: -width / 2.0, y: -22.0, width, height: 19.0 }, 9.5);
+        svg::words(&mut text, "status middle fault", 0.0, -8.5, &time);
+    }
+    text
 }

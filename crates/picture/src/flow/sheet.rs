@@ -1,17 +1,20 @@
 //! A sheet: a run's flow on an axis, with lanes of given places and words of one language. Everything that is drawn or
 //! pointed at is asked of it.
 
-use super::crossing;
+use super::bands::band_of;
+use super::camera::LABEL_AHEAD_PX;
 use super::draw::{self, Drawn};
-use super::labels::{self, Page};
+use super::labels::{self, Label, Page};
 use super::lanes::Geometry;
 use super::place::Placing;
 use super::ruler::{self, Tick};
 use super::{Flow, Mark, Shape};
 use crate::axis::Axis;
+use faultline_protocol::card::BandKind;
 use faultline_scenario::run::Run;
+use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by;
-use faultline_sim::trace::NodeId;
+use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Language;
 
 /// How long a page of labels is in pixels along the axis: labels avoid each other within a page and never cross its
@@ -21,7 +24,7 @@ pub const PAGE_PX: f64 = 960.0;
 pub const SINGLE_PAGE_PX_MAX: f64 = 4_800.0;
 
 /// Blank paper before the first instant and after the last one, in pixels along the axis, for marks and labels.
-pub const LEAD_PX: f64 = 24.0;
+pub const LEAD_PX: f64 = 32.0;
 pub const TRAIL_PX: f64 = 64.0;
 
 /// A run's flow, ready to be drawn.
@@ -42,7 +45,12 @@ impl Sheet<'_> {
 
     /// Where the paper ends, in pixels along the axis.
     pub fn end(&self) -> f64 {
-        self.flow.length() + TRAIL_PX
+        self.flow.length() + self.trail() / self.geometry.zoom
+    }
+
+    /// See [`Flow::trail`].
+    pub fn trail(&self) -> f64 {
+        self.flow.trail(self.geometry.orientation)
     }
 
     /// Lifelines, bars, walls and gaps of a window, the lowest layer.
@@ -52,12 +60,12 @@ impl Sheet<'_> {
 
     /// The arrows that leave in a window.
     pub fn draw_arrows(&self, from: f64, to: f64) -> Vec<Drawn> {
-        self.crossing(self.flow.arrows_starting(self.run, self.axis, from, to))
+        self.drawn(self.flow.arrows_starting(self.run, self.axis, from, to))
     }
 
     /// The arrows under way at a place that left before it.
     pub fn draw_entering(&self, at: f64) -> Vec<Drawn> {
-        self.crossing(self.flow.arrows_entering(self.run, self.axis, at))
+        self.drawn(self.flow.arrows_entering(self.run, self.axis, at))
     }
 
     /// Squares, diamonds, crosses and breaks of a window, the highest layer.
@@ -70,23 +78,20 @@ impl Sheet<'_> {
         let there = present.flow.arrows_starting(present.run, present.axis, from, to);
         let mut own = self.flow.arrows_starting(self.run, self.axis, from, to);
         own.retain(|mark| !there.iter().any(|other| mark.is_like(other)));
-        self.crossing(own)
-    }
-
-    /// Arrows, each over those that it crosses.
-    fn crossing(&self, arrows: Vec<Mark>) -> Vec<Drawn> {
-        let mut drawn = Vec::new();
-        for (mark, layer) in arrows.iter().zip(crossing::layers(&arrows)) {
-            draw::draw(self, mark, layer, &mut drawn);
-        }
-        drawn
+        self.drawn(own)
     }
 
     fn drawn(&self, marks: Vec<Mark>) -> Vec<Drawn> {
         let mut drawn = Vec::new();
         for mark in &marks {
-            let is_above = matches!(mark.shape, Shape::Gap { .. } | Shape::Repeat { .. });
-            draw::draw(self, mark, u32::from(is_above), &mut drawn);
+            let layer = match &mark.shape {
+                Shape::Line { .. } | Shape::Gap { .. } | Shape::Repeat { .. } | Shape::Fold { .. } => 0,
+                Shape::Outage { .. } => 1,
+                Shape::Arrow(arrow) if matches!(arrow.tone, Tone::Decision(_)) => 3,
+                Shape::Break { .. } => 3,
+                _ => 2,
+            };
+            draw::draw(self, mark, layer, &mut drawn);
         }
         drawn
     }
@@ -115,6 +120,17 @@ impl Sheet<'_> {
         placing.finish()
     }
 
+    /// Every label of a window with the playhead at an event.
+    pub fn still_labels(&self, at: EventIndex, (from, to): (f64, f64)) -> Vec<Label> {
+        let until = self.axis.px(self.run.trace.event(at).at) + LABEL_AHEAD_PX / self.geometry.zoom;
+        let mut labels: Vec<Label> = Vec::new();
+        for page in self.page_at(from)..=self.page_at(to) {
+            labels.extend(self.labels(page).visible(self, at, (from, to), until).into_iter().cloned());
+        }
+        labels.extend(self.band_labels(at, (from, to), labels.iter().map(|label| label.area).collect()));
+        labels
+    }
+
     /// A page's labels, about to be placed.
     pub fn placing(&self, page: usize) -> Placing {
         labels::placing(self, page)
@@ -133,21 +149,18 @@ fn joined(marks: Vec<Mark>) -> Vec<Mark> {
     let mut others = Vec::new();
     for mark in marks {
         match mark.shape {
-            Shape::Bar { node, kind } => bars.push(((node, draw::bar_class(kind)), mark)),
+            Shape::Bar { node, kind } => bars.push(((node, band_of(kind)), mark)),
             _ => others.push(mark),
         }
     }
     sort_by(&mut bars, |(a_key, a), (b_key, b)| a_key.cmp(b_key).then(a.from.total_cmp(&b.from)));
-    let mut union: Vec<((NodeId, &str), Mark)> = Vec::new();
+    let mut union: Vec<((NodeId, BandKind), Mark)> = Vec::new();
     for (key, bar) in bars {
         match union.last_mut() {
             Some((last_key, last)) if *last_key == key && bar.from <= last.to => last.to = last.to.max(bar.to),
             _ => union.push((key, bar)),
         }
     }
-    // Gaps are cut through bars: they are drawn after them.
-    let is_gap = |mark: &Mark| matches!(mark.shape, Shape::Gap { .. } | Shape::Repeat { .. });
-    let at = others.iter().position(is_gap).unwrap_or(others.len());
-    others.splice(at..at, union.into_iter().map(|(_, bar)| bar));
+    others.extend(union.into_iter().map(|(_, bar)| bar));
     others
 }

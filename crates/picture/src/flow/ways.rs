@@ -13,15 +13,19 @@ impl Flow {
     pub fn arrows_starting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         // The instants at the edges are rounded; pixels decide.
         let (first, last) = (axis.instant(from - 1.0), axis.instant(to + 1.0) + Span::micros(1));
-        let started = self.messages.starting(first, last).filter_map(|index| self.arrow(run, axis, index));
+        let started = self.messages.starting(first, last).filter_map(|index| self.unfolded(run, axis, index));
         started.filter(|mark| mark.from >= from && mark.from < to).collect()
     }
 
     /// The arrows that left before a place and are still under way there.
     pub fn arrows_entering(&self, run: &Run, axis: &Axis, at: f64) -> Vec<Mark> {
         let (before, after) = (axis.instant(at - 1.0), axis.instant(at));
-        let meeting = self.messages.meeting(before, after).filter_map(|index| self.arrow(run, axis, index));
+        let meeting = self.messages.meeting(before, after).filter_map(|index| self.unfolded(run, axis, index));
         meeting.filter(|mark| mark.from < at && mark.to >= at).collect()
+    }
+
+    fn unfolded(&self, run: &Run, axis: &Axis, index: MessageIndex) -> Option<Mark> {
+        if self.is_summary && run.story().is_folded(index) { None } else { self.arrow(run, axis, index) }
     }
 
     /// A message as an arrow; none in the folded tail.

@@ -1,95 +1,114 @@
-//! The words of the marks: the first of a kind in a run carries its word, so that no legend is needed.
+//! The names of marks, for their labels and the legend.
 
-use super::marks::MarkKind;
+use super::marks::{MarkKind, struck_kind};
 use faultline_protocol::Protocol;
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
-use faultline_text::{Language, Text};
+use faultline_text::{Language, Text, say};
 
 impl MarkKind {
-    /// One or two words beside the mark.
+    /// The name of the mark.
     pub fn word(self) -> Text {
         match self {
-            MarkKind::Durable => Text::new("durable", "落盘"),
-            MarkKind::Timer => Text::new("timer", "定时器"),
-            MarkKind::Holds => Text::new("locked", "持锁"),
-            MarkKind::BelievesToHold => Text::new("believes it holds", "自以为持锁"),
-            MarkKind::WaitsForLock => Text::new("waits for lock", "等锁"),
-            MarkKind::InDoubt => Text::new("in doubt", "存疑"),
-            MarkKind::Leads => Text::new("leads", "领导"),
-            MarkKind::Disconnected => Text::new("disconnected", "断连"),
-            MarkKind::Paused => Text::new("paused", "停顿"),
-            MarkKind::Down => Text::new("crash", "宕机"),
-            MarkKind::PowerLoss => Text::new("power loss", "断电"),
-            MarkKind::Restart => Text::new("restart", "重启"),
-            MarkKind::Dropped => Text::new("lost", "丢失"),
-            MarkKind::CutOff => Text::new("cut off", "网络不通"),
-            MarkKind::ReceiverDown => Text::new("nobody there", "无人接收"),
-            MarkKind::ConnectionBroken => Text::new("connection broken", "连接断开"),
-            MarkKind::Duplicated => Text::new("×2", "×2"),
-            MarkKind::Delayed => Text::new("was due", "本应到达"),
-            MarkKind::Partition => Text::new("partition", "网络分区"),
-            MarkKind::OneWay => Text::new("one-way partition", "单向分区"),
-            MarkKind::SlowLink => Text::new("slow", "变慢"),
-            MarkKind::ClockJump => Text::new("clock jumps", "时钟跳变"),
-            MarkKind::ClockRate => Text::new("clock rate", "时钟漂移"),
-            MarkKind::Break => Text::new("violated", "违反"),
+            MarkKind::Durable => Text::new("fsync", "落盘"),
+            MarkKind::Timer => Text::new("Timer", "定时器"),
+            MarkKind::Holds => Text::new("Holds", "持有"),
+            MarkKind::BelievesToHold => Text::new("Thinks it holds", "自以为持有"),
+            MarkKind::WaitsForLock => Text::new("Waiting", "等待中"),
+            MarkKind::InDoubt => Text::new("In doubt", "存疑"),
+            MarkKind::Leads => Text::new("Leader", "Leader"),
+            MarkKind::Disconnected => Text::new("Disconnected", "连接断开"),
+            MarkKind::Paused => Text::new("Paused", "停顿"),
+            MarkKind::Down => Text::new("Crashed", "宕机"),
+            MarkKind::PowerLoss => Text::new("Power loss", "断电"),
+            MarkKind::Restart => Text::new("Restart", "重启"),
+            MarkKind::Dropped => Text::new("Dropped", "丢失"),
+            MarkKind::CutOff => Text::new("Lost in partition", "因分区丢失"),
+            MarkKind::ReceiverDown => Text::new("Receiver down", "接收方已宕机"),
+            MarkKind::ConnectionBroken => Text::new("Connection lost", "连接断开"),
+            MarkKind::Duplicated => Text::new("Duplicate", "重复送达"),
+            MarkKind::Delayed => Text::new("Delayed", "延迟"),
+            MarkKind::Partition => Text::new("Partition", "网络分区"),
+            MarkKind::OneWay => Text::new("One-way partition", "单向分区"),
+            MarkKind::SlowLink => Text::new("Slow link", "链路变慢"),
+            MarkKind::ClockJump => Text::new("Clock jump", "时钟跳变"),
+            MarkKind::ClockRate => Text::new("Clock drift", "时钟漂移"),
+            MarkKind::Break => Text::new("Violation", "违反"),
         }
     }
 
-    /// What the mark looks like and means, for the list of marks in use.
+    /// What the mark looks like and means.
     pub fn meaning(self) -> Text {
         match self {
-            MarkKind::Durable => Text::new(
-                "Filled square: what was written is on disk and survives a crash",
-                "实心方块：写入已落盘，宕机不丢",
-            ),
-            MarkKind::Timer => Text::new("Hollow diamond: a timer fires", "空心菱形：定时器到期"),
-            MarkKind::Holds => Text::new("Solid bar: a lock or reservation is held", "实心条：持有锁或预留"),
-            MarkKind::BelievesToHold => Text::new(
-                "Outlined bar: the node believes that it holds a lock, whether or not it does",
-                "空心条：节点自以为持锁，实际未必",
-            ),
-            MarkKind::WaitsForLock => Text::new("Hatched bar: waits for somebody's lock", "斜纹条：等待别人持有的锁"),
-            MarkKind::InDoubt => Text::new(
-                "Hatched bar: has promised and may not decide by itself",
-                "斜纹条：存疑，已经承诺，不能自行决定",
-            ),
-            MarkKind::Leads => Text::new(
-                "Solid bar: the node takes itself for the leader, whether or not others follow",
-                "实心条：节点自认为是领导者，别人未必跟随",
-            ),
+            MarkKind::Durable => {
+                Text::new("Filled square: a write is on disk and survives a crash", "实心方块：写入已落盘，宕机不丢")
+            }
+            MarkKind::Timer => Text::new("Diamond: a timer fires or a TTL expires", "菱形：定时器触发或 TTL 到期"),
+            MarkKind::Holds => {
+                Text::new("Green band: holds a lock, a lease or a reservation", "绿色条：持有锁、租约或预留")
+            }
+            MarkKind::BelievesToHold => {
+                Text::new("Dashed red band: wrongly thinks it holds a lock", "红色虚线条：误以为自己持有锁")
+            }
+            MarkKind::WaitsForLock => Text::new("Amber band: waiting for a lock", "黄色条：等待锁"),
+            MarkKind::InDoubt => {
+                Text::new("Amber band: prepared, and waiting for the decision", "黄色条：已准备，等待最终决定")
+            }
+            MarkKind::Leads => {
+                Text::new("Purple band: the node considers itself the leader", "紫色条：节点认为自己是 Leader")
+            }
             MarkKind::Disconnected => {
-                Text::new("Broken line: the node learns that its connection is gone", "断开的线：节点得知连接已断开")
+                Text::new("Two strokes: the node learns that a connection broke", "两道斜线：节点得知连接已断开")
             }
             MarkKind::Paused => {
-                Text::new("Double line: the process stands still, the world goes on", "双线：进程停顿，外界照常")
+                Text::new("Hatching: the node is paused while time goes on", "斜纹：节点停顿，时间照常流逝")
             }
             MarkKind::Down | MarkKind::PowerLoss => {
-                Text::new("No line after a cross: the node is down", "叉号后没有线：节点宕机")
+                Text::new("Hatching without a lifeline: the node is down", "没有生命线的斜纹：节点已宕机")
             }
-            MarkKind::Restart => {
-                Text::new("Hollow triangle: the node starts again from its disk", "空心三角：节点重启，从磁盘恢复")
-            }
+            MarkKind::Restart => Text::new("Triangle: the node restarts from its disk", "三角：节点重启，从磁盘恢复"),
             MarkKind::Dropped | MarkKind::CutOff | MarkKind::ReceiverDown | MarkKind::ConnectionBroken => {
                 Text::new("Dotted arrow with a cross: the message never arrives", "带叉号的点线：消息没有到达")
             }
-            MarkKind::Duplicated => Text::new("Second head: the message arrives twice", "第二个箭头：消息到达两次"),
-            MarkKind::Delayed => Text::new("Ring: when the late message was due", "圆环：延迟的消息本应在此到达"),
-            MarkKind::Partition => Text::new("Dashed wall: nothing passes", "虚线墙：两侧互不可达"),
-            MarkKind::OneWay => Text::new(
-                "Dashed wall with feet on one side: nothing passes from there",
-                "只有一侧带脚的虚线墙：这一侧的消息发不出去",
-            ),
-            MarkKind::SlowLink => Text::new("Dotted wall: everything takes longer", "点线墙：所有消息变慢"),
-            MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
-            MarkKind::ClockRate => {
-                Text::new("Clock: the node's clocks run fast or slow from here", "时钟：此后走快或走慢")
+            MarkKind::Duplicated => {
+                Text::new("Second arrowhead: the message arrives twice", "第二个箭头：消息到达两次")
             }
-            MarkKind::Break => Text::new(
-                "Torn paper: a property is violated here, and stays so",
-                "撕开的纸：性质在这里被违反，无法挽回",
+            MarkKind::Delayed => Text::new("Ring: when a delayed message was due", "圆环：延迟的消息本应在此到达"),
+            MarkKind::Partition => Text::new("Zigzag: a network partition", "锯齿线：网络分区"),
+            MarkKind::OneWay => Text::new(
+                "Zigzag with feet: messages from that side are dropped",
+                "带脚的锯齿线：这一侧发出的消息全部丢失",
             ),
+            MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),
+            MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
+            MarkKind::ClockRate => Text::new("Clock: the node's clock runs fast or slow", "时钟：此后走快或走慢"),
+            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：导致性质被违反的事件"),
         }
+    }
+}
+
+/// The label of a fault on a node or a link: "Paused for 40 s".
+pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
+    match fault {
+        Fault::Pause { lasting, .. } => {
+            let lasting = lasting.short();
+            say!("Paused for {lasting}", "停顿 {lasting}")
+        }
+        Fault::ClockJump { by_micros, .. } => {
+            let (sign, by) = (if *by_micros < 0 { '−' } else { '+' }, Span::micros(by_micros.unsigned_abs()).short());
+            say!("Clock {sign}{by}", "时钟 {sign}{by}")
+        }
+        Fault::SlowLink { by, .. } => {
+            let by = by.short();
+            say!("Slow link +{by}", "链路变慢 +{by}")
+        }
+        Fault::Intervention { key, .. } => {
+            let [en, zh] = [Language::English, Language::SimplifiedChinese]
+                .map(|language| intervention(run.scenario.protocol, key, language));
+            Text { en: en.into(), zh: faultline_text::without_gloss(&zh).to_owned().into() }
+        }
+        _ => struck_kind(fault).map_or(Text::NONE, MarkKind::word),
     }
 }
 
@@ -111,5 +130,5 @@ pub fn intervention(protocol: &dyn Protocol, key: &str, language: Language) -> S
 /// What the folded tail says.
 pub fn repeats(period: Span) -> Text {
     let period = period.short();
-    faultline_text::say!("repeats every {period}", "每 {period} 重复一次")
+    say!("repeats every {period}", "每 {period} 重复一次")
 }

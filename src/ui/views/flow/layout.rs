@@ -3,12 +3,11 @@
 use super::super::Stage;
 use crate::ui::views::Breadth;
 use faultline::picture::axis::Axis;
-use faultline::picture::flow::camera::{Camera, fitting, tile_start};
-use faultline::picture::flow::heads;
+use faultline::picture::flow::camera::tile_start;
 use faultline::picture::flow::labels::Page;
 use faultline::picture::flow::place::Placing;
-use faultline::picture::flow::ruler::{RULER_DOWN_PX, RULER_RIGHT_PX, Tick};
-use faultline::picture::flow::{Flow, Geometry, Orientation, Sheet};
+use faultline::picture::flow::ruler::Tick;
+use faultline::picture::flow::{self, Flow, Orientation, Sheet};
 use faultline::picture::svg;
 use faultline::scenario::run::Run;
 use faultline::sorted::SortedMap;
@@ -24,10 +23,7 @@ struct Ghost {
 /// See the module's own words.
 pub struct Layout {
     pub flow: Flow,
-    pub geometry: Geometry,
-    pub camera: Camera,
-    /// The width of the column of heads, or the height of their row, in pixels.
-    pub heads: f64,
+    pub picture: flow::Layout,
     ghost: Option<Ghost>,
     /// The pages whose words are placed.
     pub pages: SortedMap<usize, (Page, Vec<Tick>)>,
@@ -37,28 +33,11 @@ pub struct Layout {
 
 impl Layout {
     /// The stage's run in a holder of that width and height, so many times closer than usual.
-    pub fn of(stage: &Stage, (width, height): (f64, f64), closer: f64) -> Layout {
+    pub fn of(stage: &Stage, size: (f64, f64), closer: f64) -> Layout {
         let orientation = if stage.breadth == Breadth::Phone { Orientation::Down } else { Orientation::Right };
         let flow = Flow::of(&stage.run, &stage.axis);
-        let lanes = stage.run.topology.nodes.len();
-        let heads = heads::extent(&stage.run, stage.language, orientation, width);
-        let (across, along) = match orientation {
-            Orientation::Right => (height - RULER_RIGHT_PX, width),
-            Orientation::Down => (width - RULER_DOWN_PX, height),
-        };
-        let geometry = Geometry::fit(orientation, lanes, across, flow.breaks().len());
-        let zoom = fitting(along - heads, flow.length()) * closer;
-        let camera = Camera::new((along - heads) / zoom, flow.length());
-        let camera = if stage.bare && orientation == Orientation::Down { camera.looking_back() } else { camera };
-        Layout {
-            flow,
-            geometry: geometry.zoomed(zoom),
-            camera,
-            heads,
-            ghost: None,
-            pages: SortedMap::new(),
-            placing: None,
-        }
+        let picture = flow::Layout::fit(&stage.run, &stage.axis, &flow, orientation, size, closer);
+        Layout { flow, picture, ghost: None, pages: SortedMap::new(), placing: None }
     }
 
     /// The ghost: what a verb would lead to, or else the run before the last edit.
@@ -84,7 +63,7 @@ impl Layout {
     /// The sheet of the stage's run.
     pub fn sheet<'a>(&'a self, stage: &'a Stage) -> Sheet<'a> {
         let (run, axis, language) = (&*stage.run, &*stage.axis, stage.language);
-        Sheet { run, axis, flow: &self.flow, geometry: self.geometry, language }
+        Sheet { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
     }
 
     /// The page next to be placed of those in view, which reaches from one place along the axis to another.

@@ -8,8 +8,8 @@ use super::side::{Side, set};
 use super::window::{Window, enter, hang, missing, undrawn};
 use super::words;
 use crate::ui::frames::{Cost, Priority};
-use faultline::picture::flow::camera::{LABEL_AHEAD_PX, NIB_PX, tile_start};
-use faultline::picture::flow::sheet::{LEAD_PX, TRAIL_PX};
+use faultline::picture::flow::camera::{LABEL_AHEAD_PX, tile_start};
+use faultline::picture::flow::sheet::LEAD_PX;
 use faultline::sim::trace::EventIndex;
 use web_sys::Element;
 
@@ -47,7 +47,6 @@ pub(super) struct Written {
     at: EventIndex,
     start: f64,
     origin: i64,
-    first_play: bool,
 }
 
 /// The event that the pen has got to at a place: a hand's, before the stage knows of it, or the stage's; none where it
@@ -158,10 +157,10 @@ impl Renderer {
     /// For what words are to be chosen now.
     fn words_now(&self) -> Option<Written> {
         let (stage, layout, window) = (self.stage.as_ref()?, self.layout.as_ref()?, self.window?);
-        let start = layout.camera.start(self.seen);
+        let start = layout.picture.camera.start(self.seen);
         let nearest = || stage.run.trace.event_at(stage.axis.nearest(self.seen));
         let at = event_at(stage, self.seen).unwrap_or_else(nearest);
-        Some(Written { at, start, origin: window.origin, first_play: stage.first_play })
+        Some(Written { at, start, origin: window.origin })
     }
 
     /// Whether there are other words than belong on the picture.
@@ -178,7 +177,7 @@ impl Renderer {
     fn write(&mut self) {
         let Some(now) = self.words_now() else { return };
         let (Some(stage), Some(layout), Some(parts)) = (&self.stage, &mut self.layout, &mut self.parts) else { return };
-        let (start, end) = (now.start, now.start + layout.camera.view);
+        let (start, end) = (now.start, now.start + layout.picture.camera.view);
         if let Some(page) = layout.missing_page(stage, (start, end)) {
             if layout.place(stage, page, self.seen) {
                 // Words are known by where they lie in memory: those of a forgotten page must not be taken for its next ones.
@@ -186,21 +185,27 @@ impl Renderer {
             }
             return;
         }
-        let (camera, zoom) = (layout.camera, layout.geometry.zoom);
-        let margin = 2.0 * SLACK_PX;
+        let (camera, zoom) = (layout.picture.camera, layout.picture.geometry.zoom);
+        // Labels keep clear of the edges only while the view moves.
+        let margin = if stage.playing { 2.0 * SLACK_PX } else { 0.0 };
         let ends = (
             if start > -LEAD_PX { start + margin } else { start },
-            if end < camera.length + TRAIL_PX { end - margin } else { end },
+            if end < camera.end() { end - margin } else { end },
         );
         let view = words::View {
             at: now.at,
             ends,
             labels_until: self.seen + LABEL_AHEAD_PX / zoom,
-            ruled_until: if stage.first_play { self.seen + NIB_PX / zoom } else { f64::INFINITY },
+            playhead: self.seen,
             origin: tile_start(now.origin),
         };
         if words::show((&mut parts.labels, &mut parts.ticks), &layout.sheet(stage), &layout.pages, &view) {
             return;
+        }
+        let band_labels = words::band_labels(&layout.sheet(stage), &layout.pages, &view);
+        if band_labels != self.band_labels {
+            parts.band_labels.set_inner_html(&band_labels);
+            self.band_labels = band_labels;
         }
         self.written = Some(now);
         self.tell();

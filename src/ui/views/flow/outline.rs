@@ -32,7 +32,6 @@ pub fn sweep(sheet: &Sheet, sweep: &Sweep) -> String {
         }
     };
     let (from, to) = (sheet.axis.px(*from), sheet.axis.px(*to));
-    let across = across + sheet.flow.shift(from);
     let Area { x, y, width, height } = geometry.area(from, to.max(from + 2.0), across - AROUND_PX, across + AROUND_PX);
     let mut path = Path::default();
     path.outline(&[(x, y), (x + width, y), (x + width, y + height), (x, y + height)]);

@@ -237,7 +237,7 @@ fn swept(sheet: &Sheet, from: Point, to: Point, stage: &Stage) -> Option<Sweep> 
         return (from < to).then_some(Sweep::Along { node: here.node, from, to });
     }
     // The gap that the drag lies in, or that it crosses first.
-    let across = if on_lane { across_from.midpoint(across_to) } else { across_from } - sheet.flow.shift(start);
+    let across = if on_lane { across_from.midpoint(across_to) } else { across_from };
     let lane = ((across - sheet.geometry.first_lane) / sheet.geometry.lane_gap).floor();
     let nodes = stage.run.topology.nodes.len() as u8;
     if nodes < 2 {

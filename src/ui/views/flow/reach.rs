@@ -1,10 +1,10 @@
 //! What the visitor's hand finds on the renderer: places, outlines, signs.
 
+use super::layout::Layout;
 use super::renderer::Renderer;
 use super::side::set;
 use faultline::picture::flow::Orientation;
 use faultline::picture::flow::lanes::{Area, Point};
-use faultline::picture::flow::ruler::RULER_DOWN_PX;
 use faultline::state::selection::{Anchor, Sweep};
 
 impl Renderer {
@@ -25,32 +25,33 @@ impl Renderer {
         let (layout, parts) = (self.layout.as_ref()?, self.parts.as_ref()?);
         let rect = parts.root.get_bounding_client_rect();
         let (x, y) = ((x - rect.left()) / self.scale, (y - rect.top()) / self.scale);
-        let start = layout.camera.start(self.seen) * layout.geometry.zoom;
-        Some(match layout.geometry.orientation {
-            Orientation::Right => Point { x: x - layout.heads + start, y },
-            Orientation::Down => Point { x: x - RULER_DOWN_PX, y: y - layout.heads + start },
-        })
+        let offset = self.offset(layout);
+        Some(Point { x: x - offset.x, y: y - offset.y })
+    }
+
+    /// Where the sheet's origin is in the picture.
+    fn offset(&self, layout: &Layout) -> Point {
+        let (lanes, start) = (layout.picture.lanes(), layout.picture.camera.start(self.seen));
+        let start = layout.picture.geometry.point(start, 0.0);
+        Point { x: lanes.x - start.x, y: lanes.y - start.y }
     }
 
     /// Whether a point of the sheet lies under the heads of the lanes, which cover what has gone.
     pub fn is_head(&self, at: Point) -> bool {
         let Some(layout) = &self.layout else { return false };
-        let along = match layout.geometry.orientation {
+        let along = match layout.picture.geometry.orientation {
             Orientation::Right => at.x,
             Orientation::Down => at.y,
         };
-        along < layout.camera.start(self.seen) * layout.geometry.zoom
+        along < layout.picture.camera.start(self.seen) * layout.picture.geometry.zoom
     }
 
     /// Where an area of the sheet is in the viewport, as far as it is in view.
     pub fn anchor(&self, area: Area) -> Option<Anchor> {
         let (layout, parts) = (self.layout.as_ref()?, self.parts.as_ref()?);
         let rect = parts.root.get_bounding_client_rect();
-        let start = layout.camera.start(self.seen) * layout.geometry.zoom;
-        let (left, top) = match layout.geometry.orientation {
-            Orientation::Right => (area.x + layout.heads - start, area.y),
-            Orientation::Down => (area.x + RULER_DOWN_PX, area.y + layout.heads - start),
-        };
+        let offset = self.offset(layout);
+        let (left, top) = (area.x + offset.x, area.y + offset.y);
         let (right, bottom) = ((left + area.width).min(self.size.0), (top + area.height).min(self.size.1));
         let (left, top) = (left.max(0.0), top.max(0.0));
         Some(Anchor {

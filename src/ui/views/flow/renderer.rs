@@ -13,9 +13,7 @@ use crate::ui::choosing::list::numbers;
 use crate::ui::environment::{self, now_ms};
 use crate::ui::frames::{self, Slot, WAIT_MS_MAX};
 use faultline::picture::flow::camera::{NIB_PX, tile_start};
-use faultline::picture::flow::heads;
-use faultline::picture::flow::ruler::RULER_DOWN_PX;
-use faultline::picture::flow::{Orientation, Sheet};
+use faultline::picture::flow::{Orientation, Sheet, cards, ruler};
 use faultline::picture::path::written;
 use faultline::sim::trace::EventIndex;
 use faultline::state::selection::{Selection, Sweep};
@@ -52,11 +50,11 @@ pub(super) fn is_there(stage: &Stage, pen: f64) -> bool {
 /// How large a holder is in pixels of the sheet, and how many pixels of the viewport each of those is: as many as the
 /// browser's text is larger than usual, if the lanes still have room then.
 fn measure(holder: &Element, stage: Option<&Stage>) -> ((f64, f64), f64) {
-    /// As much as a lane needs on a phone, and what stands beside the lanes.
-    const LANE_PX: f64 = 44.0;
+    /// As much as a lane needs on a phone.
+    const LANE_PX: f64 = 52.0;
     let (width, height) = (f64::from(holder.client_width()), f64::from(holder.client_height()));
     let lanes = stage.map_or(0.0, |stage| stage.run.topology.nodes.len() as f64);
-    let scale = environment::text_scale().min(width / (RULER_DOWN_PX + lanes * LANE_PX)).max(1.0);
+    let scale = environment::text_scale().min(width / (lanes * LANE_PX)).max(1.0);
     ((width / scale, height / scale), scale)
 }
 
@@ -83,8 +81,9 @@ pub struct Renderer {
     conjured: bool,
     moved: Option<Moved>,
     pub(super) written: Option<Written>,
-    /// The names of the nodes that are in the document.
-    names: String,
+    /// The cards and the band labels that are in the document.
+    cards: Vec<String>,
+    pub(super) band_labels: String,
     /// Whether the pointer says that there is something to point at.
     pub(super) beckons: bool,
     /// How much closer than usual somebody wants to look.
@@ -118,7 +117,8 @@ impl Default for Renderer {
             conjured: false,
             moved: None,
             written: None,
-            names: String::new(),
+            cards: Vec::new(),
+            band_labels: String::new(),
             beckons: false,
             closer: 1.0,
             sweep: None,
@@ -149,22 +149,10 @@ impl Renderer {
             self.conjure();
         }
         if !same(|a, b| a.scene == b.scene) {
-            self.name_nodes();
+            self.show_scene();
         }
         self.sweep = None;
         self.turn();
-        self.tear(before.map(|before| before.cursor));
-    }
-
-    /// The paper tears before one's eyes where the pen passes a break; whoever goes back finds what is left torn.
-    fn tear(&self, before: Option<EventIndex>) {
-        let (Some(stage), Some(layout), Some(parts)) = (&self.stage, &self.layout, &self.parts) else { return };
-        let Some(before) = before else { return };
-        if layout.flow.breaks().iter().any(|at| before < at.event && at.event <= stage.cursor) {
-            set(&parts.root, "data-tears", "");
-        } else if stage.cursor < before {
-            drop(parts.root.remove_attribute("data-tears"));
-        }
     }
 
     /// The holder has another size.
@@ -191,14 +179,15 @@ impl Renderer {
             return;
         }
         let layout = Layout::of(stage, self.size, self.closer);
-        self.parts = frame::set_up(holder, stage, &layout, (self.size, self.scale));
+        self.parts = frame::set_up(holder, stage, &layout, self.scale);
         self.layout = Some(layout);
         (self.moved, self.written, self.marked, self.told) = (None, None, None, [None; 2]);
         (self.window, self.complete, self.beckons) = (None, false, false);
         self.pending = None;
-        self.names.clear();
+        self.cards.clear();
+        self.band_labels.clear();
         self.conjure();
-        self.name_nodes();
+        self.show_scene();
         // Nothing stands there that could wait: what is in view is drawn at once.
         self.turn();
         while let Some(missing) = self.next_missing().filter(|missing| *missing != Missing::Nearby) {
@@ -213,14 +202,23 @@ impl Renderer {
         (self.goal, self.conjured) = (None, true);
     }
 
-    /// The names of the nodes.
-    fn name_nodes(&mut self) {
+    /// Updates the playhead's time and those cards that have changed: laying out text is the costliest part of a frame.
+    fn show_scene(&mut self) {
         let (Some(stage), Some(layout), Some(parts)) = (&self.stage, &self.layout, &self.parts) else { return };
-        let names = heads::names(&layout.sheet(stage), layout.heads, &stage.scene.nodes);
-        if self.names != names {
-            parts.heads.set_inner_html(&names);
-            self.names = names;
+        parts.pen.set_inner_html(&ruler::playhead(&layout.picture.geometry, stage.scene.at));
+        let cards = cards::draw(&layout.sheet(stage), layout.picture.cards, &stage.scene);
+        if self.cards.is_empty() {
+            parts.heads.set_inner_html(&cards.concat());
         }
+        let mut next = parts.heads.first_element_child();
+        for (card, shown) in cards.iter().zip(&self.cards) {
+            let Some(element) = next else { break };
+            next = element.next_element_sibling();
+            if card != shown {
+                element.set_outer_html(card);
+            }
+        }
+        self.cards = cards;
     }
 
     /// The sheet of the stage's run.
@@ -230,9 +228,9 @@ impl Renderer {
 
     /// Which tiles there must be with the pen at a place.
     pub(super) fn window_at(&self, pen: f64) -> Option<Window> {
-        let (stage, layout) = (self.stage.as_ref()?, self.layout.as_ref()?);
-        let shown_to = pen + NIB_PX / layout.geometry.zoom;
-        Some(Window::of(&layout.camera, (pen, shown_to), !stage.first_play, self.window))
+        let layout = self.layout.as_ref()?;
+        let shown_to = pen + NIB_PX / layout.picture.geometry.zoom;
+        Some(Window::of(&layout.picture.camera, (pen, shown_to), self.window))
     }
 
     /// Brings what is in the document in step with the pen. Where something is missing in view of its place, the picture
@@ -259,7 +257,7 @@ impl Renderer {
         let moved = std::mem::take(&mut self.conjured) || before != Some(window);
         if moved {
             for (side, tiles) in parts.sides.iter_mut().zip(window.nearby()) {
-                side.keep(&layout.geometry, tiles, origin);
+                side.keep(&layout.picture.geometry, tiles, origin);
             }
             let ghost = layout.ghost(stage, origin, window.near);
             if !ghost.is_empty() || parts.ghost_paper.has_child_nodes() {
@@ -309,7 +307,7 @@ impl Renderer {
     /// stays sharp.
     fn move_paper(&mut self, origin: f64) {
         let (Some(layout), Some(parts)) = (&self.layout, &self.parts) else { return };
-        let (geometry, camera) = (layout.geometry, layout.camera);
+        let (geometry, camera) = (layout.picture.geometry, layout.picture.camera);
         let (orientation, zoom, start) = (geometry.orientation, geometry.zoom, camera.start(self.seen));
         let shown_to = self.seen + NIB_PX / zoom;
         let pixels = environment::window().device_pixel_ratio().max(1.0);
@@ -317,7 +315,7 @@ impl Renderer {
         let now = Moved {
             paper: whole((origin - start) * zoom),
             passed: whole((shown_to - start).clamp(0.0, camera.view) * zoom),
-            pen: layout.heads + (self.seen - start) * zoom,
+            pen: (self.seen - start) * zoom,
         };
         let before = self.moved.replace(now);
         if before == Some(now) {
@@ -327,18 +325,18 @@ impl Renderer {
             move_by(paper, orientation, now.paper);
         }
         move_by(&parts.ahead_group, orientation, now.paper - now.passed);
-        let (corner, extent) = match orientation {
-            Orientation::Right => ("x", "width"),
-            Orientation::Down => ("y", "height"),
+        let lanes = layout.picture.lanes();
+        let (corner, extent, edge) = match orientation {
+            Orientation::Right => ("x", "width", lanes.x),
+            Orientation::Down => ("y", "height", lanes.y),
         };
         if before.is_none_or(|before| before.passed != now.passed) {
             set(&parts.gone, extent, &written(now.passed));
-            set(&parts.ahead, corner, &written(layout.heads + now.passed));
-            set(&parts.ahead, extent, &written(camera.view * zoom - now.passed));
+            set(&parts.ahead, corner, &written(edge + now.passed));
+            set(&parts.ahead, extent, &written((camera.view * zoom - now.passed).max(0.0)));
         }
         if before.is_none_or(|before| before.pen != now.pen) {
-            let (x, y) = if orientation == Orientation::Right { (now.pen, 0.0) } else { (RULER_DOWN_PX, now.pen) };
-            set(&parts.pen, "transform", &format!("translate({} {})", written(x), written(y)));
+            set(&parts.pen, "transform", &layout.picture.playhead_at(now.pen));
         }
     }
 }

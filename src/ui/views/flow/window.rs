@@ -15,19 +15,17 @@ pub struct Window {
     /// The same with those that may come into view next.
     pub near: (i64, i64),
     pub at_pen: i64,
-    /// Whether the run ahead is drawn.
-    pub ahead: bool,
     /// A tile.
     pub origin: i64,
 }
 
 impl Window {
     /// What a camera sees with the pen at a place and marks shown up to another.
-    pub fn of(camera: &Camera, (pen, shown_to): (f64, f64), ahead: bool, before: Option<Window>) -> Window {
+    pub fn of(camera: &Camera, (pen, shown_to): (f64, f64), before: Option<Window>) -> Window {
         let (view, near) = (camera.in_view(pen), camera.nearby(pen));
         let origin =
             before.map(|before| before.origin).filter(|origin| origin.abs_diff(view.0) as i64 <= ORIGIN_TILES_MAX);
-        Window { view, near, at_pen: tile_at(shown_to), ahead, origin: origin.unwrap_or(view.0) }
+        Window { view, near, at_pen: tile_at(shown_to), origin: origin.unwrap_or(view.0) }
     }
 
     /// The tiles in view before the pen and under it, and those under it and ahead of it.
@@ -42,8 +40,7 @@ impl Window {
 
     fn sides(&self, (first, last): (i64, i64), gone_to: i64) -> Tiles {
         let some = |first: i64, last: i64| (first <= last).then_some((first, last));
-        let ahead = some(first.max(self.at_pen), last).filter(|_| self.ahead);
-        [some(first, last.min(gone_to)), ahead]
+        [some(first, last.min(gone_to)), some(first.max(self.at_pen), last)]
     }
 }
 

@@ -4,7 +4,7 @@
 use super::side::{group, place};
 use faultline::picture::flow::labels::{Label, Page};
 use faultline::picture::flow::ruler::Tick;
-use faultline::picture::flow::{Geometry, Sheet};
+use faultline::picture::flow::{Area, Geometry, Sheet};
 use faultline::picture::svg;
 use faultline::sim::trace::EventIndex;
 use faultline::sorted::{SortedMap, map_of};
@@ -125,10 +125,9 @@ pub struct View {
     pub at: EventIndex,
     /// The paper in view, from one place along the axis to another.
     pub ends: (f64, f64),
-    /// No label begins beyond this place…
+    /// No label begins beyond this place.
     pub labels_until: f64,
-    /// … and the ruler says nothing beyond this one.
-    pub ruled_until: f64,
+    pub playhead: f64,
     /// Where the groups' zero lies along the axis.
     pub origin: f64,
 }
@@ -158,12 +157,26 @@ pub fn show(
         labels.show(*page, &known(seen.into_iter()), (geometry, along), &mut room, |text, label: &Label| {
             svg::label(text, label)
         });
-        let inside = |tick: &&Tick| {
-            let (first, last) = (tick.along - tick.extent / 2.0, tick.along + tick.extent / 2.0);
-            first >= from && last <= to && tick.along <= view.ruled_until
-        };
+        let inside = |tick: &&Tick| tick.is_visible(view.ends, view.playhead, geometry.zoom);
         let seen = known(ruler.iter().filter(inside));
         ticks.show(*page, &seen, (geometry, along), &mut room, |text, tick: &Tick| svg::tick(text, geometry, tick));
     }
     room.lacked
+}
+
+/// The labels of the bands in view, clear of the other labels, as SVG.
+pub fn band_labels(sheet: &Sheet, pages: &SortedMap<usize, (Page, Vec<Tick>)>, view: &View) -> String {
+    let (sheet, mut taken) = (sheet.from_origin(view.origin), Vec::new());
+    for (page, (placed, _)) in pages.iter().filter(|_| sheet.run.story().is_detailed) {
+        // Labels are placed relative to the start of their page.
+        let start = sheet.page_ends(*page).0;
+        let by = sheet.geometry.point(start, 0.0);
+        let visible = placed.visible(&sheet.from_origin(start), view.at, view.ends, view.labels_until);
+        taken.extend(visible.iter().map(|it| Area { x: it.area.x + by.x, y: it.area.y + by.y, ..it.area }));
+    }
+    let mut text = String::new();
+    for label in sheet.band_labels(view.at, view.ends, taken) {
+        svg::label(&mut text, &label);
+    }
+    text
 }

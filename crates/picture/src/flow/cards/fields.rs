@@ -1,0 +1,132 @@
+//! The fields of a card: values, leases and logs.
+
+use crate::flow::lanes::Area;
+use crate::svg::{self, Style};
+use faultline_protocol::card::{Field, FieldValue, LogCell, literal};
+use faultline_scenario::run::Scene;
+use faultline_sim::time::{Instant, Span};
+use faultline_text::{Language, Text};
+
+/// The widths of a log's cells: with their text, and with their term only.
+const CELL_PX: f64 = 33.0;
+const NARROW_CELL_PX: f64 = 15.0;
+
+/// A field's value as text, for menus and screen readers.
+pub fn value_text(value: &FieldValue, now: Instant) -> Text {
+    match value {
+        FieldValue::Absent => Text::same("–"),
+        FieldValue::Text(text) | FieldValue::Wrong(text) => text.clone(),
+        FieldValue::Lease(lease) => literal(left(lease.ends, now).short()),
+        FieldValue::Log { cells, .. } if cells.is_empty() => Text::new("empty", "空"),
+        FieldValue::Log { first, cells } => {
+            let cell = |(cell, index): (&Option<LogCell>, u32)| match cell {
+                Some(cell) => format!("#{index} {}{}", cell.text, if cell.is_committed { " ✓" } else { "" }),
+                None => format!("#{index} –"),
+            };
+            literal(cells.iter().zip(*first..).map(cell).collect::<Vec<_>>().join(", "))
+        }
+    }
+}
+
+fn left(ends: Instant, now: Instant) -> Span {
+    ends.max(now).since(now)
+}
+
+pub(super) struct Fields<'a> {
+    pub scene: &'a Scene,
+    pub fields: &'a [Field],
+    /// One bit for each field that is highlighted.
+    pub changed: u32,
+    pub language: Language,
+}
+
+impl Fields<'_> {
+    /// The first fields one below the other from `row` on, each label beside its value.
+    pub fn rows(&self, text: &mut String, mut row: Area, count: usize) {
+        let shown = &self.fields[..count.min(self.fields.len())];
+        let label_px = |field: &Field| Style::KEY.width(field.label.in_language(self.language));
+        let column = shown.iter().map(label_px).fold(0.0, f64::max).min(row.width * 0.45) + 9.0;
+        for (index, field) in shown.iter().enumerate() {
+            let column = if matches!(field.value, FieldValue::Log { .. }) { label_px(field) + 6.0 } else { column };
+            Style::KEY.write(text, (row.x, row.y + 14.0), field.label.in_language(self.language), column - 6.0);
+            let area = Area { x: row.x + column, y: row.y + 1.0, width: row.width - column, height: 18.0 };
+            self.value(text, index, area, Style::VALUE);
+            row.y += row.height;
+        }
+    }
+
+    /// The same with each label above its value, centred.
+    pub fn stack(&self, text: &mut String, mut row: Area, count: usize) {
+        for (index, field) in self.fields.iter().enumerate().take(count) {
+            let label = field.label.in_language(self.language);
+            Style::KEY_ABOVE.write(text, (row.x + row.width / 2.0, row.y + 10.5), label, row.width);
+            self.value(text, index, Area { y: row.y + 14.0, height: 17.0, ..row }, Style::VALUE_BELOW);
+            row.y += row.height;
+        }
+    }
+
+    fn value(&self, text: &mut String, index: usize, mut area: Area, style: Style) {
+        let value = &self.fields[index].value;
+        let is_changed = self.changed >> index & 1 == 1;
+        let words = value_text(value, self.scene.at);
+        let words = words.in_language(self.language);
+        match value {
+            FieldValue::Log { first, cells } if !cells.is_empty() => {
+                return self.log(text, (*first, cells), area, is_changed);
+            }
+            FieldValue::Lease(lease) if area.width >= 100.0 => {
+                let bar = Area { y: area.y + 6.0, width: area.width - 62.0, height: 6.0, ..area };
+                let share = left(lease.ends, self.scene.at).as_micros() as f64 / lease.length.as_micros().max(1) as f64;
+                svg::rect(text, "track", bar, 3.0);
+                svg::rect(text, "lease", Area { width: bar.width * share.min(1.0), ..bar }, 3.0);
+                (area.x, area.width) = (area.x + bar.width + 8.0, 54.0);
+            }
+            _ => {}
+        }
+        let is_centred = style.class.contains("middle");
+        let width = style.width(words).min(area.width);
+        let x = if is_centred { area.x + area.width / 2.0 } else { area.x };
+        let is_wrong = matches!(value, FieldValue::Wrong(_));
+        if is_changed {
+            let left = if is_centred { x - width / 2.0 } else { x };
+            let class = if is_wrong { "changed wrong" } else { "changed" };
+            svg::rect(text, class, Area { x: left - 3.0, width: width + 6.0, ..area }, 4.0);
+        }
+        let class = format!("{}{}", style.class, if is_wrong { " wrong" } else { "" });
+        Style { class: &class, ..style }.write(text, (x, area.y + 13.0), words, area.width);
+    }
+
+    /// The cells of a log. All cards show the same indices, so that their logs line up.
+    fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), area: Area, is_changed: bool) {
+        let ends = self.scene.cards.iter().flat_map(|card| &card.fields).filter_map(|field| match &field.value {
+            FieldValue::Log { first, cells } => Some(first + cells.len() as u32),
+            _ => None,
+        });
+        let end = ends.max().unwrap_or(first);
+        let is_narrow = area.width < 3.0 * CELL_PX;
+        let pitch = if is_narrow { NARROW_CELL_PX } else { CELL_PX };
+        let start = end.saturating_sub((area.width / pitch) as u32).max(1);
+        if is_changed {
+            let width = f64::from(end - start) * pitch + 2.0;
+            svg::rect(
+                text,
+                "changed",
+                Area { x: area.x - 2.0, y: area.y - 1.5, width, height: area.height + 3.0 },
+                4.0,
+            );
+        }
+        for (index, slot) in (start..end).zip(0u32..) {
+            let area = Area { x: area.x + f64::from(slot) * pitch, width: pitch - 2.0, ..area };
+            let cell = index.checked_sub(first).and_then(|offset| cells.get(offset as usize)?.as_ref());
+            let Some(cell) = cell else {
+                svg::rect(text, "cell empty", area, 3.0);
+                continue;
+            };
+            let class = format!("cell term{}{}", cell.term % 3, if cell.is_committed { " committed" } else { "" });
+            svg::rect(text, &class, area, 3.0);
+            let words = if is_narrow { cell.term.to_string() } else { cell.text.clone() };
+            let (class, point) = (format!("{class} middle"), (area.x + area.width / 2.0, area.y + 12.5));
+            Style { class: &class, ..Style::ID }.write(text, point, &words, area.width - 2.0);
+        }
+    }
+}

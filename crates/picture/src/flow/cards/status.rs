@@ -1,0 +1,64 @@
+//! A node's status: a fault outranks an alert, and an alert outranks the role's own word.
+
+use faultline_protocol::card::BandKind;
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::fault::Fault;
+use faultline_sim::recorder::Status;
+use faultline_sim::show::Mood;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
+use faultline_text::{Text, without_gloss};
+
+pub(super) struct Badge {
+    pub word: Text,
+    pub class: &'static str,
+}
+
+impl Badge {
+    pub fn of(run: &Run, scene: &Scene, node: NodeId) -> Badge {
+        let badge = |en, zh, class| Badge { word: Text::new(en, zh), class };
+        let (state, card) = (scene.nodes.get(node.index()), scene.cards.get(node.index()));
+        let has_crashed = || {
+            let mut begun = run.trace.stretches.iter().take_while(|stretch| stretch.from <= scene.event);
+            scene.at > Instant::START || begun.any(|stretch| stretch.node == node && stretch.what == StretchKind::Down)
+        };
+        match state.map(|state| state.status) {
+            Some(Status::Paused) => return badge("Paused", "停顿中", "fault"),
+            Some(Status::Down) if has_crashed() => return badge("Crashed", "已宕机", "fault"),
+            Some(Status::Down) | None => return badge("Starting", "启动中", "idle"),
+            Some(Status::Running) => {}
+        }
+        if let Some(alert) = card.and_then(|card| card.alert.clone()) {
+            return Badge { word: alert, class: "wrong" };
+        }
+        let Some(face) = state.and_then(|state| state.face.as_ref()) else { return badge("Up", "正常", "idle") };
+        let band = card.and_then(|card| card.band.as_ref()).map(|band| band.kind);
+        let class = match (band, face.mood) {
+            (Some(BandKind::Leader), _) => "leader",
+            (Some(BandKind::FalseBelief), _) | (_, Mood::Waiting) => "waiting",
+            (_, Mood::Holding) => "held",
+            (_, Mood::Decided(_)) => "value",
+            (_, Mood::Idle | Mood::Busy) => "idle",
+        };
+        let mut en = face.word.en.to_string();
+        if let Some(initial) = en.get_mut(..1) {
+            initial.make_ascii_uppercase();
+        }
+        Badge { word: Text { en: en.into(), zh: without_gloss(&face.word.zh).to_owned().into() }, class }
+    }
+}
+
+/// A node's status in a scene, as its card shows it.
+pub fn status(run: &Run, scene: &Scene, node: NodeId) -> Text {
+    Badge::of(run, scene, node).word
+}
+
+/// Whether a node is on the smallest side of a partition after an event.
+pub(super) fn is_partitioned(run: &Run, event: EventIndex, node: NodeId) -> bool {
+    run.scenario.faults.iter().zip(&run.trace.struck).any(|(fault, steps)| {
+        let Fault::Partition { groups, .. } = fault else { return false };
+        let last = steps.iter().rfind(|step| run.trace.event_of(**step) <= event);
+        last.is_some_and(|step| matches!(run.trace.steps[*step as usize].kind, StepKind::Strike(_)))
+            && groups.iter().min_by_key(|group| group.len()).is_some_and(|group| group.contains(&node))
+    })
+}

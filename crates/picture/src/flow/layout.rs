@@ -1,0 +1,174 @@
+//! The layout of the picture, and its layers as SVG. The page, the static first frame and the exports all use it.
+
+use super::Flow;
+use super::camera::{Camera, FIT_MAX, NIB_PX};
+use super::cards;
+use super::lanes::{Area, Geometry, Orientation, Point};
+use super::ruler::{self, RULER_RIGHT_PX};
+use super::sheet::{LEAD_PX, Sheet};
+use crate::axis::Axis;
+use crate::path::written;
+use crate::svg;
+use faultline_scenario::run::{Run, Scene};
+
+/// Where the cards, the ruler and the lanes are in a picture, and which part of the axis is in view.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Layout {
+    pub geometry: Geometry,
+    pub camera: Camera,
+    /// The width of the column of cards, or the height of their row.
+    pub cards: f64,
+}
+
+/// The contents of a picture's layers. The page starts with empty ones, and fills and moves them itself.
+#[derive(Default)]
+pub struct Layers {
+    pub past: String,
+    pub future: String,
+    pub labels: String,
+    pub ruler: String,
+    pub playhead: String,
+    pub cards: String,
+    /// How far the playhead is from the start of the view, and how much of the view is past, in pixels.
+    pub playhead_px: f64,
+    pub past_px: f64,
+}
+
+impl Layout {
+    /// Fits a run into a picture of this size, so that its resting frame shows as much before the decisive event as can be
+    /// read. `closer` multiplies the zoom. With too many lanes the picture grows.
+    pub fn fit(run: &Run, axis: &Axis, flow: &Flow, orientation: Orientation, size: (f64, f64), closer: f64) -> Layout {
+        let lanes = run.topology.nodes.len();
+        let (along, across) = match orientation {
+            Orientation::Right => (size.0, size.1 - RULER_RIGHT_PX),
+            Orientation::Down => (size.1, size.0),
+        };
+        let geometry = Geometry::fit(orientation, lanes, across, 0);
+        let cards = cards::extent(&geometry, along);
+        let (view, trail) = ((along - cards).max(1.0), flow.trail(orientation));
+        let zoom = zoom(run, axis, orientation, view - trail) * closer;
+        let camera = Camera::new(view / zoom, flow.length()).with_trail(trail / zoom);
+        Layout { geometry: geometry.zoomed(zoom), camera, cards }
+    }
+
+    /// The part of the picture that shows the lanes.
+    pub fn lanes(&self) -> Area {
+        let Area { width, height, .. } = self.geometry.area(0.0, self.camera.view, 0.0, self.geometry.across);
+        match self.geometry.orientation {
+            Orientation::Right => Area { x: self.cards, y: RULER_RIGHT_PX, width, height },
+            Orientation::Down => Area { x: 0.0, y: self.cards, width, height },
+        }
+    }
+
+    /// The width and the height of the picture.
+    pub fn size(&self) -> (f64, f64) {
+        let lanes = self.lanes();
+        (lanes.x + lanes.width, lanes.y + lanes.height)
+    }
+
+    /// The playhead's `transform`, so many pixels from the start of the view.
+    pub fn playhead_at(&self, px: f64) -> String {
+        let (lanes, Point { x, y }) = (self.lanes(), self.along(px));
+        translate(lanes.x + x, lanes.y + y)
+    }
+
+    fn along(&self, px: f64) -> Point {
+        self.geometry.from_origin(0.0).zoomed(1.0).point(px, 0.0)
+    }
+
+    /// The layers as the children of an `svg` element.
+    pub fn compose(&self, layers: &Layers) -> String {
+        let lanes = self.lanes();
+        let viewport = |class: &str, area: Area, moved: Point, inside: &str| {
+            let [x, y, width, height] = [area.x, area.y, area.width, area.height].map(written);
+            let (moved, faint) = (translate(moved.x, moved.y), if class == "ahead" { " opacity=\".4\"" } else { "" });
+            format!(
+                "<svg class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"{faint}>\
+                 <g class=\"moving\" transform=\"{moved}\">{inside}</g></svg>"
+            )
+        };
+        let (split, unmoved) = (self.along(layers.past_px), self.along(0.0));
+        let future = Area {
+            x: lanes.x + split.x,
+            y: lanes.y + split.y,
+            width: lanes.width - split.x,
+            height: lanes.height - split.y,
+        };
+        let (past, column) = match self.geometry.orientation {
+            Orientation::Right => {
+                (Area { width: split.x, ..lanes }, Area { x: 0.0, y: 0.0, width: lanes.x, height: self.size().1 })
+            }
+            Orientation::Down => (Area { height: split.y, ..lanes }, Area { y: 0.0, height: lanes.y, ..lanes }),
+        };
+        let mut text = String::new();
+        svg::rect(&mut text, "column", column, 0.0);
+        text += &viewport("ghost", lanes, unmoved, "");
+        text += &viewport("ahead", future, self.along(-layers.past_px), &layers.future);
+        let ruler = Area { y: 0.0, height: if lanes.x > 0.0 { RULER_RIGHT_PX } else { 0.0 }, ..lanes };
+        text += &viewport("ruler", ruler, unmoved, &layers.ruler);
+        text +=
+            &format!("<g class=\"pen\" transform=\"{}\">{}</g>", self.playhead_at(layers.playhead_px), layers.playhead);
+        text += &viewport("gone", past, unmoved, &layers.past);
+        text += &viewport("over", lanes, unmoved, &layers.labels);
+        text + &format!("<g class=\"heads\">{}</g>", layers.cards)
+    }
+
+    /// The layers of a still frame: the view that begins at `start` along the axis, with the playhead at a scene.
+    pub fn still(&self, sheet: &Sheet, start: f64, scene: &Scene) -> Layers {
+        let sheet = &Sheet { geometry: self.geometry.from_origin(start), ..*sheet };
+        let (zoom, end) = (self.geometry.zoom, (start + self.camera.view).min(sheet.end()));
+        let playhead = sheet.axis.px(scene.at);
+        let split = (playhead + NIB_PX / zoom).min(end).max(start);
+        let marks = |from: f64, to: f64| {
+            let mut text = String::new();
+            let (lasting, points) = (sheet.draw_lasting(from, to), sheet.draw_points(from, to));
+            for layer in [lasting, sheet.draw_entering(from), sheet.draw_arrows(from, to), points] {
+                svg::marks(&mut text, &layer);
+            }
+            text
+        };
+        let mut layers = Layers {
+            past: marks(start, split),
+            future: if split < end { marks(split, end) } else { String::new() },
+            playhead: ruler::playhead(&self.geometry, scene.at),
+            cards: cards::draw(sheet, self.cards, scene).concat(),
+            playhead_px: (playhead - start) * zoom,
+            past_px: (split - start) * zoom,
+            ..Layers::default()
+        };
+        for label in sheet.still_labels(scene.event, (start, end)) {
+            svg::label(&mut layers.labels, &label);
+        }
+        for page in sheet.page_at(start)..=sheet.page_at(end) {
+            for tick in sheet.ruler(page).iter().filter(|tick| tick.is_visible((start, end), playhead, zoom)) {
+                svg::tick(&mut layers.ruler, &sheet.geometry, tick);
+            }
+        }
+        layers
+    }
+}
+
+fn translate(x: f64, y: f64) -> String {
+    format!("translate({} {})", written(x), written(y))
+}
+
+/// The zoom at which `room` pixels show the whole run; or else everything up to the decisive event; or else its cause.
+fn zoom(run: &Run, axis: &Axis, orientation: Orientation, room: f64) -> f64 {
+    let story = run.story();
+    let whole = room / (LEAD_PX + axis.length());
+    if !story.is_detailed {
+        return whole.clamp(1.0, FIT_MAX);
+    }
+    // Labels are legible down to these zooms, and arrows look too flat above those.
+    let (least, most) = if orientation == Orientation::Right { (0.62, FIT_MAX) } else { (0.56, 1.4) };
+    let px = |event| axis.px(run.trace.event(event).at);
+    let to_decisive = room / (LEAD_PX + px(story.decisive));
+    let from_cause = room / (px(story.decisive) - px(story.cause) + 3.0 * LEAD_PX);
+    if whole >= 1.8 * least {
+        whole.min(most)
+    } else if to_decisive >= 1.25 * least {
+        to_decisive.min(0.6 * most)
+    } else {
+        from_cause.clamp(least, 1.7 * least)
+    }
+}

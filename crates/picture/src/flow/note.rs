@@ -1,0 +1,68 @@
+//! The note that explains a failure at the event that causes it. Its text is a label's: the heading, an empty line, and
+//! the explanation, all wrapped.
+
+use super::labels::Label;
+use super::lanes::{Area, Orientation};
+use super::sheet::Sheet;
+use crate::letters::{self, BOLD, wrapped};
+use crate::path::Path;
+use crate::svg;
+use faultline_scenario::story::Note;
+
+const WIDTH_PX_MAX: f64 = 340.0;
+const LINE_PX: f64 = 16.5;
+const PADDING_PX: (f64, f64) = (10.0, 6.0);
+const BODY_PX: f64 = 12.0;
+/// How many lines fit between the playhead and the edge of a phone's picture.
+pub(super) const LINES_DOWN_MAX: usize = 4;
+
+pub(super) fn height(lines: usize) -> f64 {
+    lines as f64 * LINE_PX + 2.0 * PADDING_PX.1
+}
+
+/// What a note may say: everything if there is room, and its heading alone.
+pub(super) fn texts(sheet: &Sheet, note: &Note) -> Vec<String> {
+    let geometry = sheet.geometry;
+    let (width, lines_max) = match geometry.orientation {
+        Orientation::Right => (WIDTH_PX_MAX, (geometry.across * 0.3 / LINE_PX) as usize),
+        Orientation::Down => (geometry.across.min(420.0) - 8.0, LINES_DOWN_MAX),
+    };
+    let room = width - 2.0 * PADDING_PX.0;
+    let heading = wrapped(note.heading.in_language(sheet.language), room / BOLD, letters::LABEL_PX);
+    let body = wrapped(note.text.in_language(sheet.language), room, BODY_PX);
+    let whole =
+        (heading.len() + body.len() <= lines_max).then(|| format!("{}\n\n{}", heading.join("\n"), body.join("\n")));
+    whole.into_iter().chain([heading.join("\n")]).collect()
+}
+
+/// Each line with whether it belongs to the heading.
+fn lines(text: &str) -> impl Iterator<Item = (&str, bool)> {
+    let (heading, body) = text.split_once("\n\n").unwrap_or((text, ""));
+    heading.lines().map(|line| (line, true)).chain(body.lines().map(|line| (line, false)))
+}
+
+/// The width and the height of a note with this text.
+pub(super) fn size(text: &str) -> (f64, f64) {
+    let width = |(line, is_heading)| letters::width(line) * if is_heading { BOLD } else { BODY_PX / letters::LABEL_PX };
+    (lines(text).map(width).fold(0.0, f64::max) + 2.0 * PADDING_PX.0, height(lines(text).count()))
+}
+
+/// Writes a note with its leader line: one element.
+pub(crate) fn write(text: &mut String, label: &Label) {
+    let Area { x, y, width, height } = label.area;
+    let class = label.class;
+    text.push_str("<g class=\"note\">");
+    if let Some(spot) = label.points_at {
+        let end = (spot.x.min(x + width - 10.0).max(x + 10.0), spot.y.min(y + height - 10.0).max(y + 10.0));
+        let skip = 7.0 / (end.0 - spot.x).hypot(end.1 - spot.y).max(7.0);
+        let mut path = Path::default();
+        path.stroke((spot.x + (end.0 - spot.x) * skip, spot.y + (end.1 - spot.y) * skip), end);
+        text.push_str(&format!("<path class=\"{class}\" d=\"{}\"/>", path.text()));
+    }
+    svg::rect(text, class, label.area, 9.0);
+    for (index, (line, is_heading)) in lines(&label.text).enumerate() {
+        let class = if is_heading { format!("{class} heading") } else { "small".to_owned() };
+        svg::words(text, &class, x + PADDING_PX.0, y + PADDING_PX.1 + 12.5 + index as f64 * LINE_PX, line);
+    }
+    text.push_str("</g>");
+}
