@@ -1,4 +1,4 @@
-//! Who leads, whether others have elected it or it holds a lock: how long nobody does, and how long two do at once.
+//! Leadership, by election or by lock: its band on a lifeline, how long there is no leader, and how long there are two.
 
 use faultline_check::measure::Total;
 use faultline_protocol::prelude::*;
@@ -36,6 +36,30 @@ impl Leading {
         }
         leading
     }
+}
+
+/// A lease that ends at this reading of the node's clock, unless it has expired.
+pub fn running_lease(world: &World, node: NodeId, ends: Option<LocalTime>, length: Span) -> Option<Lease> {
+    let ends = world.clock(node).instant_of(ends?);
+    (ends > world.now()).then_some(Lease { ends, length })
+}
+
+/// Gives a leader's card its band: "Leader, term 2". A stale leader doesn't know that it has a successor.
+pub fn with_leader_band(card: Card, detail: &Text, is_stale: bool, lease: Option<Lease>) -> Card {
+    let (kind, role) = match is_stale {
+        true => (BandKind::FalseBelief, Text::new("Old leader", "旧 Leader")),
+        false => (BandKind::Leader, Text::same("Leader")),
+    };
+    let plain = Band::new(kind, say!("{role}, {detail}", "{}，{}", role.zh, detail.zh), role);
+    let Some(lease) = lease else { return card.band(Some(plain)) };
+    let label = &plain.label;
+    let leased = Band { label: say!("{label}, has lease", "{}，持有租约", label.zh), ..plain.clone() };
+    card.band(Some(leased)).expiry(Some(lease_expiry(lease, plain)))
+}
+
+/// The end of a leader's lease, and the band that follows it.
+pub fn lease_expiry(lease: Lease, then: Band) -> Expiry {
+    Expiry { at: lease.ends, label: Some(Text::new("lease expires", "租约到期")), then: Some(then) }
 }
 
 /// When which node gets a reason to lead, or loses one, in order.

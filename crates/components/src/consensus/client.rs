@@ -1,5 +1,6 @@
 //! Clients of a counter that several servers keep, and what they must see: one counter, which counts each command once.
 
+use super::cards::{ClientState, Recent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::marker::PhantomData;
@@ -58,6 +59,8 @@ pub struct Client<M> {
     /// Whom it asks by itself, one after the other, when nobody sends it to a leader: hints may be old.
     next: NodeId,
     #[serde(skip)]
+    recent: Recent,
+    #[serde(skip)]
     messages: PhantomData<fn() -> M>,
 }
 
@@ -67,6 +70,10 @@ pub fn after_election(time_out: Span, latency: Span, fsync: Span) -> Span {
 }
 
 impl<M: Asks> Client<M> {
+    pub(super) fn state(&self) -> ClientState {
+        ClientState { setup: self.setup, number: self.number, is_waiting: self.waits(), recent: self.recent }
+    }
+
     fn waits(&self) -> bool {
         self.number > 0 && self.told.is_none()
     }
@@ -100,13 +107,15 @@ impl<M: Asks> Role for Client<M> {
         // Whoever reads does so between the additions.
         let half = if setup.reads { setup.interval.as_micros() / 2 } else { 0 };
         turn.set(M::NEXT, setup.begins + Span::micros(half));
-        Client { setup: *setup, number: 0, told: None, server: first, next: first, messages: PhantomData }
+        let recent = Recent { has_restarted: turn.now() > LocalTime::default(), ..Recent::default() };
+        Client { setup: *setup, number: 0, told: None, server: first, next: first, recent, messages: PhantomData }
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.answer() {
             Some(Answer::Value { number, value }) if number == self.number && self.waits() => {
                 self.told = Some(value);
+                (self.recent.value, self.recent.answered) = (Some(value), turn.now());
                 self.server = from;
                 turn.cancel(M::PATIENCE);
                 if self.number < self.setup.wanted {
@@ -127,7 +136,7 @@ impl<M: Asks> Role for Client<M> {
 
     fn fire(&mut self, timer: &M::Timer, turn: &mut Turn<Self>) {
         match timer.kind() == M::NEXT.kind() {
-            true => (self.number, self.told) = (self.number + 1, None),
+            true => (self.number, self.told, self.recent.called) = (self.number + 1, None, turn.now()),
             false => self.try_next_server(),
         }
         self.ask(turn);
@@ -135,9 +144,9 @@ impl<M: Asks> Role for Client<M> {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.waits(), self.told) {
-            (true, _) => Face::new("waits", "等待答复", Mood::Waiting),
-            (false, Some(value)) => Face { word: say!("got {value}", "得到 {value}"), mood: Mood::Idle },
-            (false, None) => Face::new("idle", "空闲", Mood::Idle),
+            (true, _) => Face::new("Waiting", "等待响应", Mood::Waiting),
+            (false, Some(value)) => Face { word: say!("Got {value}", "得到 {value}"), mood: Mood::Idle },
+            (false, None) => Face::new("Idle", "空闲", Mood::Idle),
         }
     }
 }
@@ -211,7 +220,7 @@ pub struct Answers {
 /// Nobody is told less than what was known before it asked, or more than what was asked for.
 pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
     let Some((Some(client), _)) = view.node::<Client<M>>(view.step.node) else { return Judgement::Unchanged };
-    let Setup { name, reads, .. } = client.setup;
+    let reads = client.setup.reads;
     let asked = seen.asked.entry(view.step.node).or_default();
     if client.number > asked.number {
         let least = seen.shown + u32::from(!reads);
@@ -228,22 +237,19 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
         () if value < least && !reads => {
             let known = least - 1;
             say!(
-                "{name} added one and was told {value}, and the counter had come to {known} before",
-                "{name} 加一后得到 {value}，而在那之前计数器已经到 {known}"
+                "An increment returned {value}, but the counter had already reached {known}",
+                "加一返回 {value}，但计数器此前已经到了 {known}"
             )
         }
         () if value < least => say!(
-            "{name} was told {value}, and the counter had come to {least} before it asked",
-            "{name} 得到 {value}，而它提问之前计数器已经到 {least}"
+            "A read returned {value}, but the counter had reached {least} before it began",
+            "读请求返回 {value}，但请求发出前计数器已经到了 {least}"
         ),
         () if value > most => say!(
-            "{name} was told {value}, and one was added {most} times only",
-            "{name} 得到 {value}，而总共只加过 {most} 次"
+            "The counter is {value}, but the requested increments add up to {most}",
+            "计数器是 {value}，但客户端总共只请求了 {most} 次加一"
         ),
-        () if !is_other => say!(
-            "{name} added one and was told {value}, as another client was before",
-            "{name} 加一后得到 {value}，而另一个客户端早已得到同样的结果"
-        ),
+        () if !is_other => say!("Two different increments both returned {value}", "两次不同的加一都返回了 {value}"),
         () => return Judgement::Unchanged,
     })
 }
@@ -253,7 +259,7 @@ pub fn answered<M: Asks>(seen: &mut Outstanding<&'static str>, view: &View) -> J
         return Judgement::Unchanged;
     }
     let waits = |(_, state): (NodeId, Option<&Client<M>>)| Some(state.filter(|state| !state.is_done())?.setup.name);
-    seen.judge(view.all::<Client<M>>().find_map(waits), |client| {
-        say!("{client} waits for an answer", "{client} 在等答复")
+    seen.judge(view.all::<Client<M>>().find_map(waits), |_| {
+        Text::new("A client is still waiting for a response", "有客户端仍在等待响应")
     })
 }

@@ -1,6 +1,7 @@
 //! What consensus protocols share: who is a majority, how a group changes its members, the clients with the counter that they
 //! use, and the network and disks that all of them meet.
 
+pub mod cards;
 pub mod client;
 pub mod counter;
 pub mod history;

@@ -1,8 +1,10 @@
 //! A client: it asks one thing at a time and never asks again, so that each write is sent once.
 
 use super::calls::{Reply, listed};
+use super::cards::{ClientState, Recent};
 use super::{Keeps, Message, Plan, Session, Timer, Verb};
 use faultline_protocol::prelude::*;
+use std::sync::Arc;
 
 #[derive(Clone, Debug)]
 pub struct Setup {
@@ -23,11 +25,20 @@ pub struct Client<M: Keeps> {
     /// How its last request ended.
     last: Option<Reply>,
     session: M::Session,
+    /// When the open request began. This and `recent` are only for its card.
+    #[serde(skip)]
+    called: LocalTime,
+    #[serde(skip)]
+    recent: Arc<Recent>,
 }
 
 impl<M: Keeps> Client<M> {
     pub fn name(&self) -> &'static str {
         self.setup.name
+    }
+
+    pub(super) fn state(&self) -> ClientState<'_> {
+        ClientState { plan: &self.setup.plan, open: self.open, recent: &self.recent }
     }
 
     fn plan_next(&mut self, last: Option<u32>, turn: &mut Turn<Self>) {
@@ -41,12 +52,15 @@ impl<M: Keeps> Client<M> {
     fn ask(&mut self, turn: &mut Turn<Self>) {
         let request = self.setup.plan.request(self.number, &|purpose, name| turn.draw(purpose, name));
         let Some((verb, server)) = request else { return };
-        self.open = Some(verb);
+        (self.open, self.called) = (Some(verb), turn.now());
         turn.set(Timer::Timeout, self.setup.timeout);
         turn.send(server, M::carrying(Message::Request { number: self.number, verb, session: self.session.clone() }));
     }
 
     fn end(&mut self, reply: Reply, turn: &mut Turn<Self>) {
+        if let Some(verb) = self.open {
+            Arc::make_mut(&mut self.recent).record(verb, reply.clone(), self.called, turn.now());
+        }
         (self.open, self.last) = (None, Some(reply));
         self.plan_next(Some(self.number), turn);
     }
@@ -59,8 +73,8 @@ impl<M: Keeps> Role for Client<M> {
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
-        let session = M::Session::default();
-        let mut client = Client { setup: setup.clone(), number: 0, open: None, last: None, session };
+        let (session, called, recent) = (M::Session::default(), turn.now(), Arc::default());
+        let mut client = Client { setup: setup.clone(), number: 0, open: None, last: None, session, called, recent };
         client.plan_next(None, turn);
         client
     }
@@ -90,20 +104,20 @@ impl<M: Keeps> Role for Client<M> {
 
 fn face(open: Option<Verb>, last: Option<&Reply>) -> Face {
     match (open, last) {
-        (Some(Verb::Read), _) => Face::new("reads", "读取中", Mood::Waiting),
+        (Some(Verb::Read), _) => Face::new("Reading", "读取中", Mood::Waiting),
         (Some(Verb::Write(value)), _) => {
-            Face { word: say!("writes {value}", "正在写 {value}"), mood: Mood::Waiting }
+            Face { word: say!("Writing {value}", "正在写 {value}"), mood: Mood::Waiting }
         }
-        (Some(Verb::Delete), _) => Face::new("deletes", "删除中", Mood::Waiting),
+        (Some(Verb::Delete), _) => Face::new("Deleting", "删除中", Mood::Waiting),
         (None, Some(Reply::Found(values))) => {
             let values = listed(values);
-            Face { word: say!("read {values}", "读到 {}", values.zh), mood: Mood::Idle }
+            Face { word: say!("Read {values}", "读到 {}", values.zh), mood: Mood::Idle }
         }
-        (None, Some(Reply::Done)) => Face::new("done", "写入成功", Mood::Idle),
-        (None, Some(Reply::Refused)) => Face::new("refused", "被拒绝", Mood::Idle),
-        (None, Some(Reply::Error)) => Face::new("error", "出错", Mood::Idle),
-        (None, Some(Reply::TimedOut)) => Face::new("no answer", "没有答复", Mood::Idle),
-        (None, None) => Face::new("idle", "空闲", Mood::Idle),
+        (None, Some(Reply::Done)) => Face::new("Done", "写入成功", Mood::Idle),
+        (None, Some(Reply::Refused)) => Face::new("Refused", "被拒绝", Mood::Idle),
+        (None, Some(Reply::Error)) => Face::new("Error", "出错", Mood::Idle),
+        (None, Some(Reply::TimedOut)) => Face::new("Timed out", "超时", Mood::Idle),
+        (None, None) => Face::new("Idle", "空闲", Mood::Idle),
     }
 }
 

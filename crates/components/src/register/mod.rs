@@ -4,6 +4,7 @@
 //! history view and the measured costs, which all read the same [`calls`].
 
 pub mod calls;
+pub mod cards;
 mod client;
 mod history;
 mod measures;

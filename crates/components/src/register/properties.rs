@@ -2,7 +2,7 @@
 //! first three are for plans that delete nothing.
 
 use super::calls::{Event, Open, Reply, listed};
-use super::{Client, Keeps, Verb};
+use super::{Keeps, Verb};
 use faultline_check::guarantees::{Breach, Guarantee, Watch};
 use faultline_protocol::prelude::*;
 
@@ -46,7 +46,7 @@ pub const fn monotonic_reads<M: Keeps>() -> Property {
 pub const fn available<M: Keeps>() -> Property {
     AVAILABLE.watched(|| {
         watching(Open::default(), |open, view| match open.see::<M>(view.step, view.trace) {
-            Some(Event::Ended(verb, reply)) => unserved(name::<M>(view), verb, &reply),
+            Some(Event::Ended(verb, reply)) => unserved(verb, &reply),
             _ => Judgement::Unchanged,
         })
     })
@@ -55,18 +55,13 @@ pub const fn available<M: Keeps>() -> Property {
 fn monitor<M: Keeps>(guarantee: Guarantee) -> Box<dyn Monitor> {
     watching((Open::default(), Watch::of(guarantee)), |(open, watch), view| {
         match open.see::<M>(view.step, view.trace) {
-            Some(event) => judge(watch, view.step.node, name::<M>(view), event),
+            Some(event) => judge(watch, view.step.node, event),
             None => Judgement::Unchanged,
         }
     })
 }
 
-/// The name of the client at which the step happens.
-fn name<M: Keeps>(view: &View) -> &'static str {
-    view.node::<Client<M>>(view.step.node).and_then(|(client, _)| client).map_or("", Client::name)
-}
-
-fn judge(watch: &mut Watch, client: NodeId, me: &str, event: Event) -> Judgement {
+fn judge(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
     match event {
         Event::Started => watch.session_ends(client),
         Event::Called(Verb::Read) => watch.read_called(client),
@@ -75,7 +70,7 @@ fn judge(watch: &mut Watch, client: NodeId, me: &str, event: Event) -> Judgement
         Event::Ended(Verb::Write(value), Reply::Refused) => watch.write_refused(value),
         Event::Ended(_, Reply::Found(values)) => {
             if let Err(breach) = watch.read_answered(client, &values) {
-                return Judgement::Broken(why(watch.guarantee(), breach, me, &listed(&values)));
+                return Judgement::Broken(why(watch.guarantee(), breach, &listed(&values)));
             }
         }
         Event::Called(Verb::Delete) | Event::Ended(..) => {}
@@ -83,31 +78,34 @@ fn judge(watch: &mut Watch, client: NodeId, me: &str, event: Event) -> Judgement
     Judgement::Unchanged
 }
 
-fn why(guarantee: Guarantee, breach: Breach, me: &str, found: &Text) -> Text {
+fn why(guarantee: Guarantee, breach: Breach, found: &Text) -> Text {
     let zh = &found.zh;
     match (breach, guarantee) {
         (Breach::Unwritten, _) => {
-            say!("{me} read {found}, which nobody had written", "{me} 读到 {zh}，但没有人写过这个值")
+            say!("A client read {found}, which nobody had written", "客户端读到 {zh}，但没有人写过这个值")
         }
-        (Breach::Several, _) => say!("{me} read several values at once: {found}", "{me} 一次读到了多个值：{zh}"),
+        (Breach::Several, _) => say!("A client read several values at once: {found}", "客户端一次读到了多个值：{zh}"),
         (Breach::OlderThan(newer), Guarantee::Linearizable) => {
-            say!("{me} read {found} when {newer} had replaced it", "{me} 读到 {zh}，而它早已被 {newer} 取代")
+            say!("A client read {found} after {newer} had replaced it", "客户端读到 {zh}，而它早已被 {newer} 取代")
         }
         (Breach::OlderThan(newer), Guarantee::ReadYourWrites) => {
-            say!("{me} wrote {newer}, and then read the older {found}", "{me} 写入 {newer} 之后，却读到更旧的 {zh}")
+            say!(
+                "The client wrote {newer}, and then read the older {found}",
+                "客户端写入 {newer} 之后，却读到更旧的 {zh}"
+            )
         }
         (Breach::OlderThan(newer), Guarantee::MonotonicReads) => {
-            say!("{me} read {newer}, and then the older {found}", "{me} 先读到 {newer}，之后却读到更旧的 {zh}")
+            say!("The client read {newer}, and then the older {found}", "客户端先读到 {newer}，之后却读到更旧的 {zh}")
         }
     }
 }
 
-fn unserved(me: &str, verb: Verb, reply: &Reply) -> Judgement {
+fn unserved(verb: Verb, reply: &Reply) -> Judgement {
     let request = if verb == Verb::Read { Text::new("read", "读请求") } else { Text::new("write", "写请求") };
     Judgement::Broken(match reply {
         Reply::Found(_) | Reply::Done => return Judgement::Unchanged,
-        Reply::Refused => say!("{me}'s {request} was refused", "{me} 的{}被拒绝", request.zh),
-        Reply::Error => say!("{me}'s {request} ended in an error", "{me} 的{}报错", request.zh),
-        Reply::TimedOut => say!("{me}'s {request} got no answer in time", "{me} 的{}超时", request.zh),
+        Reply::Refused => say!("A client's {request} was refused", "客户端的{}被拒绝", request.zh),
+        Reply::Error => say!("A client's {request} ended in an error", "客户端的{}报错", request.zh),
+        Reply::TimedOut => say!("A client's {request} timed out", "客户端的{}超时", request.zh),
     })
 }

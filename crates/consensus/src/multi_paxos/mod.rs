@@ -19,6 +19,7 @@
 //! **Sources.** L. Lamport, *Paxos Made Simple*, 2001, §3. · R. van Renesse, D. Altinbuken, *Paxos Made Moderately Complex*,
 //! 2015. · T. Chandra, R. Griesemer, J. Redstone, *Paxos Made Live*, 2007 (leases).
 
+mod cards;
 pub mod groups;
 pub mod log;
 pub mod message;
@@ -32,6 +33,7 @@ mod tests;
 mod words;
 
 use faultline_check::measure::Measure;
+use faultline_components::consensus::cards::client_title;
 use faultline_components::consensus::client::Client;
 use faultline_components::consensus::history::history;
 use faultline_components::consensus::measures::{measures, timeline};
@@ -40,7 +42,7 @@ use faultline_components::consensus::{is_server, members, server};
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use server::Server;
 use settings::Settings;
@@ -94,7 +96,7 @@ impl Definition for MultiPaxos {
     fn topology(settings: &Settings) -> Topology {
         let client = |name, position, reads| {
             let setup = settings.client(name, reads);
-            node::<Client<Message>>(name, Text::new("Client", "客户端"), position, disk(settings.fsync, false), &setup)
+            node::<Client<Message>>(name, client_title(reads), position, disk(settings.fsync, false), &setup)
         };
         let server =
             |number| server::<Server>(number, name, disk(settings.fsync, settings.slow_disk == number), settings);
@@ -137,6 +139,14 @@ impl Definition for MultiPaxos {
 
     fn timeline(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
         timeline::<Message>(trace, faults)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, moment, settings))
     }
 
     fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -3,7 +3,6 @@
 use super::groups::Groups;
 use super::log::{Command, Proposal, Record};
 use super::message::Message;
-use super::name;
 use super::server::Server;
 pub use faultline_components::consensus::client::LINEARIZABLE;
 use faultline_components::consensus::voters::set;
@@ -98,7 +97,7 @@ fn one_command(book: &mut Book, view: &View) -> Judgement {
             let (one, other) = (settings.called(before.command), settings.called(command));
             let first = before.number;
             return Judgement::Broken(say!(
-                "In slot {slot} {one} was chosen under {first}, and {other} under {number}",
+                "In slot {slot}, command {one} was chosen with ballot {first}, and {other} with ballot {number}",
                 "槽位 {slot} 先以编号 {first} 选定了 {one}，又以编号 {number} 选定了 {other}"
             ));
         }
@@ -117,7 +116,7 @@ struct Applied {
 
 fn same_order(seen: &mut Applied, view: &View) -> Judgement {
     let Some((Some(server), _)) = view.node::<Server>(view.step.node) else { return Judgement::Unchanged };
-    let me = name(view.step.node);
+    let me = view.step.node.0;
     let before = seen.servers.insert(view.step.node, server.applied).unwrap_or(0).min(server.applied);
     for slot in before + 1..=server.applied {
         let Some(Proposal { command, .. }) = server.written.accepted.get(&slot).copied() else { continue };
@@ -125,8 +124,8 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
         if first != command {
             let (command, first) = (server.settings.called(command), server.settings.called(first));
             return Judgement::Broken(say!(
-                "In slot {slot} {me} has carried out {command}, and another server {first}",
-                "槽位 {slot}：{me} 执行了 {command}，另一台执行了 {first}"
+                "In slot {slot}, Server {me} applied {command}, but another server applied {first}",
+                "槽位 {slot}：服务器 {me} 执行了 {command}，另一台执行了 {first}"
             ));
         }
     }
@@ -134,8 +133,8 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
     let first = *seen.values.entry(slot).or_insert(value);
     if first != value {
         return Judgement::Broken(say!(
-            "After slot {slot} the counter is {value} at {me}, and {first} at another server",
-            "执行到槽位 {slot} 后，{me} 的计数器是 {value}，另一台是 {first}"
+            "After slot {slot} the counter is {value} at Server {me}, and {first} at another server",
+            "执行到槽位 {slot} 后，服务器 {me} 的计数器是 {value}，另一台是 {first}"
         ));
     }
     Judgement::Unchanged
@@ -151,7 +150,7 @@ fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> Judgement {
     let behind =
         servers().find(|(node, server)| server.applied < first.applied && belongs(*node)).map(|(node, _)| node);
     seen.judge(behind, |server| {
-        let server = name(server);
-        say!("{server} lags behind", "{server} 落后")
+        let server = server.0;
+        say!("Server {server} lags behind", "服务器 {server} 落后")
     })
 }

@@ -140,12 +140,12 @@ impl Role for Acceptor {
 
     fn face(&self, _disk: &Kept) -> Face {
         let (word, mood) = match (self.learned, self.kept) {
-            (Some(value), _) => (say!("knows {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
+            (Some(value), _) => (say!("Learned {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
             (None, Kept { accepted: Some(Proposal { value, .. }), .. }) => {
-                (say!("accepted {value}", "已接受 {value}"), Mood::Busy)
+                (say!("Accepted {value}", "已接受 {value}"), Mood::Busy)
             }
-            (None, Kept { promised: Some(number), .. }) => (say!("promised {number}", "承诺 {number}"), Mood::Busy),
-            (None, _) => (Text::new("empty", "空"), Mood::Idle),
+            (None, Kept { promised: Some(number), .. }) => (say!("Promised {number}", "承诺 {number}"), Mood::Busy),
+            (None, _) => (Text::new("Empty", "空"), Mood::Idle),
         };
         Face { word, mood }
     }

@@ -21,6 +21,7 @@
 //! *Flexible Paxos*, 2016 (quorums that are no majorities).
 
 pub mod acceptor;
+mod cards;
 mod history;
 mod measures;
 pub mod message;
@@ -40,7 +41,7 @@ use faultline_components::consensus::parameters::disk;
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use proposer::Proposer;
 use rules::Number;
 use settings::Settings;
@@ -114,6 +115,14 @@ impl Definition for Paxos {
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, ending)
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?))
     }
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {

@@ -128,7 +128,7 @@ fn one_value(book: &mut Book, view: &View) -> Judgement {
         Some(Proposal { number: later, value: other }) => {
             let Proposal { number, value } = first;
             Judgement::Broken(say!(
-                "{value} was chosen under {number}, and {other} under {later}",
+                "{value} was chosen with ballot {number}, and {other} with ballot {later}",
                 "{value} 以编号 {number} 选定，{other} 又以编号 {later} 选定"
             ))
         }

@@ -224,12 +224,12 @@ impl Role for Proposer {
 
     fn face(&self, _disk: &LastRound) -> Face {
         let (word, mood) = match &self.stage {
-            Stage::Waits => (Text::new("waits", "等待"), Mood::Idle),
-            Stage::Prepares { number, .. } => (say!("prepares {number}", "准备 {number}"), Mood::Waiting),
+            Stage::Waits => (Text::new("Idle", "空闲"), Mood::Idle),
+            Stage::Prepares { number, .. } => (say!("Prepare {number}", "准备 {number}"), Mood::Waiting),
             Stage::Proposes { proposal: Proposal { value, .. }, .. } => {
-                (say!("proposes {value}", "提议 {value}"), Mood::Waiting)
+                (say!("Proposing {value}", "提议 {value}"), Mood::Waiting)
             }
-            Stage::Knows { value } => (say!("knows {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
+            Stage::Knows { value } => (say!("Learned {value}", "得知 {value}"), Mood::Decided(Outcome::Commit)),
         };
         Face { word, mood }
     }

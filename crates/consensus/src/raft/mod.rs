@@ -20,6 +20,7 @@
 //! D. Ongaro, *Consensus: Bridging Theory and Practice*, 2014. · H. Howard, I. Abraham, *Raft does not Guarantee Liveness in the
 //! face of Network Faults*, 2020. · etcd-io/raft and its tests.
 
+mod cards;
 mod figures;
 pub mod log;
 pub mod message;
@@ -34,6 +35,7 @@ mod tests;
 mod words;
 
 use faultline_check::measure::Measure;
+use faultline_components::consensus::cards::client_title;
 use faultline_components::consensus::client::Client;
 use faultline_components::consensus::measures::{measures, timeline};
 use faultline_components::consensus::parameters::disk;
@@ -41,7 +43,7 @@ use faultline_components::consensus::{is_server, members, server};
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use server::Server;
 use settings::Settings;
@@ -125,7 +127,7 @@ impl Definition for Raft {
     fn topology(settings: &Settings) -> Topology {
         let client = |name, position, reads| {
             let setup = settings.client(name, reads);
-            node::<Client<Message>>(name, Text::new("Client", "客户端"), position, disk(settings.fsync, false), &setup)
+            node::<Client<Message>>(name, client_title(reads), position, disk(settings.fsync, false), &setup)
         };
         let server =
             |number| server::<Server>(number, name, disk(settings.fsync, settings.slow_disk == number), settings);
@@ -172,6 +174,14 @@ impl Definition for Raft {
 
     fn timeline(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
         timeline::<Message>(trace, faults)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, moment))
     }
 
     fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

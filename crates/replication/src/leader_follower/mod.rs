@@ -23,6 +23,7 @@
 //! MariaDB MaxScale, *Readwritesplit*. · D. Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*,
 //! 1994.
 
+mod cards;
 pub mod follower;
 pub mod leader;
 pub mod log;
@@ -45,8 +46,7 @@ use faultline_components::register;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use monitor::FailoverMonitor;
 use properties::claim;
@@ -112,14 +112,6 @@ impl Definition for LeaderFollower {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        match message.get() {
-            Some(Message::Heartbeat { .. } | Message::Lease { .. }) => ArrowLabel::Routine,
-            Some(Message::Log { .. } | Message::Received { .. } | Message::Applied { .. }) => ArrowLabel::WithSubject,
-            _ => ArrowLabel::Word,
-        }
-    }
-
     fn shown_by(property: &str) -> ShownBy {
         let is_among = |claims: &[Claim]| claims.iter().any(|claim| claim.id == property);
         if is_among(&[claim::MONOTONIC_READS, claim::LINEARIZABLE]) {
@@ -141,6 +133,14 @@ impl Definition for LeaderFollower {
 
     fn timeline(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {
         register::timeline::<Message>(trace, faults, &measures::lost(trace))
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?))
     }
 
     fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -57,8 +57,8 @@ impl Role for FailoverMonitor {
 
     fn face(&self, _disk: &Disk) -> Face {
         match self.candidates {
-            Some(_) => Face::new("fails over", "切换中", Mood::Waiting),
-            None => Face::new("watches", "监控中", Mood::Idle),
+            Some(_) => Face::new("Failing over", "切换中", Mood::Waiting),
+            None => Face::new("Watching", "监控中", Mood::Idle),
         }
     }
 }

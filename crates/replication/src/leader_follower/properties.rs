@@ -96,7 +96,7 @@ fn writes_kept(witnessed: &mut Witnessed, view: &View) -> Judgement {
         |event| if let Event::Ended(Verb::Write(value), Reply::Done) = event { Some(value) } else { None };
     witnessed.missing(view, acknowledged).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
-            "The write of {value} was acknowledged, and the leader of term {term} does not have it",
+            "The write of {value} was acknowledged, but the new primary (term {term}) does not have it",
             "写入 {value} 已得到确认，任期 {term} 的主库却没有它"
         ))
     })
@@ -106,7 +106,7 @@ fn reads_kept(witnessed: &mut Witnessed, view: &View) -> Judgement {
     let read = |event| if let Event::Ended(_, Reply::Found(values)) = event { values.first().copied() } else { None };
     witnessed.missing(view, read).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
-            "A client has read {value}, and the leader of term {term} does not have it",
+            "A client read {value}, but the new primary (term {term}) does not have it",
             "有客户端读到过 {value}，任期 {term} 的主库却没有它"
         ))
     })
@@ -133,7 +133,7 @@ fn one_leader(accepted: &mut Accepted, view: &View) -> Judgement {
     }
     let value = write.value;
     Judgement::Broken(say!(
-        "The leader of term {term} accepted {value} after that of term {newest} had accepted a write",
+        "The old primary (term {term}) accepted {value} after the new one (term {newest}) had accepted a write",
         "任期 {newest} 的主库已经接受过写入，任期 {term} 的主库又接受了 {value}"
     ))
 }

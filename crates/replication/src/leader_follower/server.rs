@@ -164,15 +164,14 @@ impl Role for Server {
 
     fn face(&self, _disk: &Disk) -> Face {
         let (en, zh, mood) = match &self.part {
-            Part::Leads(leading) if self.applied < leading.inherited => ("catches up", "追日志", Mood::Busy),
-            Part::Leads(leading) if !leading.writers.is_empty() => ("leader", "主库", Mood::Waiting),
-            Part::Leads(_) => ("leader", "主库", Mood::Holding),
-            Part::Follows(Following { leader: None, .. }) => ("no leader", "没有主库", Mood::Waiting),
-            Part::Follows(_) if self.applied < self.log.end() => ("behind", "待回放", Mood::Busy),
-            Part::Follows(_) => ("follower", "从库", Mood::Idle),
+            Part::Leads(leading) if self.applied < leading.inherited => ("Catching up", "追日志", Mood::Busy),
+            Part::Leads(leading) if !leading.writers.is_empty() => ("Primary", "主库", Mood::Waiting),
+            Part::Leads(_) => ("Primary", "主库", Mood::Holding),
+            Part::Follows(Following { leader: None, .. }) => ("No primary", "没有主库", Mood::Waiting),
+            Part::Follows(_) if self.applied < self.log.end() => ("Lagging", "待回放", Mood::Busy),
+            Part::Follows(_) => ("Replica", "从库", Mood::Idle),
         };
-        let word = self.value.map_or(Text::new(en, zh), |value| say!("{en}: {value}", "{zh}：{value}"));
-        Face { word, mood }
+        Face::new(en, zh, mood)
     }
 
     fn conditions(&self, _disk: &Disk, _now: LocalTime) -> Vec<Condition> {

@@ -20,6 +20,7 @@
 //! Consistent Cloud Databases for Enforcing Numeric Invariants* (2015). · Demers et al., *Epidemic Algorithms for Replicated
 //! Database Maintenance* (1987). · Basho, riak_dt.
 
+mod cards;
 pub mod history;
 mod measures;
 pub mod message;
@@ -38,9 +39,7 @@ mod words;
 use faultline_check::Measure;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
-use message::Message;
+use faultline_sim::trace::{self, Ending, Trace};
 use replica::Replica;
 use settings::{NAMES, Settings};
 
@@ -81,15 +80,16 @@ impl Definition for MergingReplicas {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        match message.get() {
-            Some(Message::Ack(_)) => ArrowLabel::Routine,
-            _ => ArrowLabel::Word,
-        }
-    }
-
     fn measures(trace: &Trace, topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures::measures(trace, topology, ending)
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?))
     }
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {

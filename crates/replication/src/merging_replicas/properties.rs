@@ -3,7 +3,7 @@
 use super::history::{History, Made};
 use super::message::Snapshot;
 use super::replica::Replica;
-use super::settings::identity_name;
+use super::settings::replica_number;
 use super::value::{Object, Value};
 use faultline_protocol::prelude::*;
 
@@ -108,38 +108,38 @@ fn just_saved<'a>(view: &View<'a>) -> Option<&'a Snapshot> {
     saved(view, view.step.node).filter(|_| touches_disk(view))
 }
 
-/// Holds a replica's value against its history. `fault` is given the replica's name, and says what is wrong.
-fn at_each(view: &View, fault: fn(&str, &Value, &History) -> Option<Text>) -> Judgement {
-    let why = just_saved(view).and_then(|it| fault(&identity_name(view.step.node), &it.state.value(), &it.history));
+/// Holds a replica's value against its history. `fault` is given the replica's number, and says what is wrong.
+fn at_each(view: &View, fault: fn(usize, &Value, &History) -> Option<Text>) -> Judgement {
+    let why = just_saved(view).and_then(|it| fault(replica_number(view.step.node), &it.state.value(), &it.history));
     why.map_or(Judgement::Unchanged, Judgement::Broken)
 }
 
-fn nothing_lost(here: &str, value: &Value, history: &History) -> Option<Text> {
+fn nothing_lost(here: usize, value: &Value, history: &History) -> Option<Text> {
     let Made { dot, update, .. } = history.lost(value).next()?;
-    let (author, Text { en, zh }) = (identity_name(dot.replica), update.text());
+    let (author, Text { en, zh }) = (replica_number(dot.replica), update.text());
     Some(say!(
-        "{author} saved {en}, and {here} has dropped it, although no user who had seen it undid it",
-        "{author} 保存的{zh}在 {here} 被丢弃了，可见过它的用户谁也没有删改过它"
+        "Replica {author} saved {en}, and replica {here} dropped it, although no user undid it",
+        "副本 {author} 保存的{zh}在副本 {here} 被丢弃了，可见过它的用户谁也没有删改过它"
     ))
 }
 
-fn add_wins(here: &str, value: &Value, history: &History) -> Option<Text> {
+fn add_wins(here: usize, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.contested().find(|item| !value.has(*item))?.text();
     Some(say!(
-        "An add and a remove of {en} were concurrent, and {here} has no {en}",
-        "{zh}的添加和删除是并发的，而 {here} 的清单上没有{zh}"
+        "An add and a remove of {en} were concurrent, and replica {here} has no {en}",
+        "{zh}的添加和删除是并发的，而副本 {here} 的清单上没有{zh}"
     ))
 }
 
-fn stays_removed(here: &str, value: &Value, history: &History) -> Option<Text> {
+fn stays_removed(here: usize, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
-        "{here} lists {en}, although it has heard of a remove for every add of it",
-        "{zh}的每次添加都已被删除，{here} 也收到了这些删除，清单上却还有{zh}"
+        "Replica {here} lists {en}, although it has received a remove for every add of it",
+        "{zh}的每次添加都已被删除，副本 {here} 也收到了这些删除，清单上却还有{zh}"
     ))
 }
 
-fn exact(here: &str, value: &Value, history: &History) -> Option<Text> {
+fn exact(here: usize, value: &Value, history: &History) -> Option<Text> {
     let right = match value {
         Value::Likes(_) => history.counted(Object::Likes),
         Value::Stock(_) => history.counted(Object::Stock),
@@ -148,8 +148,8 @@ fn exact(here: &str, value: &Value, history: &History) -> Option<Text> {
     (right != *value).then(|| {
         let (Text { en, zh }, Text { en: right, zh: right_zh }) = (value.text(), right.text());
         say!(
-            "{here} shows {en}, and the updates that it has heard of make {right}",
-            "{here} 显示 {zh}，按它收到的更新应该是 {right_zh}"
+            "Replica {here} shows {en}, but the updates that it has received add up to {right}",
+            "副本 {here} 显示 {zh}，按它收到的更新应该是 {right_zh}"
         )
     })
 }
@@ -158,11 +158,11 @@ fn exact(here: &str, value: &Value, history: &History) -> Option<Text> {
 fn not_oversold(all: &mut History, view: &View) -> Judgement {
     let Some(snapshot) = just_saved(view) else { return Judgement::Unchanged };
     all.merge(&snapshot.history);
-    let here = identity_name(view.step.node);
+    let here = replica_number(view.step.node);
     match all.counted(Object::Stock) {
         Value::Stock(..0) => Judgement::Broken(say!(
-            "{here} has confirmed a sale, and the whole stock was sold already",
-            "库存已经卖完，{here} 又确认卖出了一件"
+            "Replica {here} confirmed a sale after the whole stock was sold",
+            "库存已经卖完，副本 {here} 又确认卖出了一件"
         )),
         _ => Judgement::Unchanged,
     }
@@ -174,10 +174,10 @@ fn idempotent(last: &mut Vec<Option<Snapshot>>, view: &View) -> Judgement {
     last.resize(view.nodes().count(), None);
     match last[view.step.node.index()].replace(now.clone()) {
         Some(before) if before.history == now.history && before.state != now.state => {
-            let here = identity_name(view.step.node);
+            let here = replica_number(view.step.node);
             Judgement::Broken(say!(
-                "{here} has heard of no new update, and its state has changed",
-                "{here} 没有收到任何新的更新，状态却变了"
+                "Replica {here} received no new update, but its state changed",
+                "副本 {here} 没有收到任何新的更新，状态却变了"
             ))
         }
         _ => Judgement::Unchanged,
@@ -194,14 +194,14 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
     let differing = view.nodes().find(|node| state(*node) != first);
     let looks_alike = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
     outstanding.judge(differing.map(|node| (node, looks_alike(node))), |(node, looks_alike)| {
-        let (one, other) = (identity_name(NodeId(0)), identity_name(node));
+        let (one, other) = (replica_number(NodeId(0)), replica_number(node));
         if looks_alike {
             say!(
-                "{one} and {other} show the same, but their states differ",
-                "{one} 和 {other} 显示相同，内部状态却不同"
+                "Replica {one} and replica {other} show the same, but their states differ",
+                "副本 {one} 和副本 {other} 显示相同，内部状态却不同"
             )
         } else {
-            say!("{one} and {other} have different states", "{one} 和 {other} 的状态不同")
+            say!("Replica {one} and replica {other} have different states", "副本 {one} 和副本 {other} 的状态不同")
         }
     })
 }
@@ -220,7 +220,7 @@ fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, Made)>), view
     });
     outstanding.judge(lacking, |(node, made)| {
         let (here, author, Text { en, zh }) =
-            (identity_name(node), identity_name(made.dot.replica), made.update.text());
-        say!("{here} lacks {en}, which {author} saved", "{here} 缺少 {author} 保存的{zh}")
+            (replica_number(node), replica_number(made.dot.replica), made.update.text());
+        say!("Replica {here} lacks {en}, which replica {author} saved", "副本 {here} 缺少副本 {author} 保存的{zh}")
     })
 }

@@ -18,6 +18,11 @@ impl Disk {
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.0.as_ref().map(|record| &record.snapshot)
     }
+
+    /// Why that was saved.
+    pub(super) fn cause(&self) -> Option<Cause> {
+        self.0.as_ref().map(|record| record.cause)
+    }
 }
 
 impl Durable for Disk {
@@ -44,6 +49,9 @@ pub struct Replica {
     unconfirmed: Vec<NodeId>,
     /// When the user's latest planned update is, or was, due.
     planned: LocalTime,
+    /// Only for its card: since its last write it has refused a sale, for lack of a share.
+    #[serde(skip)]
+    pub(super) has_refused: bool,
 }
 
 impl Role for Replica {
@@ -60,6 +68,7 @@ impl Role for Replica {
             written: 0,
             unconfirmed: Vec::new(),
             planned: turn.now(),
+            has_refused: false,
         };
         if let Disk(Some(Record { number, identity, snapshot, .. })) = turn.disk().clone() {
             (replica.written, replica.identity, replica.snapshot) = (number, identity, snapshot);
@@ -112,8 +121,10 @@ impl Role for Replica {
     }
 
     fn face(&self, _disk: &Disk) -> Face {
-        let mood = if self.unconfirmed.is_empty() { Mood::Idle } else { Mood::Busy };
-        Face { word: self.snapshot.state.value().text(), mood }
+        match self.unconfirmed.is_empty() {
+            true => Face::new("Idle", "空闲", Mood::Idle),
+            false => Face::new("Syncing", "同步中", Mood::Busy),
+        }
     }
 }
 
@@ -133,6 +144,7 @@ impl Replica {
         let (author, peers) = (self.author(turn.me()), self.settings.peers(turn.me()));
         let Snapshot { state, history } = &mut self.snapshot;
         let lacks_share = self.settings.merge == Merge::Shares && update == Update::Sell && state.share(author) <= 0;
+        self.has_refused |= lacks_share;
         if lacks_share || !state.value().allows(update) {
             return false;
         }
@@ -219,6 +231,7 @@ impl Replica {
 
     fn save(&mut self, cause: Cause, turn: &mut Turn<Self>) {
         self.written += 1;
+        self.has_refused = false;
         turn.write(Record { cause, number: self.written, identity: self.identity, snapshot: self.snapshot.clone() });
         turn.fsync();
     }

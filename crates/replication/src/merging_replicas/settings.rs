@@ -136,3 +136,8 @@ pub fn next_identity(identity: NodeId) -> Option<NodeId> {
 pub fn identity_name(identity: NodeId) -> String {
     NAMES[identity.index() % NAMES.len()].to_owned() + &"′".repeat(identity.index() / NAMES.len())
 }
+
+/// The number in the name of the replica that has, or had, this identity.
+pub(super) fn replica_number(identity: NodeId) -> usize {
+    identity.index() % NAMES.len() + 1
+}

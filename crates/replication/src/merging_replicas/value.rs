@@ -15,13 +15,13 @@ pub enum Object {
 }
 
 impl Object {
-    /// What stands above a replica of it.
+    /// What a replica of it is called. Interventions tell objects apart by this.
     pub fn title(self) -> Text {
         match self {
-            Object::List => Text::new("Shopping list", "购物清单"),
-            Object::Likes => Text::new("Likes", "点赞数"),
-            Object::Stock => Text::new("Stock", "库存"),
-            Object::Name => Text::new("Contact's name", "联系人备注"),
+            Object::List => Text::new("Phone", "手机"),
+            Object::Likes => Text::new("Server", "服务器"),
+            Object::Stock => Text::new("Shop", "门店"),
+            Object::Name => Text::new("Device", "设备"),
         }
     }
 }
@@ -81,13 +81,19 @@ impl Update {
 
     /// As a noun: “add milk”.
     pub fn text(self) -> Text {
-        let of = |verb: &str, verb_zh: &str, Text { en, zh }| say!("“{verb} {en}”", "“{verb_zh}{zh}”");
+        let Text { en, zh } = self.phrase();
+        say!("“{en}”", "“{zh}”")
+    }
+
+    /// The same without quotation marks.
+    pub(super) fn phrase(self) -> Text {
+        let of = |verb: &str, verb_zh: &str, Text { en, zh }| say!("{verb} {en}", "{verb_zh}{zh}");
         match self {
             Update::Add(item) => of("add", "添加", item.text()),
             Update::Remove(item) => of("remove", "删除", item.text()),
-            Update::Like => Text::new("“like”", "“点赞”"),
-            Update::Sell => Text::new("“sell one”", "“卖出一件”"),
-            Update::Restock => Text::new("“restock one”", "“补货一件”"),
+            Update::Like => Text::new("like", "点赞"),
+            Update::Sell => Text::new("sell one", "卖出一件"),
+            Update::Restock => Text::new("restock one", "补货一件"),
             Update::Rename(name) => of("rename to", "改名为 ", name.text()),
         }
     }
@@ -171,7 +177,7 @@ pub fn set_of<'a, T: Copy + Ord + 'a>(members: impl IntoIterator<Item = &'a T>) 
     set
 }
 
-fn listed(words: impl Iterator<Item = Text>) -> Text {
+pub(super) fn listed(words: impl Iterator<Item = Text>) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = words.map(|word| (word.en, word.zh)).unzip();
     Text { en: en.join(", ").into(), zh: zh.join("、").into() }
 }

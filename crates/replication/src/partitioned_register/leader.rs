@@ -66,6 +66,6 @@ impl Role for Server {
     }
 
     fn face(&self, disk: &Disk) -> Face {
-        if self.has_copy { disk.face() } else { Face::new("forwards", "只转发", Mood::Idle) }
+        if self.has_copy { disk.face() } else { Face::new("Proxy", "只转发", Mood::Idle) }
     }
 }

@@ -248,11 +248,10 @@ impl Role for Server {
     }
 
     fn face(&self, disk: &Disk) -> Face {
-        let Face { word, .. } = disk.face();
         match self.standing {
             Standing::Follows => disk.face(),
-            Standing::Asks { .. } => Face::new("candidate", "竞选中", Mood::Waiting),
-            Standing::Leads(_) => Face { word: say!("leads, {word}", "主库，{}", word.zh), mood: Mood::Holding },
+            Standing::Asks { .. } => Face::new("Candidate", "竞选中", Mood::Waiting),
+            Standing::Leads(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
 

@@ -26,6 +26,7 @@
 //! Message-Passing Systems*, 1995. · C. Gray, D. Cheriton, *Leases*, 1989. · D. Abadi, *Consistency Tradeoffs in Modern
 //! Distributed Database System Design*, 2012.
 
+mod cards;
 pub mod leader;
 pub mod lease;
 pub mod local;
@@ -49,9 +50,8 @@ use faultline_components::register::{self, Client, properties::LINEARIZABLE};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use settings::{C1, S1, S2, Settings, Way, server_name};
 
@@ -110,13 +110,16 @@ impl Definition for PartitionedRegister {
         narration::narrate(moment)
     }
 
-    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::History(register::history::<Message>(moment)), panels::copies(&moment.view(), settings)]
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
     }
 
-    /// A request's number beside “write” would be read as its value.
-    fn arrow_label(_message: &dyn Payload) -> ArrowLabel {
-        ArrowLabel::Word
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?))
+    }
+
+    fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
+        vec![Panel::History(register::history::<Message>(moment)), panels::copies(&moment.view(), settings)]
     }
 
     fn shown_by(property: &str) -> ShownBy {

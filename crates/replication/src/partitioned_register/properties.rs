@@ -3,7 +3,6 @@
 use super::losses::Writes;
 use super::message::Message;
 use super::replica::Disk;
-use super::settings::server_name;
 use super::{leader, lease, local, majority};
 use faultline_components::register::calls::listed;
 use faultline_components::register::properties::{available, linearizable};
@@ -64,8 +63,13 @@ fn converged(outstanding: &mut Outstanding<(Held, Held)>, view: &View) -> Judgem
     let mut copies = up.map(|keeper| (keeper.node, keeper.disk.content.values()));
     let differing = copies.next().and_then(|first| copies.find(|other| other.1 != first.1).map(|other| (first, other)));
     outstanding.judge(differing, |((one, has), (other, other_has))| {
-        let (one, has, other, other_has) = (server_name(one), listed(&has), server_name(other), listed(&other_has));
-        say!("{one} has {has}, and {other} has {other_has}", "{one} 上是 {}，{other} 上是 {}", has.zh, other_has.zh)
+        let (one, has, other, other_has) = (one.0, listed(&has), other.0, listed(&other_has));
+        say!(
+            "Server {one} has {has}, and Server {other} has {other_has}",
+            "服务器 {one} 上是 {}，服务器 {other} 上是 {}",
+            has.zh,
+            other_has.zh
+        )
     })
 }
 
@@ -77,7 +81,7 @@ fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &V
     let lost = writes.lost(keepers(view).iter().map(|keeper| &keeper.disk.content));
     outstanding.judge(lost.first().copied(), |value| {
         say!(
-            "{value} was acknowledged, and has given way to a write that did not know of it",
+            "The write of {value} was acknowledged, then overwritten by a write that had not seen it",
             "{value} 已经确认，却被一个不知道它存在的写入覆盖了"
         )
     })

@@ -115,7 +115,7 @@ impl Disk {
     /// The face of a server that has nothing else to show.
     pub fn face(&self) -> Face {
         let values = listed(&self.content.values());
-        Face { word: say!("has {values}", "值为 {}", values.zh), mood: Mood::Idle }
+        Face { word: say!("Has {values}", "值为 {}", values.zh), mood: Mood::Idle }
     }
 }
 

@@ -20,6 +20,7 @@
 //! **Sources.** G. DeCandia et al., *Dynamo*, 2007. · The manuals of Apache Cassandra and Riak KV. · P. Bailis et al.,
 //! *Probabilistically Bounded Staleness for Practical Partial Quorums*, 2012.
 
+mod cards;
 pub mod delays;
 pub mod disk;
 mod ledger;
@@ -43,9 +44,8 @@ use faultline_components::register::{self, Client};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
 use plans::Clients;
 use properties::claim;
@@ -107,11 +107,7 @@ impl Definition for QuorumStore {
             ));
         }
         for (place, name) in (0..settings.servers()).zip(SERVER_NAMES) {
-            let title = if place < settings.n {
-                Text::new("Replica", "副本")
-            } else {
-                Text::new("Other server", "其他节点")
-            };
+            let title = if place < settings.n { Text::new("Replica", "副本") } else { Text::new("Node", "节点") };
             nodes.push(node::<Server>(name, title, Position::Service(place + 1), fsync, settings));
         }
         Topology { links: distant_links(settings), ..Topology::of(nodes, latency, settings.latency) }
@@ -119,10 +115,6 @@ impl Definition for QuorumStore {
 
     fn narrate(moment: &Moment) -> Option<Text> {
         register::narrate::<Message>(moment).or_else(|| narration::narrate(moment))
-    }
-
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        if matches!(message.get(), Some(Message::Up)) { ArrowLabel::Routine } else { ArrowLabel::Word }
     }
 
     fn shown_by(property: &str) -> ShownBy {
@@ -145,19 +137,26 @@ impl Definition for QuorumStore {
         register::timeline::<Message>(trace, faults, &measures::lost(trace))
     }
 
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, settings))
+    }
+
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
         panels::panels(moment, settings)
     }
 }
 
-/// The links between two data centres. The second has the later half of the replicas.
+/// The links between two data centres.
 fn distant_links(settings: &Settings) -> Vec<LinkSpec> {
     if settings.distance == Span::ZERO {
         return Vec::new();
     }
     let latency = settings.latency_model.around(settings.distance);
-    let is_far = |place| (settings.n.div_ceil(2)..settings.n).contains(&place);
     let pairs = (0..settings.servers()).flat_map(|from| (0..settings.servers()).map(move |to| (from, to)));
-    let across = pairs.filter(|(from, to)| is_far(*from) != is_far(*to));
+    let across = pairs.filter(|(from, to)| settings.is_far(*from) != settings.is_far(*to));
     across.map(|(from, to)| LinkSpec { from: settings.server(from), to: settings.server(to), latency }).collect()
 }

@@ -79,7 +79,7 @@ fn fresh(freshness: &mut Freshness, view: &View) -> Judgement {
     };
     let found = listed(&found);
     Judgement::Broken(say!(
-        "a read finds {found}, though {missed} was acknowledged before it began",
+        "A read returned {found}, although the write of {missed} was acknowledged before it began",
         "{missed} 在读请求发出前就已确认，读到的却是 {}",
         found.zh
     ))
@@ -92,7 +92,7 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> Judgement {
     }
     losses.lost(clients_overwrite).first().map_or(Judgement::Unchanged, |value| {
         Judgement::Broken(say!(
-            "{value} was acknowledged and is on no disk, nor is any write that knew of it",
+            "The write of {value} was acknowledged, but no disk has it or any write that saw it",
             "{value} 已经确认，却从所有磁盘上消失了，而留下的写入都不知道它"
         ))
     })

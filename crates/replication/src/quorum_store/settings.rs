@@ -208,6 +208,11 @@ impl Settings {
         (self.clients == Clients::Join && now.as_micros() < JOINED.as_micros()).then(|| self.server(self.n))
     }
 
+    /// Whether the server at this place is in the second data centre, which has the later half of the replicas.
+    pub(super) fn is_far(&self, place: u8) -> bool {
+        (self.n.div_ceil(2)..self.n).contains(&place)
+    }
+
     /// How long a coordinator waits: twice that still lets its answer reach the client.
     pub fn replica_timeout(&self) -> Span {
         Span::micros(self.timeout.as_micros() * 2 / 5)

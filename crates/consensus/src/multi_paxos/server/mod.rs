@@ -282,9 +282,9 @@ impl Role for Server {
 
     fn face(&self, _disk: &Disk) -> Face {
         match self.standing {
-            Standing::Follower => Face::new("follower", "跟随者", Mood::Idle),
-            Standing::Candidate(_) => Face::new("candidate", "候选者", Mood::Waiting),
-            Standing::Leader(_) => Face::new("leader", "领导者", Mood::Holding),
+            Standing::Follower => Face::new("Follower", "Follower", Mood::Idle),
+            Standing::Candidate(_) => Face::new("Candidate", "Candidate", Mood::Waiting),
+            Standing::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
 }

@@ -4,7 +4,6 @@ mod progress;
 
 use super::log::{Disk, EntryId, Log, Record};
 use super::message::Message;
-use super::name;
 use super::server::Server;
 pub use faultline_components::consensus::client::LINEARIZABLE;
 use faultline_components::consensus::{client, majority};
@@ -109,10 +108,10 @@ fn one_leader(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Judgement {
     let (me, term) = (view.step.node, server.term());
     match leaders.insert(term, me) {
         Some(other) if other != me => {
-            let (other, me) = (name(other), name(me));
+            let (other, me) = (other.0, me.0);
             Judgement::Broken(say!(
-                "{other} and {me} both lead term {term}",
-                "{other} 和 {me} 都是第 {term} 任期的领导者"
+                "Server {other} and Server {me} both lead term {term}",
+                "服务器 {other} 和服务器 {me} 都是任期 {term} 的 Leader"
             ))
         }
         _ => Judgement::Unchanged,
@@ -126,10 +125,10 @@ fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Judgem
     let (voter, candidate) = (sent.name.from, sent.name.to);
     match votes.insert(voter, (*term, candidate)) {
         Some((before, other)) if before == *term && other != candidate => {
-            let (voter, one, other) = (name(voter), name(other), name(candidate));
+            let (voter, one, other) = (voter.0, other.0, candidate.0);
             Judgement::Broken(say!(
-                "{voter} voted for {one} and for {other} in term {term}",
-                "{voter} 在第 {term} 任期既投了 {one}，又投了 {other}"
+                "Server {voter} voted for Server {one} and for Server {other} in term {term}",
+                "服务器 {voter} 在第 {term} 任期既投了服务器 {one}，又投了服务器 {other}"
             ))
         }
         _ => Judgement::Unchanged,
@@ -198,10 +197,10 @@ fn committed_stays(seen: &mut Committed, view: &View) -> Judgement {
 }
 
 fn lost(EntryId { index, term }: EntryId, at: NodeId) -> Judgement {
-    let at = name(at);
+    let at = at.0;
     Judgement::Broken(say!(
-        "Entry {index} of term {term} was committed, and {at} lacks it",
-        "第 {term} 任期的条目 {index} 已提交，{at} 却没有它"
+        "Entry {index} of term {term} was committed, but Server {at} lacks it",
+        "第 {term} 任期的条目 {index} 已提交，服务器 {at} 却没有它"
     ))
 }
 
@@ -221,10 +220,10 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
         let Some(EntryId { term, .. }) = server.written.log.id_at(index) else { continue };
         match seen.entries.get(index as usize - 1) {
             Some(other) if *other != 0 && *other != term => {
-                let me = name(me);
+                let me = me.0;
                 return Judgement::Broken(say!(
-                    "{me} applied another entry {index} than the others",
-                    "{me} 应用的条目 {index} 与其他服务器不同"
+                    "Server {me} applied a different entry {index} from the other servers",
+                    "服务器 {me} 应用的条目 {index} 与其他服务器不同"
                 ));
             }
             _ => {
@@ -254,10 +253,10 @@ fn logs_match(before: &mut SortedMap<u32, EntryId>, view: &View) -> Judgement {
     let Some((server, _)) = here(view) else { return Judgement::Unchanged };
     let term = begins_elsewhere(before, &server.written.log, *first..first + entries.len() as u32);
     term.map_or(Judgement::Unchanged, |term| {
-        let me = name(view.step.node);
+        let me = view.step.node.0;
         Judgement::Broken(say!(
-            "{me} has other entries before those of term {term}",
-            "{me} 在第 {term} 任期的条目之前，内容与别处不同"
+            "Server {me} differs from another log before the entries of term {term}",
+            "服务器 {me} 在第 {term} 任期的条目之前，内容与别处不同"
         ))
     })
 }
@@ -274,10 +273,10 @@ fn monotonic_terms((): &mut (), view: &View) -> Judgement {
         (id.term < previous.term).then_some((previous.term, id))
     });
     decrease.map_or(Judgement::Unchanged, |(previous, EntryId { term, index })| {
-        let me = name(view.step.node);
+        let me = view.step.node.0;
         Judgement::Broken(say!(
-            "Entry {index} at {me} has term {term}, after an entry of term {previous}",
-            "{me} 的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
+            "Entry {index} at Server {me} has term {term}, after an entry of term {previous}",
+            "服务器 {me} 的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
         ))
     })
 }
@@ -290,12 +289,12 @@ fn healthy_leader_stays(healthy: &mut SortedMap<NodeId, (u32, bool)>, view: &Vie
         healthy.remove(&me);
         return Judgement::Unchanged;
     };
-    let (me, term, is_healthy) = (name(me), server.term(), server.is_followed(view.now(me)));
+    let (me, term, is_healthy) = (me.0, server.term(), server.is_followed(view.now(me)));
     let before = healthy.insert(view.step.node, (term, is_healthy));
     if before.is_some_and(|(older, was_healthy)| was_healthy && older < term) {
         return Judgement::Broken(say!(
-            "{me} was deposed by term {term}, although a majority followed it",
-            "多数派仍在跟随 {me}，它却因第 {term} 任期下台"
+            "Server {me} was deposed by term {term}, although a majority followed it",
+            "多数派仍在跟随服务器 {me}，它却因第 {term} 任期下台"
         ));
     }
     Judgement::Unchanged
@@ -315,9 +314,9 @@ fn lease_ends(told: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Judge
     if lease.is_none_or(|lease| lease <= view.now(me)) {
         return Judgement::Unchanged;
     }
-    let (me, successor) = (name(me), name(*successor));
+    let (me, successor) = (me.0, successor.0);
     Judgement::Broken(say!(
-        "{me} trusts its lease, and {successor}, whom it told to take over, may be elected at any moment",
-        "{me} 仍然相信自己的租约，而它通知过接任的 {successor} 随时可能当选"
+        "Server {me} trusts its lease, but it sent TimeoutNow to Server {successor}, which may be elected at any moment",
+        "服务器 {me} 仍然相信自己的租约，而它通知过接任的服务器 {successor} 随时可能当选"
     ))
 }

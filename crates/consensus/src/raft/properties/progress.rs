@@ -3,7 +3,6 @@
 //! which a group gets stuck although it could go on. Correct Raft takes none of them, whatever is lost or late.
 
 use super::super::message::{Message, Timer};
-use super::super::name;
 use super::super::progress::Progress;
 use super::super::server::{Server, Standing};
 use super::here;
@@ -41,12 +40,12 @@ impl Elector {
         }
         // A fault may have cut an answer off.
         let goes_on = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_));
-        let me = name(view.step.node);
+        let me = view.step.node.0;
         if let Some(Duty::TellTerm(asker)) = self.duty.take().filter(|_| goes_on) {
-            let asker = name(asker);
+            let asker = asker.0;
             return Some(say!(
-                "{asker} asked about a term that is over, and {me} did not tell it so",
-                "{asker} 问的任期已经过去，{me} 却没有告诉它"
+                "Server {asker} sent a request with a stale term, and Server {me} did not reject it",
+                "服务器 {asker} 问的任期已经过去，服务器 {me} 却没有告诉它"
             ));
         }
         let (from, request) = view.delivered().and_then(|heard| Some((heard.name.from, heard.payload.get()?)))?;
@@ -62,23 +61,23 @@ impl Elector {
             return None;
         }
         self.spoken_for = term;
-        let candidate = name(from);
+        let candidate = from.0;
         (is_free && !has_vote).then(|| {
             say!(
-                "{me} has given no vote in term {term}, and refuses {candidate}, whose log is new enough",
-                "{me} 在第 {term} 任期还没投过票，却拒绝了日志足够新的 {candidate}"
+                "Server {me} has not voted in term {term}, but rejects Server {candidate}, whose log is up to date",
+                "服务器 {me} 在第 {term} 任期还没投过票，却拒绝了日志足够新的服务器 {candidate}"
             )
         })
     }
 
     /// It sets its election timer.
-    fn wait(&mut self, long: Span, server: &Server, me: &str) -> Option<Text> {
+    fn wait(&mut self, long: Span, server: &Server, me: u8) -> Option<Text> {
         self.waits = stands(server).then_some((server.term(), long));
         let Some(Duty::KeepTimer(asker)) = self.duty else { return None };
-        let asker = name(asker);
+        let asker = asker.0;
         Some(say!(
-            "{me} puts off its own election for {asker}, whose log is older",
-            "{asker} 的日志更旧，{me} 却因为它推迟了自己的参选"
+            "Server {me} resets its election timer for Server {asker}, whose log is older",
+            "服务器 {asker} 的日志更旧，服务器 {me} 却因为它推迟了自己的参选"
         ))
     }
 }
@@ -99,7 +98,7 @@ pub fn elections_go_on(electors: &mut SortedMap<NodeId, Elector>, view: &View) -
         }
         StepKind::Set(timer) if matches!(view.trace.local(timer).payload.get(), Some(Timer::Election)) => {
             let long = view.trace.local(timer).due.since(view.step.at);
-            elector.wait(long, server, name(me)).or_else(|| in_step(electors, me))
+            elector.wait(long, server, me.0).or_else(|| in_step(electors, me))
         }
         kind if kind.is_event() => elector.event(server, view),
         _ => None,
@@ -112,13 +111,13 @@ fn in_step(electors: &mut SortedMap<NodeId, Elector>, me: NodeId) -> Option<Text
     let waits = electors.get(&me)?.waits;
     let (term, _) = waits?;
     let (rival, _) = electors.iter().find(|(other, elector)| **other != me && elector.waits == waits)?;
-    let rival = name(*rival);
+    let rival = rival.0;
     let before = electors.get_mut(&me)?.in_step.replace(term);
-    let me = name(me);
+    let me = me.0;
     (before == Some(term - 1)).then(|| {
         say!(
-            "{rival} and {me} both stand in term {term}, and once more wait equally long",
-            "{rival} 和 {me} 都在第 {term} 任期参选，等待的时间又一次完全相同"
+            "Server {rival} and Server {me} are both candidates in term {term}, again with the same election timeout",
+            "服务器 {rival} 和服务器 {me} 都在第 {term} 任期参选，等待的时间又一次完全相同"
         )
     })
 }
@@ -129,7 +128,7 @@ pub fn replication_goes_on(confirmed: &mut SortedMap<NodeId, (u32, u32)>, view: 
     let Some((server, _)) = here(view) else { return Judgement::Unchanged };
     let (node, sends) = (view.step.node, view.sent().is_some());
     let peer = if sends { message.name.to } else { message.name.from };
-    let (me, other) = (name(node), name(peer));
+    let (me, other) = (node.0, peer.0);
     let broken = match (message.payload.get(), sends) {
         (Some(&Message::Appended { term, matched, .. }), true) => {
             let most = confirmed.entry(node).or_default();
@@ -141,8 +140,8 @@ pub fn replication_goes_on(confirmed: &mut SortedMap<NodeId, (u32, u32)>, view: 
             let has_confirmed = confirmed.get(&node).is_some_and(|(term, most)| *term == append.term && index <= *most);
             (has_confirmed && append.term == server.term() && !server.written.log.has(append.previous)).then(|| {
                 say!(
-                    "{me} has confirmed entry {index} to {other}, and now lacks it",
-                    "{me} 已向 {other} 确认过条目 {index}，现在却没有它"
+                    "Server {me} has confirmed entry {index} to Server {other}, and now lacks it",
+                    "服务器 {me} 已向服务器 {other} 确认过条目 {index}，现在却没有它"
                 )
             })
         }
@@ -156,17 +155,17 @@ pub fn replication_goes_on(confirmed: &mut SortedMap<NodeId, (u32, u32)>, view: 
 }
 
 /// A leader goes back from what was refused, and not as far as what was confirmed.
-fn after_refusal(Progress { matched, next, .. }: Progress, asked: u32, me: &str, other: &str) -> Option<Text> {
+fn after_refusal(Progress { matched, next, .. }: Progress, asked: u32, me: u8, other: u8) -> Option<Text> {
     if next <= matched {
         return Some(say!(
-            "{me} goes back to entry {next}, which {other} has confirmed",
-            "{other} 已经确认过条目 {next}，{me} 却又退回到那里"
+            "Server {me} goes back to entry {next}, which Server {other} has confirmed",
+            "服务器 {other} 已经确认过条目 {next}，服务器 {me} 却又退回到那里"
         ));
     }
     (matched < asked && next == asked + 1).then(|| {
         say!(
-            "{other} lacks entry {asked}, and {me} will go on sending only what follows it",
-            "{other} 缺少条目 {asked}，{me} 却仍然只发它之后的条目"
+            "Server {other} lacks entry {asked}, and Server {me} will go on sending only what follows it",
+            "服务器 {other} 缺少条目 {asked}，服务器 {me} 却仍然只发它之后的条目"
         )
     })
 }

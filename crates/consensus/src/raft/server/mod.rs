@@ -82,6 +82,11 @@ impl Server {
         self.written.term
     }
 
+    /// Whether its log has a configuration entry.
+    pub(super) fn has_changed_members(&self) -> bool {
+        self.changed_at > 0
+    }
+
     pub fn leadership(&self) -> Option<&Leadership> {
         if let Standing::Leader(leadership) = &self.standing { Some(leadership) } else { None }
     }
@@ -343,10 +348,10 @@ impl Role for Server {
 
     fn face(&self, _disk: &Disk) -> Face {
         match self.standing {
-            Standing::Follower => Face::new("follower", "跟随者", Mood::Idle),
-            Standing::PreCandidate { .. } => Face::new("asks first", "预投票", Mood::Waiting),
-            Standing::Candidate { .. } => Face::new("candidate", "候选者", Mood::Waiting),
-            Standing::Leader(_) => Face::new("leader", "领导者", Mood::Holding),
+            Standing::Follower => Face::new("Follower", "Follower", Mood::Idle),
+            Standing::PreCandidate { .. } => Face::new("PreVote", "预投票", Mood::Waiting),
+            Standing::Candidate { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
+            Standing::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
 }

@@ -52,6 +52,9 @@ pub struct Server {
     held: u32,
     #[serde(skip)]
     due: Due,
+    /// Only for its card: a value that follows a tombstone is the deleted one.
+    #[serde(skip)]
+    pub(super) had_tombstone: bool,
 }
 
 /// What is to be done at the end of this turn; empty between turns.
@@ -81,6 +84,7 @@ impl Role for Server {
             silent_since: SortedMap::new(),
             held: 0,
             due: Due::default(),
+            had_tombstone: turn.disk().versions.is_tombstone(),
         };
         let me = turn.me();
         if turn.now().as_micros() > 0 {
@@ -140,12 +144,12 @@ impl Role for Server {
 
     fn face(&self, disk: &Disk) -> Face {
         match &disk.versions {
-            Versions::Nothing if disk.hints.is_empty() => Face::new("empty", "无数据", Mood::Idle),
-            Versions::Nothing => Face::new("has hints", "存有 hint", Mood::Holding),
-            versions if versions.is_tombstone() => Face::new("tombstone", "墓碑", Mood::Idle),
+            Versions::Nothing if disk.hints.is_empty() => Face::new("Empty", "无数据", Mood::Idle),
+            Versions::Nothing => Face::new("Has hints", "存有 hint", Mood::Holding),
+            versions if versions.is_tombstone() => Face::new("Tombstone", "墓碑", Mood::Idle),
             versions => {
                 let values = versions.told();
-                Face { word: say!("has {values}", "存有 {}", values.zh), mood: Mood::Idle }
+                Face { word: say!("Has {values}", "存有 {}", values.zh), mood: Mood::Idle }
             }
         }
     }
@@ -207,6 +211,7 @@ impl Server {
 
     fn store(&mut self, versions: &Versions, turn: &mut Turn<Self>) {
         self.state.versions.merge(versions);
+        self.had_tombstone |= self.state.versions.is_tombstone();
         self.due.change = Some(Change::Stored);
         self.plan_purge(turn);
     }

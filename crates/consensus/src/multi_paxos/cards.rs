@@ -1,0 +1,138 @@
+//! Multi-Paxos's state cards and message labels.
+
+use super::log::{Command, Disk, Proposal};
+use super::message::Message;
+use super::server::{Server, Standing};
+use super::settings::{SERVERS_MAX, Settings};
+use faultline_components::consensus::cards::{
+    COUNTER, Clients, configuration_text, heartbeat_label, request_label, response_label, server_numbers, snapshot_cell,
+};
+use faultline_components::consensus::client::Answer;
+use faultline_components::consensus::{Number, Request};
+use faultline_components::leading::{running_lease, with_leader_band};
+use faultline_protocol::prelude::*;
+
+pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = moment.view();
+    let clients = Clients::of::<Message>(&view);
+    let servers: Vec<&Server> = view.all::<Server>().filter_map(|(_, server)| server).collect();
+    let card = |node| {
+        let Some((server, disk)) = view.node::<Server>(node) else { return clients.card(node, world) };
+        let lease = running_lease(world, node, server.and_then(Server::lease), settings.lease_used());
+        let card = fields(server, disk, settings).lease(Text::new("lease", "租约"), lease);
+        match server {
+            Some(server) => with_band(card, server, &servers, lease).alert(alert(server, &servers)),
+            None => card,
+        }
+    };
+    view.nodes().map(card).collect()
+}
+
+fn fields(server: Option<&Server>, disk: &Disk, settings: &Settings) -> Card {
+    let Disk { promised, snapshot, accepted, .. } = server.map_or(disk, |server| &server.written);
+    let cell = |slot| {
+        if slot <= snapshot.slots {
+            return Some(snapshot_cell());
+        }
+        let Proposal { number, command } = *accepted.get(&slot)?;
+        let text = match command {
+            Command::Nothing => "noop".to_owned(),
+            Command::Members(members) => configuration_text(members),
+            Command::Add(_) | Command::Read(_) => settings.called(command),
+        };
+        let term = number.round.saturating_sub(1) * u32::from(SERVERS_MAX) + u32::from(number.proposer);
+        Some(LogCell { text, term, is_committed: server.is_some_and(|server| server.knows(slot)) })
+    };
+    Card::new(Icon::Server)
+        .log(Text::new("log", "日志"), accepted.last().map_or(snapshot.slots, |(slot, _)| *slot), &cell)
+        .optional(Text::new("promised", "已承诺"), promised.map(literal))
+        .optional(COUNTER, server.map(|server| literal(server.counter.value)))
+        .optional(Text::new("applied", "已执行到"), server.map(|server| literal(server.applied)))
+        .optional(Text::new("voters", "投票成员"), server.map(|server| literal(voters(server))))
+}
+
+/// Who decides the next slot, and during a change who follows: "1–3 → 3–5".
+fn voters(server: &Server) -> String {
+    match server.voters().groups {
+        [now, 0] => server_numbers(now),
+        [now, next] => format!("{} → {}", server_numbers(now), server_numbers(next)),
+    }
+}
+
+fn with_band(card: Card, server: &Server, servers: &[&Server], lease: Option<Lease>) -> Card {
+    let ballot = |number: Number| {
+        let voters = voters(server);
+        match server.groups.next_change(0) {
+            Some(_) => say!("ballot {number}, voters {voters}", "编号 {number}，投票成员 {voters}"),
+            None => say!("ballot {number}", "编号 {number}"),
+        }
+    };
+    match &server.standing {
+        Standing::Leader(own) => {
+            let is_stale = servers.iter().filter_map(|other| other.leadership()).any(|it| it.number > own.number);
+            with_leader_band(card, &ballot(own.number), is_stale, lease)
+        }
+        Standing::Candidate(candidacy) => {
+            let ballot = ballot(candidacy.number);
+            let label = say!("Candidate, {ballot}", "Candidate，{}", ballot.zh);
+            card.band(Some(Band::new(BandKind::Waiting, label, Text::same("Candidate"))))
+        }
+        Standing::Follower => card,
+    }
+}
+
+/// Whether another server has chosen or computed something else. Only the slots that a card shows are compared.
+fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
+    let chosen = |server: &Server, slot| {
+        server.written.accepted.get(&slot).filter(|_| server.knows(slot)).map(|proposal| proposal.command)
+    };
+    let differs = |other: &&Server| {
+        let mut slots = server.written.accepted.iter().rev().take(Card::LOG_CELLS_MAX);
+        slots.any(|(slot, _)| chosen(server, *slot).zip(chosen(other, *slot)).is_some_and(|(own, its)| own != its))
+            || (server.applied == other.applied && server.counter.value != other.counter.value)
+    };
+    servers.iter().any(differs).then(|| Text::new("Diverged", "状态分叉"))
+}
+
+pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+    let named = |name: &'static str, content: String| {
+        MessageLabel::new(literal(format_args!("{name} {content}")), Text::same(name))
+    };
+    match message {
+        Message::Prepare { number, .. } => named("Prepare", number.to_string()),
+        Message::Promise { number, accepted, .. } => named(
+            "Promise",
+            match &accepted[..] {
+                [] => number.to_string(),
+                [(slot, proposal)] => format!("{number}, #{slot} {}", settings.called(proposal.command)),
+                [(first, _), .., (last, _)] => format!("{number}, #{first}…#{last}"),
+            },
+        ),
+        Message::Refuse { promised } => MessageLabel::new(
+            say!("Reject: promised {promised}", "拒绝：已承诺 {promised}"),
+            Text::new("Reject", "拒绝"),
+        ),
+        Message::Accept { slot, command, .. } => named(
+            "Accept",
+            match command {
+                Command::Members(members) => format!("#{slot} cfg {}", server_numbers(*members)),
+                _ => format!("#{slot} {}", settings.called(*command)),
+            },
+        ),
+        Message::Accepted { slot, .. } => named("Accepted", format!("#{slot}")),
+        Message::Heartbeat { .. } => heartbeat_label(),
+        Message::Following { lacks, .. } => lacks.first().map_or_else(heartbeat_label, |first| {
+            let more = if lacks.len() > 1 { "…" } else { "" };
+            MessageLabel::new(say!("missing #{first}{more}", "缺少 #{first}{more}"), Text::new("missing", "缺槽位"))
+        }),
+        Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#{}", snapshot.slots)),
+        // The logs show a command by its name, so its request introduces that.
+        Message::Add { number } => {
+            let command = settings.called(Command::Add(Request { client: moment.step().node, number: *number }));
+            MessageLabel { long: say!("add 1 ({command})", "加 1（{command}）"), ..request_label(false) }
+        }
+        Message::Read { .. } => request_label(true),
+        &Message::Value { number, value } => response_label(Answer::Value { number, value }, moment),
+        &Message::Elsewhere { number, leader } => response_label(Answer::Elsewhere { number, leader }, moment),
+    }
+}

@@ -1,0 +1,124 @@
+//! The state cards and message labels of a register in a partition.
+
+use super::lease::{self, Standing};
+use super::majority;
+use super::message::{Message, Request};
+use super::properties::{Keeper, keepers};
+use super::replica::{Tag, Version, values};
+use super::settings::{S2, Settings, Way};
+use faultline_components::leading::{running_lease, with_leader_band};
+use faultline_components::register::Verb;
+use faultline_components::register::calls::listed;
+use faultline_components::register::cards::{self, Clients, KEY, assignment, named, value_band};
+use faultline_protocol::prelude::*;
+
+pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+    let view = moment.view();
+    let (clients, keepers) = (Clients::of::<Message>(&view, world), keepers(&view));
+    let is_lost = |value| !clients.is_load && is_lost(value, &keepers, &clients);
+    let card = |node| {
+        if !settings.servers().any(|server| server == node) {
+            return clients.card(node, &is_lost);
+        }
+        let keeper = keepers.iter().find(|keeper| keeper.node == node && (settings.way != Way::OneCopy || node == S2));
+        let Some(Keeper { disk, .. }) = keeper else {
+            return Card::new(Icon::Server).field(Text::new("forwards to", "转发给"), moment.display_name(S2));
+        };
+        let stored = disk.content.values();
+        let card = Card::new(Icon::Database).field(KEY, listed(&stored));
+        let card = with_version(card, disk.content.version, stored.len(), settings.way);
+        // Under load the value changes with every request.
+        let shown = if clients.is_load { &[][..] } else { &stored };
+        let card = card.band(value_band(shown));
+        match settings.way {
+            Way::Lease => with_lease(card, node, shown, &view, world, settings),
+            Way::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), false, None),
+            _ if !clients.is_load && awaits_quorum(&view, node) => {
+                let value = assignment(shown);
+                let label = say!("{value}, awaits quorum", "{}，等待多数派", value.zh);
+                card.band(Some(Band::new(BandKind::Waiting, label, Text::new("waiting", "等待"))))
+            }
+            _ => card,
+        }
+    };
+    view.nodes().map(card).collect()
+}
+
+/// Whether every replica has dropped an acknowledged write for one that was not concurrent and had not seen it. This is
+/// exact for scripts, which have at most two writes.
+fn is_lost(value: u32, keepers: &[Keeper], clients: &Clients) -> bool {
+    let versions = || keepers.iter().filter_map(|keeper| keeper.disk.content.version);
+    let accounts = |held: Version| {
+        let is_ordered = clients.precedes(value, held.value) || clients.precedes(held.value, value);
+        held.value == value || held.replaces == Some(value) || !is_ordered
+    };
+    versions().next().is_some() && !versions().any(accounts)
+}
+
+fn awaits_quorum(view: &View, node: NodeId) -> bool {
+    view.node::<majority::Server>(node).and_then(|(server, _)| server).is_some_and(|server| server.open.is_some())
+}
+
+fn with_version(card: Card, version: Option<Version>, siblings: usize, way: Way) -> Card {
+    let tag = version.map(|version| version.tag);
+    match way {
+        Way::Versions => card.field(Text::new("siblings", "并发版本"), literal(siblings)),
+        Way::LastWrite => {
+            let millis = tag.map(|tag| literal(format_args!("{} ms", tag.number / 1_000)));
+            card.optional(Text::new("timestamp", "时间戳"), millis)
+        }
+        _ => {
+            let text = |Tag { number, writer, .. }| match writer {
+                Some(NodeId(writer)) if matches!(way, Way::Majority | Way::WriteBack) => {
+                    literal(format_args!("{number}.{writer}"))
+                }
+                _ => literal(number),
+            };
+            card.optional(Text::new("version", "版本"), tag.map(text))
+        }
+    }
+}
+
+/// What a leader's band says: its value, or else its epoch.
+fn detail(shown: &[u32], epoch: u32) -> Text {
+    if shown.is_empty() { say!("epoch {epoch}", "任期 {epoch}") } else { assignment(shown) }
+}
+
+fn with_lease(card: Card, node: NodeId, shown: &[u32], view: &View, world: &World, settings: &Settings) -> Card {
+    let label = Text::new("lease", "租约");
+    let Some((Some(server), _)) = view.node::<lease::Server>(node) else { return card.lease(label, None) };
+    let Standing::Leads(leader) = &server.standing else { return card.lease(label, None) };
+    let lease = running_lease(world, node, leader.lease.map(|(ends, _)| ends), settings.lease);
+    let mut servers = view.all::<lease::Server>().filter_map(|(_, other)| other);
+    let is_stale = servers.any(|other| other.epoch > server.epoch && matches!(other.standing, Standing::Leads(_)));
+    with_leader_band(card.lease(label, lease), &detail(shown, server.epoch), is_stale, lease)
+}
+
+pub(super) fn label(message: &Message) -> MessageLabel {
+    let value = |version: &Option<Version>| assignment(&values(*version));
+    let epoch = |epoch: &u32| say!("(epoch {epoch})", "（任期 {epoch}）");
+    let (replicate, ack) = (Text::new("replicate", "复制"), MessageLabel::of(Text::same("ACK")));
+    match message {
+        Message::Client(message) => cards::label(message),
+        Message::Forward { request } => {
+            let verb = request.writes.map_or(Verb::Read, Verb::Write);
+            named(Text::new("forward", "转发"), &cards::request_label(verb).long)
+        }
+        Message::Answer { request: Request { writes: Some(_), .. }, .. } => MessageLabel::of(Text::same("OK")),
+        Message::Answer { values, .. } => MessageLabel::of(assignment(values)),
+        Message::Ask { .. } => MessageLabel::of(Text::new("query", "查询")),
+        Message::Have { version, .. } => MessageLabel::of(value(version)),
+        Message::Store { request, version } => {
+            let name =
+                if request.writes.is_some() { Text::new("store", "保存") } else { Text::new("write back", "回写") };
+            named(name, &assignment(&[version.value]))
+        }
+        Message::Stored { .. } | Message::Accepted { .. } => ack,
+        Message::Update { content } => named(replicate, &assignment(&content.values())),
+        Message::CatchUp { content } => named(Text::new("resync", "重新同步"), &assignment(&content.values())),
+        Message::Replicate { version, .. } => named(replicate, &value(version)),
+        Message::Elect { epoch: number } => named(Text::new("elect me", "竞选"), &epoch(number)),
+        Message::Vote { epoch: number, .. } => named(Text::new("vote", "投票"), &epoch(number)),
+        Message::Superseded { epoch: number } => named(Text::new("reject", "拒绝"), &epoch(number)),
+    }
+}
