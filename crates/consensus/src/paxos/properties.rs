@@ -142,7 +142,7 @@ fn is_chosen((book, outstanding): &mut (Book, Outstanding<()>), view: &View) -> 
         return Judgement::Unchanged;
     }
     outstanding.judge((!chosen).then_some(()), |()| {
-        Text::new("no proposal is accepted by enough acceptors", "没有提案得到足够多接受者的接受")
+        Text::new("No proposal has been accepted by a quorum", "没有提案得到足够多接受者的接受")
     })
 }
 
@@ -201,7 +201,7 @@ fn promises_are_kept(told: &mut SortedMap<NodeId, Number>, view: &View) -> Judge
     let Some(number) = told_in(view) else { return Judgement::Unchanged };
     match told.insert(node, number) {
         Some(promised) if promised > number => Judgement::Broken(say!(
-            "an acceptor had promised {promised}, and now goes along with {number}",
+            "An acceptor had promised {promised}, but then agreed to {number}",
             "接受者已承诺 {promised}，却又同意了 {number}"
         )),
         _ => Judgement::Unchanged,
@@ -251,11 +251,11 @@ fn linearizable(seen: &mut Answers, view: &View) -> Judgement {
     let Some(value) = history::told_in(view.step, view.trace) else { return Judgement::Unchanged };
     match *seen.told.get_or_insert(value) {
         first if first != value => Judgement::Broken(say!(
-            "a client is told {value}, after the answer had been {first}",
+            "A client is told {value} after another response said {first}",
             "先前的答复是 {first}，现在却有客户端得到 {value}"
         )),
         _ if !seen.wanted.contains(&value) => Judgement::Broken(say!(
-            "a client is told {value}, which nobody has asked for",
+            "A client is told {value}, which nobody proposed",
             "有客户端得到 {value}，而没有人提议过它"
         )),
         _ => Judgement::Unchanged,

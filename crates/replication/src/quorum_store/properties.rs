@@ -106,7 +106,7 @@ fn stays_deleted(has_deleted: &mut SortedSet<NodeId>, view: &View) -> Judgement 
     }
     match versions.values().first().filter(|_| has_deleted.contains(&view.step.node)) {
         Some(value) => Judgement::Broken(say!(
-            "a replica that had deleted {value} stores it again",
+            "A replica that had deleted {value} stores it again",
             "已经删掉 {value} 的副本，又把它存了回来"
         )),
         None => Judgement::Unchanged,
@@ -124,13 +124,13 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
     let differing = copies.next().and_then(|first| copies.find(|copy| *copy != first).map(|other| [first, other]));
     outstanding.judge(differing, |[one, other]| {
         let (one, other) = (listed(&one), listed(&other));
-        say!("one replica has {one}, another has {other}", "一个副本上是 {}，另一个上是 {}", one.zh, other.zh)
+        say!("One replica has {one}, another has {other}", "一个副本上是 {}，另一个上是 {}", one.zh, other.zh)
     })
 }
 
 fn no_hints(outstanding: &mut Outstanding<()>, view: &View) -> Judgement {
     let waits = view.nodes().filter_map(|node| disk(view, node)).any(|disk| !disk.hints.is_empty());
     outstanding.judge(waits.then_some(()), |()| {
-        Text::new("a server keeps a write for a replica that missed it", "有节点还替错过写入的副本存着 hint")
+        Text::new("A node still has a hint for a replica that missed a write", "有节点还替错过写入的副本存着 hint")
     })
 }
