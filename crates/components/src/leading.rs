@@ -44,13 +44,15 @@ pub fn running_lease(world: &World, node: NodeId, ends: Option<LocalTime>, lengt
     (ends > world.now()).then_some(Lease { ends, length })
 }
 
-/// Gives a leader's card its band: "Leader, term 2". A stale leader doesn't know that it has a successor.
-pub fn with_leader_band(card: Card, detail: &Text, is_stale: bool, lease: Option<Lease>) -> Card {
+/// Gives a leader's card its band: "Leader, term 2", or with a tag for short "Leader t2". A stale leader doesn't know
+/// that it has a successor.
+pub fn with_leader_band(card: Card, detail: &Text, tag: &str, is_stale: bool, lease: Option<Lease>) -> Card {
     let (kind, role) = match is_stale {
         true => (BandKind::FalseBelief, Text::new("Old leader", "旧 Leader")),
         false => (BandKind::Leader, Text::same("Leader")),
     };
-    let plain = Band::new(kind, say!("{role}, {detail}", "{}，{}", role.zh, detail.zh), role);
+    let short = if is_stale || tag.is_empty() { role.clone() } else { literal(format_args!("Leader {tag}")) };
+    let plain = Band::new(kind, say!("{role}, {detail}", "{}，{}", role.zh, detail.zh), short);
     let Some(lease) = lease else { return card.band(Some(plain)) };
     let label = &plain.label;
     let leased = Band { label: say!("{label}, has lease", "{}，持有租约", label.zh), ..plain.clone() };

@@ -59,6 +59,6 @@ pub enum Timer {
     #[word("next" = "next request", "下一个请求", "客户端该发下一个请求了。")]
     Next,
     /// The client waits no longer for its answer.
-    #[word("timeout" = "time-out", "请求超时", "客户端不再等这次请求的答复。")]
+    #[word("timeout", "请求超时", "客户端不再等这次请求的答复。")]
     Timeout,
 }

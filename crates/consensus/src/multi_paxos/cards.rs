@@ -70,7 +70,7 @@ fn with_band(card: Card, server: &Server, servers: &[&Server], lease: Option<Lea
     match &server.standing {
         Standing::Leader(own) => {
             let is_stale = servers.iter().filter_map(|other| other.leadership()).any(|it| it.number > own.number);
-            with_leader_band(card, &ballot(own.number), is_stale, lease)
+            with_leader_band(card, &ballot(own.number), &own.number.to_string(), is_stale, lease)
         }
         Standing::Candidate(candidacy) => {
             let ballot = ballot(candidacy.number);

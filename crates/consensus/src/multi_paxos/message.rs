@@ -81,7 +81,7 @@ impl Asks for Message {
 #[about]
 pub enum Timer {
     /// No leader was heard for so long that this server asks to lead.
-    #[word("election" = "election time-out", "选举超时", "太久没有领导者的消息，该参选了。")]
+    #[word("election" = "election timeout", "选举超时", "太久没有领导者的消息，该参选了。")]
     Election,
     /// The leader shows that it is there.
     #[word("beat" = "heartbeat due", "心跳到期", "领导者该发心跳了。")]
@@ -90,6 +90,6 @@ pub enum Timer {
     #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]
     Next,
     /// The client has waited long enough for an answer.
-    #[word("patience" = "answer time-out", "答复超时", "客户端等不到答复，去问另一台。")]
+    #[word("patience" = "request timeout", "请求超时", "客户端等不到答复，去问另一台。")]
     Patience,
 }

@@ -47,7 +47,8 @@ fn cell(log: &Log, index: u32, commit: u32) -> LogCell {
         Command::Nothing => format!("t{}", entry.term),
         Command::Add(_) => "+1".to_owned(),
         Command::Read(_) => "read".to_owned(),
-        Command::Members(members) => configuration_text(members.voters | members.outgoing),
+        Command::Members(members) if members.is_joint() => "cfg&".to_owned(),
+        Command::Members(members) => configuration_text(members.voters),
     };
     LogCell { text, term: entry.term, is_committed: index <= commit }
 }
@@ -76,7 +77,7 @@ fn with_band(card: Card, node: NodeId, server: &Server, servers: &[&Server], lea
     let band = match server.standing {
         Standing::Leader(_) => {
             let is_stale = servers.iter().any(|other| leads(other) && other.term() > term);
-            return with_leader_band(card, &detail, is_stale, lease);
+            return with_leader_band(card, &detail, &format!("t{term}"), is_stale, lease);
         }
         Standing::Candidate { .. } => {
             let label = say!("Candidate, {detail}", "Candidate，{}", detail.zh);

@@ -133,18 +133,18 @@ impl Asks for Message {
 #[about]
 pub enum Timer {
     /// No leader was heard for so long that this server stands for election.
-    #[word("election" = "election time-out", "选举超时", "太久没有领导者的消息，该参选了。")]
+    #[word("election" = "election timeout", "选举超时", "太久没有领导者的消息，该参选了。")]
     Election,
     /// The leader shows that it is there.
     #[word("beat" = "heartbeat due", "心跳到期", "领导者该发心跳了。")]
     Beat,
     /// The one to whom the leader hands over has not taken over.
-    #[word("handover" = "hand-over time-out", "移交超时", "对方迟迟没有接任。")]
+    #[word("handover" = "transfer timeout", "移交超时", "对方迟迟没有接任。")]
     HandOver,
     /// The client has something new to ask.
     #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]
     Next,
     /// The client has waited long enough for an answer.
-    #[word("patience" = "answer time-out", "答复超时", "客户端等不到答复，去问另一台。")]
+    #[word("patience" = "request timeout", "请求超时", "客户端等不到答复，去问另一台。")]
     Patience,
 }

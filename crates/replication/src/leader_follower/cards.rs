@@ -158,7 +158,7 @@ impl Cluster<'_> {
 
 pub(super) fn label(message: &Message) -> MessageLabel {
     let position = |index: u32| literal(format_args!("#{index}"));
-    let term = |term: &u32| say!("(term {term})", "（任期 {term}）");
+    let term = |term: &u32| say!("(term {term})", "任期 {term}");
     match message {
         Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
         Message::PassOn(request) => named(Text::new("forward", "转发"), &cards::request_label(request.verb).long),

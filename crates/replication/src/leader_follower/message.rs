@@ -107,10 +107,10 @@ pub enum Timer {
     #[word("served", "处理完", "这个请求排队并处理完毕。")]
     Served { ticket: u32, request: Request },
     /// The leader waits no longer for a follower.
-    #[word("wait-limit" = "limit of waiting", "等待从库超时", "主库不再等从库的确认。")]
+    #[word("wait-limit" = "ACK timeout", "等待从库超时", "主库不再等从库的确认。")]
     WaitLimit { index: u32 },
     /// A read waits no longer for its position.
-    #[word("read-wait" = "limit of a read's wait", "等待位点超时", "读请求不再等回放追上它的位点。")]
+    #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求不再等回放追上它的位点。")]
     ReadWait { ticket: u32 },
     /// The server tries again to reach the others.
     #[word("reconnect", "重连", "再次尝试连接其他库。")]
@@ -119,6 +119,6 @@ pub enum Timer {
     #[word("beat" = "next heartbeat", "下一次心跳", "主库该发下一次心跳了。")]
     Beat,
     /// The monitor has not heard of a leader for too long.
-    #[word("silence", "心跳超时", "监控节点太久没收到主库的心跳。")]
+    #[word("silence" = "heartbeat timeout", "心跳超时", "监控节点太久没收到主库的心跳。")]
     Silence,
 }

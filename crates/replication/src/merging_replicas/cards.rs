@@ -21,10 +21,20 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
         replicas().filter_map(|(_, (_, disk))| disk.snapshot()).for_each(|saved| all.merge(&saved.history));
     }
     let is_oversold = matches!(all.counted(Object::Stock), Value::Stock(..0));
-    replicas().map(|(node, (replica, disk))| card(node, replica, disk, is_oversold, settings)).collect()
+    let mut saved = replicas().map(|(_, (_, disk))| disk.snapshot());
+    let first = saved.next().flatten();
+    let group = Group { is_oversold, has_converged: saved.all(|other| other == first) };
+    replicas().map(|(node, (replica, disk))| card(node, replica, disk, group, settings)).collect()
 }
 
-fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, is_oversold: bool, settings: &Settings) -> Card {
+/// What only all replicas together show.
+#[derive(Clone, Copy)]
+struct Group {
+    is_oversold: bool,
+    has_converged: bool,
+}
+
+fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, group: Group, settings: &Settings) -> Card {
     let initial = Snapshot::initial(settings);
     let Snapshot { state, history } = disk.snapshot().unwrap_or(&initial);
     let (value, object) = (state.value(), settings.object());
@@ -38,7 +48,7 @@ fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, is_oversold: bool,
     } else if expected.is_some() {
         Some(Text::new("Wrong count", "计数错误"))
     } else {
-        (is_oversold && has_sold).then(|| Text::new("Oversold", "超卖"))
+        (group.is_oversold && has_sold).then(|| Text::new("Oversold", "超卖"))
     };
     let shown = match expected {
         Some(expected) => FieldValue::Wrong(literal(format_args!("{} ≠ {}", bare(&value), bare(&expected)))),
@@ -63,7 +73,7 @@ fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, is_oversold: bool,
         )),
         // A year of updates is too many for a band each.
         _ if settings.plan == Plan::Year => None,
-        _ => disk.cause().map(|cause| band(cause, &value, alert.is_some())),
+        _ => disk.cause().map(|cause| band(cause, &value, group.has_converged, alert.is_some())),
     };
     let size = literal(state.entries());
     with_metadata(card, state).field(Text::new("state size", "状态条目"), size).band(band).alert(alert)
@@ -78,8 +88,9 @@ fn bare(value: &Value) -> Text {
 }
 
 /// Local updates have no arrow, so the band says what led to the value.
-fn band(cause: Cause, value: &Value, is_wrong: bool) -> Band {
+fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Band {
     let cause = match cause {
+        _ if has_converged => Text::new("converged", "已收敛"),
         Cause::Update(update) => update.phrase(),
         Cause::Merge => Text::new("merged", "合并"),
         Cause::Blank => Text::new("data wiped", "数据清空"),

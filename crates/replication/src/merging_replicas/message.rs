@@ -69,9 +69,9 @@ pub enum Cause {
 #[about]
 pub enum Timer {
     /// The replica's user makes the next update.
-    #[word("user", "用户操作", "本副本的用户进行下一次更新。")]
+    #[word("user" = "user update", "用户操作", "本副本的用户进行下一次更新。")]
     User(Update),
     /// It is time to send the state to those who have not confirmed it.
-    #[word("round", "同步", "该把状态发给还没确认的副本了。")]
+    #[word("round" = "sync round", "同步", "该把状态发给还没确认的副本了。")]
     Round,
 }

@@ -32,7 +32,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         let card = card.band(value_band(shown));
         match settings.way {
             Way::Lease => with_lease(card, node, shown, &view, world, settings),
-            Way::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), false, None),
+            Way::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), "", false, None),
             _ if !clients.is_load && awaits_quorum(&view, node) => {
                 let value = assignment(shown);
                 let label = say!("{value}, awaits quorum", "{}，等待多数派", value.zh);
@@ -91,12 +91,12 @@ fn with_lease(card: Card, node: NodeId, shown: &[u32], view: &View, world: &Worl
     let lease = running_lease(world, node, leader.lease.map(|(ends, _)| ends), settings.lease);
     let mut servers = view.all::<lease::Server>().filter_map(|(_, other)| other);
     let is_stale = servers.any(|other| other.epoch > server.epoch && matches!(other.standing, Standing::Leads(_)));
-    with_leader_band(card.lease(label, lease), &detail(shown, server.epoch), is_stale, lease)
+    with_leader_band(card.lease(label, lease), &detail(shown, server.epoch), "", is_stale, lease)
 }
 
 pub(super) fn label(message: &Message) -> MessageLabel {
     let value = |version: &Option<Version>| assignment(&values(*version));
-    let epoch = |epoch: &u32| say!("(epoch {epoch})", "（任期 {epoch}）");
+    let epoch = |epoch: &u32| say!("(epoch {epoch})", "任期 {epoch}");
     let (replicate, ack) = (Text::new("replicate", "复制"), MessageLabel::of(Text::same("ACK")));
     match message {
         Message::Client(message) => cards::label(message),

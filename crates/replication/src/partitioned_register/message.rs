@@ -72,13 +72,13 @@ pub enum Timer {
     #[word("reconnect", "重连", "连接断开后，该重新连接了。")]
     Reconnect(u32),
     /// The server waits no longer for a quorum.
-    #[word("patience", "不再等待", "服务器不再等法定人数的答复。")]
+    #[word("patience" = "quorum timeout", "不再等待", "服务器不再等法定人数的答复。")]
     Patience,
     /// The leader is silent, and its lease has ended.
-    #[word("suspect", "主库失联", "主库没有回应，它的租约也已到期。")]
+    #[word("suspect" = "leader timeout", "主库失联", "主库没有回应，它的租约也已到期。")]
     Suspect,
     /// The lease has ended that held a vote back.
-    #[word("lease-ends" = "lease ends", "租约到期", "租约到期，可以投票了。")]
+    #[word("lease-ends" = "lease expires", "租约到期", "租约到期，可以投票了。")]
     LeaseEnds,
 }
 

@@ -32,8 +32,13 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         let Some((server, disk)) = view.node::<Server>(node) else { return clients.card(node, &is_lost) };
         let is_back = |server: &Server| server.had_tombstone && !server.state().versions.values().is_empty();
         let is_resurrected = server.is_some_and(is_back) && !disk.versions.values().is_empty();
-        let is_joining = settings.pending(world.monotonic(node)) == Some(node);
-        let band = band(disk, is_resurrected, is_joining, moment).filter(|_| !clients.is_load);
+        let why_empty = match server
+            .is_some_and(|server| server.had_tombstone && server.state().versions == Versions::Nothing)
+        {
+            true => Some(Text::new("tombstone gone", "墓碑已清除")),
+            false => (settings.pending(world.monotonic(node)) == Some(node)).then(|| Text::new("joining", "加入中")),
+        };
+        let band = band(disk, is_resurrected, why_empty, moment).filter(|_| !clients.is_load);
         let alert = is_resurrected.then(|| Text::new("Resurrected", "数据复活"));
         fields(node, disk, moment, settings).band(band).alert(alert)
     };
@@ -68,7 +73,7 @@ fn content(versions: &Versions) -> Text {
     if versions.is_tombstone() { TOMBSTONE } else { assignment(&versions.values()) }
 }
 
-fn band(disk: &Disk, is_resurrected: bool, is_joining: bool, moment: &Moment) -> Option<Band> {
+fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, moment: &Moment) -> Option<Band> {
     let value = content(&disk.versions);
     if is_resurrected {
         return Some(Band::new(BandKind::Wrong, say!("deleted {value} is back", "已删除的 {} 复活", value.zh), value));
@@ -81,8 +86,7 @@ fn band(disk: &Disk, is_resurrected: bool, is_joining: bool, moment: &Moment) ->
         let label = say!("hint for {replicas}: {hint}", "替{} 暂存 {}", replicas.zh, hint.zh);
         return Some(Band::new(BandKind::Held, label, Text::same("hint")));
     }
-    let joining = Text::new("joining", "加入中");
-    is_joining.then(|| Band::new(BandKind::Waiting, joining.clone(), joining))
+    why_empty.map(|text| Band::new(BandKind::Waiting, text.clone(), text))
 }
 
 pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {

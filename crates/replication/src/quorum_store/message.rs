@@ -69,7 +69,7 @@ impl About for Ticket {
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Timer {
     /// The coordinator waits no longer for silent servers.
-    #[word("silence" = "replica time-out", "副本超时", "协调节点不再等没有响应的节点。")]
+    #[word("silence" = "replica timeout", "副本超时", "协调节点不再等没有响应的节点。")]
     Silence { ticket: Ticket },
     /// It is time to offer a hint to its replica.
     #[word("hand-off", "补发定时", "该尝试补发 hint 了。")]
