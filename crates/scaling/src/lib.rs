@@ -3,6 +3,7 @@
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;
 
+mod cards;
 pub mod peak_shaving;
 pub mod resharding;
 pub mod search_index;

@@ -1,6 +1,7 @@
 //! A balancer: picks a provider for every request, by its own view of them, and picks again when that fails.
 
 use super::message::{Message, Timer};
+use super::picks::Picks;
 use super::places::{CLIENT, address};
 use super::seen::Seen;
 use super::settings::{FAILURES_OF_AN_OUTLIER, Mistake, PassiveChecks, Settings, WINDOW};
@@ -72,6 +73,8 @@ pub struct Balancer {
     /// Who was available before that last changed; for whoever watches.
     #[serde(skip)]
     earlier: Option<Vec<bool>>,
+    #[serde(skip)]
+    picks: Picks,
 }
 
 impl Balancer {
@@ -107,6 +110,23 @@ impl Balancer {
         health.is_some_and(|health| health.member && !health.dead && !health.suspended)
     }
 
+    /// Whether it takes a member to be unhealthy.
+    pub(super) fn has_marked_down(&self, index: Index) -> bool {
+        self.health.get(usize::from(index)).is_some_and(|health| health.member) && !self.believes_well(index)
+    }
+
+    pub(super) fn picks(&self) -> &Picks {
+        &self.picks
+    }
+
+    /// The in-flight counts by which it picks.
+    pub(super) fn counts(&self) -> Vec<u32> {
+        match self.settings.mistake {
+            Mistake::StaleCounts => self.counted.clone(),
+            _ => self.fleet.providers().iter().map(|provider| provider.in_flight).collect(),
+        }
+    }
+
     // -- Requests ----------------------------------------------------------------------------------------------------
 
     /// Who of those that are well may be sent a request that has tried these: backups only if nobody else may.
@@ -140,6 +160,7 @@ impl Balancer {
         let open = self.open_to(tried, |place| self.believes_well(place));
         let seen = Arc::new(Seen::of(&self.fleet, provider, &open));
         self.fleet.sent(provider);
+        self.picks.record(key, attempt, provider, &self.settings);
         self.awaited.insert(number, Awaited { provider, effort, sent: turn.now() });
         turn.send_connected(self.settings.provider(provider), Message::Call { number, attempt, key, seen });
         turn.set(Timer::Unanswered(number), self.settings.timeout);
@@ -314,6 +335,7 @@ impl Role for Balancer {
             awaited: SortedMap::new(),
             counted: Vec::new(),
             earlier: None,
+            picks: Picks::default(),
         };
         balancer.look_again();
         balancer.count();
@@ -378,11 +400,11 @@ impl Role for Balancer {
 
     fn face(&self, _disk: &Diskless) -> Face {
         if self.fleet.available().next().is_none() {
-            return Face { word: Text::new("nobody left", "无可用节点"), mood: Mood::Waiting };
+            return Face { word: Text::new("No upstream", "无可用节点"), mood: Mood::Waiting };
         }
         match self.awaited.is_empty() {
-            true => Face { word: Text::new("ready", "就绪"), mood: Mood::Idle },
-            false => Face { word: Text::new("in flight", "请求处理中"), mood: Mood::Busy },
+            true => Face { word: Text::new("Ready", "就绪"), mood: Mood::Idle },
+            false => Face { word: Text::new("Forwarding", "请求处理中"), mood: Mood::Busy },
         }
     }
 }

@@ -53,6 +53,12 @@ impl Client {
         self.failed.first().copied()
     }
 
+    /// How many requests have succeeded, and how many have failed.
+    pub(super) fn outcomes(&self) -> (u32, u32) {
+        let failed = self.failed.len() as u32;
+        ((self.next - 1).saturating_sub(self.awaited.len() as u32 + failed), failed)
+    }
+
     fn key(&self, number: u32, turn: &Turn) -> u32 {
         let settings = &self.setup.settings;
         let draw = turn.draw("key", &[u64::from(number)]);
@@ -131,11 +137,11 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         if self.lost_its_memory {
-            return Face { word: Text::new("lost memory", "已重启"), mood: Mood::Idle };
+            return Face { word: Text::new("Restarted", "已重启"), mood: Mood::Idle };
         }
         match self.awaited.is_empty() {
-            true => Face { word: Text::new("answered", "已答复"), mood: Mood::Idle },
-            false => Face { word: Text::new("waiting", "等待中"), mood: Mood::Waiting },
+            true => Face { word: Text::new("Idle", "空闲"), mood: Mood::Idle },
+            false => Face { word: Text::new("Waiting", "等待中"), mood: Mood::Waiting },
         }
     }
 }

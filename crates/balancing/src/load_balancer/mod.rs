@@ -24,6 +24,7 @@
 //! M. Mitzenmacher, *How Useful Is Old Information?*, 2000 (stale views).
 
 pub mod balancer;
+mod cards;
 mod charting;
 pub mod client;
 mod hashing;
@@ -31,6 +32,7 @@ mod measures;
 pub mod message;
 mod narration;
 mod panels;
+mod picks;
 mod places;
 pub mod properties;
 pub mod provider;
@@ -48,7 +50,7 @@ use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use places::BALANCER_NAMES;
 use provider::Provider;
 use settings::{PROVIDERS_MAX, STANDBY_MAX, Settings};
@@ -131,7 +133,7 @@ impl Definition for LoadBalancer {
         let mut nodes = vec![node::<Client>("c", title, Position::Initiator, fsync, &clients)];
         for (number, name) in (0..settings.balancers as u8).zip(BALANCER_NAMES) {
             let position = if number == 0 { Position::Decider } else { Position::Service(FURTHER_BALANCERS + number) };
-            nodes.push(node::<Balancer>(name, Text::new("Load balancer", "负载均衡器"), position, fsync, settings));
+            nodes.push(node::<Balancer>(name, Text::new("Balancer", "负载均衡器"), position, fsync, settings));
         }
         for place in settings.places() {
             let (title, position) = (Text::new("Provider", "提供者"), Position::Service(1 + place as u8));
@@ -165,6 +167,14 @@ impl Definition for LoadBalancer {
             _ => return true,
         };
         settings.aims_at(aim)
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, moment, settings))
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {

@@ -4,7 +4,7 @@
 use super::balancer::Balancer;
 use super::client::Client;
 use super::message::Message;
-use super::places::{BALANCER_NAMES, CLIENT, PROVIDER_NAMES};
+use super::places::CLIENT;
 use super::provider::Provider;
 use super::seen::Seen;
 use faultline_components::balancing::Index;
@@ -116,12 +116,9 @@ fn pick<'a>(view: &View<'a>) -> Option<Pick<'a>> {
     }
 }
 
-fn name(index: Index) -> &'static str {
-    PROVIDER_NAMES.get(usize::from(index)).copied().unwrap_or("?")
-}
-
-fn balancer_name(node: NodeId) -> &'static str {
-    BALANCER_NAMES.get(node.index().wrapping_sub(1)).copied().unwrap_or("?")
+/// The number in a provider's display name.
+fn number(index: Index) -> Index {
+    index + 1
 }
 
 /// What a balancer has picked since its view last changed, or since the last full cycle.
@@ -153,10 +150,10 @@ pub(super) fn exact_cycles() -> Box<dyn Monitor> {
         match uneven {
             None => Judgement::Unchanged,
             Some((index, (picks, weight))) => {
-                let (name, balancer) = (name(index), balancer_name(balancer));
+                let name = number(index);
                 Judgement::Broken(say!(
-                    "Of {made} requests in a row {balancer} sent {picks} to {name}, whose share is {weight}",
-                    "{balancer} 连续发出的 {made} 个请求中，{name} 分到 {picks} 个，按权重应为 {weight} 个"
+                    "Provider {name} got {picks} of {made} consecutive requests, but its weight is {weight}",
+                    "连续 {made} 个请求中，提供者 {name} 分到 {picks} 个，按权重应为 {weight} 个"
                 ))
             }
         }
@@ -180,10 +177,10 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
         let Some(before) = homes.insert((balancer, key), home.clone()) else { return Judgement::Unchanged };
         let moved = before.provider != home.provider;
         if moved && is(&home.available, before.provider) && is(&before.available, home.provider) {
-            let (from, to) = (name(before.provider), name(home.provider));
+            let (from, to) = (number(before.provider), number(home.provider));
             return Judgement::Broken(say!(
-                "Client {key} moves from {from} to {to}, although {from} is still there and {to} is not new",
-                "客户端 {key} 从 {from} 换到 {to}，而 {from} 仍然可用，{to} 也不是新加入的"
+                "Client {key} moves from Provider {from} to Provider {to}, although the first is up and the second is not new",
+                "客户端 {key} 从提供者 {from} 换到提供者 {to}，而前者仍然可用，后者也不是新加入的"
             ));
         }
         Judgement::Unchanged
@@ -202,31 +199,31 @@ pub(super) fn bounded() -> Box<dyn Monitor> {
         if !chosen.available || has <= most {
             return Judgement::Unchanged;
         }
-        let (name, balancer) = (name(seen.picked), balancer_name(balancer));
+        let name = number(seen.picked);
         Judgement::Broken(say!(
-            "{name} now has {has} of the {in_flight} requests in flight from {balancer}; its bound is {most}",
-            "{balancer} 共有 {in_flight} 个在途请求，其中 {has} 个在 {name}，超过上限 {most}"
+            "Provider {name} now has {has} of the balancer's {in_flight} requests in flight; its bound is {most}",
+            "负载均衡器共有 {in_flight} 个在途请求，其中 {has} 个在提供者 {name}，超过上限 {most}"
         ))
     })
 }
 
 pub(super) fn dead_get_nothing() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some(Pick { balancer, seen, .. }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { seen, .. }) = pick(view) else { return Judgement::Unchanged };
         if seen.chosen().is_none_or(|chosen| chosen.available) {
             return Judgement::Unchanged;
         }
-        let (name, balancer) = (name(seen.picked), balancer_name(balancer));
+        let name = number(seen.picked);
         Judgement::Broken(say!(
-            "{balancer} sends a request to {name}, which it knows to be dead",
-            "{balancer} 已判定 {name} 失效，却仍向它发送请求"
+            "The balancer sends a request to Provider {name}, which it has marked down",
+            "负载均衡器已判定提供者 {name} 失效，却仍向它发送请求"
         ))
     })
 }
 
 pub(super) fn least_busy() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some(Pick { balancer, seen, .. }) = pick(view) else { return Judgement::Unchanged };
+        let Some(Pick { seen, .. }) = pick(view) else { return Judgement::Unchanged };
         let Some(chosen) = seen.chosen() else { return Judgement::Unchanged };
         let idlest = (0..)
             .zip(&seen.providers)
@@ -234,11 +231,11 @@ pub(super) fn least_busy() -> Box<dyn Monitor> {
             .min_by_key(|(_, provider)| provider.in_flight);
         match idlest {
             Some((idle, provider)) if chosen.available && provider.in_flight < chosen.in_flight => {
-                let (busy, idle, balancer) = (name(seen.picked), name(idle), balancer_name(balancer));
+                let (busy, idle) = (number(seen.picked), number(idle));
                 let (more, less) = (chosen.in_flight, provider.in_flight);
                 Judgement::Broken(say!(
-                    "{balancer} picks {busy}, where {more} of its requests are in flight; {idle} has {less}",
-                    "{balancer} 选了 {busy}（{more} 个在途请求），而 {idle} 只有 {less} 个"
+                    "The balancer picks Provider {busy}, with {more} in flight; Provider {idle} has {less}",
+                    "负载均衡器选了提供者 {busy}（{more} 个在途请求），而提供者 {idle} 只有 {less} 个"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -259,10 +256,10 @@ pub(super) fn counted_once() -> Box<dyn Monitor> {
         match wrong {
             None => Judgement::Unchanged,
             Some((index, counted, awaited)) => {
-                let (name, balancer) = (name(index), balancer_name(node));
+                let name = number(index);
                 Judgement::Broken(say!(
-                    "{balancer} counts {counted} requests in flight at {name}, and waits for {awaited}",
-                    "{balancer} 认为 {name} 有 {counted} 个在途请求，实际只在等 {awaited} 个"
+                    "The balancer counts {counted} in flight at Provider {name}, but is waiting for {awaited}",
+                    "负载均衡器认为提供者 {name} 有 {counted} 个在途请求，实际只在等 {awaited} 个"
                 ))
             }
         }

@@ -129,10 +129,10 @@ impl Role for Provider {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.load(), self.member) {
-            ((0, _), false) => Face { word: Text::new("not a member", "未加入"), mood: Mood::Idle },
-            ((0, _), true) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            ((_, 0), _) => Face { word: Text::new("serving", "处理中"), mood: Mood::Busy },
-            _ => Face { word: Text::new("queueing", "有请求排队"), mood: Mood::Waiting },
+            ((0, _), false) => Face { word: Text::new("Offline", "未注册"), mood: Mood::Idle },
+            ((0, _), true) => Face { word: Text::new("Idle", "空闲"), mood: Mood::Idle },
+            ((_, 0), _) => Face { word: Text::new("Serving", "处理中"), mood: Mood::Busy },
+            _ => Face { word: Text::new("Saturated", "有请求排队"), mood: Mood::Waiting },
         }
     }
 }

@@ -27,6 +27,12 @@ pub struct QueueLog {
     end: Offset,
 }
 
+impl QueueLog {
+    pub(super) fn backlog(&self) -> usize {
+        self.orders.len()
+    }
+}
+
 impl Durable for QueueLog {
     type Record = QueueRecord;
 
@@ -66,6 +72,11 @@ impl Broker {
     /// The orders that wait or are at work.
     pub fn backlog(&self) -> usize {
         self.waiting.len() + self.handed_out.iter().flatten().count()
+    }
+
+    /// How long the oldest order has waited for a worker.
+    pub(super) fn longest_wait(&self, now: LocalTime) -> Option<Span> {
+        self.waiting.front().map(|order| now.since(order.since))
     }
 
     fn publish(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
@@ -175,9 +186,10 @@ impl Role for Broker {
     }
 
     fn face(&self, _disk: &QueueLog) -> Face {
-        match self.backlog() {
-            0 => Face::new("empty", "队列为空", Mood::Idle),
-            count => Face { word: say!("{count} queued", "积压 {count} 单"), mood: Mood::Busy },
+        if self.backlog() == 0 {
+            Face::new("Empty", "队列为空", Mood::Idle)
+        } else {
+            Face::new("Delivering", "投递中", Mood::Busy)
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The buyers, all of them in one node. Each clicks, waits for a result, and after a time-out clicks again or leaves.
 
-use super::message::{Message, Ticket, Timer};
+use super::message::{Message, Reply, Ticket, Timer};
 use super::settings::{Chance, GATE, Settings, Way};
 use faultline_components::load::arrivals;
 use faultline_protocol::prelude::*;
@@ -16,6 +16,19 @@ pub struct Buyers {
     /// When whose wait ends, the earliest first. Only that one has a timer.
     deadlines: VecDeque<(LocalTime, u32)>,
     timer: Option<Timer>,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) outcomes: Outcomes,
+}
+
+/// How the waits have ended so far.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Outcomes {
+    pub bought: u32,
+    pub rejected: u32,
+    pub timeouts: u32,
+    /// From a timeout until a first attempt succeeds again.
+    pub is_timing_out: bool,
 }
 
 impl Buyers {
@@ -48,6 +61,8 @@ impl Buyers {
     fn time_out(&mut self, buyer: u32, turn: &mut Turn<Self>) {
         self.timer = None;
         self.deadlines.pop_front();
+        self.outcomes.timeouts += 1;
+        self.outcomes.is_timing_out = true;
         if let Some(attempt) = self.waiting.remove(&buyer).filter(|attempt| *attempt < self.settings.retries) {
             self.click(buyer, attempt + 1, turn);
         }
@@ -82,7 +97,13 @@ impl Role for Buyers {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let buyers = Buyers { settings: *settings, waiting: BTreeMap::new(), deadlines: VecDeque::new(), timer: None };
+        let buyers = Buyers {
+            settings: *settings,
+            waiting: BTreeMap::new(),
+            deadlines: VecDeque::new(),
+            timer: None,
+            outcomes: Outcomes::default(),
+        };
         // After a crash the crowd does not come a second time.
         if turn.now() == LocalTime::default() {
             buyers.expect(1, turn);
@@ -95,6 +116,12 @@ impl Role for Buyers {
         let has_queue = self.settings.way != Way::Direct;
         if self.waiting.get(&ticket.buyer).is_some_and(|attempt| reply.ends_wait(ticket, *attempt, has_queue)) {
             self.waiting.remove(&ticket.buyer);
+            if reply == Reply::Bought {
+                self.outcomes.bought += 1;
+                self.outcomes.is_timing_out &= ticket.attempt > 0;
+            } else {
+                self.outcomes.rejected += 1;
+            }
             self.watch(turn);
         }
     }
@@ -113,7 +140,7 @@ impl Role for Buyers {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.waiting.len() {
-            0 => Face::new("none waiting", "无人等待", Mood::Idle),
+            0 => Face::new("Idle", "空闲", Mood::Idle),
             count => Face { word: say!("{count} waiting", "{count} 人在等"), mood: Mood::Waiting },
         }
     }

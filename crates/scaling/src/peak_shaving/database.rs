@@ -246,8 +246,10 @@ impl Role for OrderDatabase {
     }
 
     fn face(&self, _disk: &Tables) -> Face {
-        let left = self.tables.left();
-        let mood = if self.jobs().next().is_some() { Mood::Busy } else { Mood::Idle };
-        Face { word: say!("stock {left}", "库存 {left}"), mood }
+        if self.jobs().next().is_some() {
+            Face::new("Busy", "处理中", Mood::Busy)
+        } else {
+            Face::new("Idle", "空闲", Mood::Idle)
+        }
     }
 }

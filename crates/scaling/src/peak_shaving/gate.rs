@@ -72,6 +72,6 @@ impl Role for Gate {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        Face::new("open", "接收请求", Mood::Idle)
+        Face::new("Serving", "服务中", Mood::Idle)
     }
 }

@@ -22,6 +22,7 @@
 
 pub mod broker;
 pub mod buyers;
+mod cards;
 mod charting;
 mod closed_forms;
 pub mod comparison;
@@ -46,7 +47,7 @@ use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use gate::Gate;
 use properties::claim;
 use redis::Redis;
@@ -90,16 +91,25 @@ impl Definition for PeakShaving {
         let (fsync, title) = (Distribution::Fixed(FSYNC), Text::new);
         let mut nodes = vec![
             node::<Buyers>("u", title("Buyers", "买家"), Position::Initiator, fsync, settings),
-            node::<Gate>("g", title("Gate", "秒杀入口"), Position::Decider, fsync, settings),
+            node::<Gate>("g", title("Gateway", "秒杀入口"), Position::Decider, fsync, settings),
         ];
-        for (number, name) in (2..).zip(["r", "r2"]).take(settings.redis_servers().into()) {
-            nodes.push(node::<Redis>(name, title("Redis", "缓存"), Position::Service(number), fsync, settings));
+        let servers = [("r", Text::same("Redis")), ("r2", title("Replica", "从库"))];
+        for (number, (name, title)) in (2..).zip(servers).take(settings.redis_servers().into()) {
+            nodes.push(node::<Redis>(name, title, Position::Service(number), fsync, settings));
         }
         if settings.way != Way::Direct {
             nodes.push(node::<Broker>("mq", title("Queue", "消息队列"), Position::Service(1), fsync, settings));
         }
         nodes.push(node::<OrderDatabase>("db", title("Database", "数据库"), Position::Store, fsync, settings));
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(&moment.view(), world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, settings))
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {

@@ -102,10 +102,10 @@ impl Role for Redis {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        let left = self.left;
-        Face {
-            word: say!("{left} left", "剩 {left} 件"),
-            mood: if self.is_master { Mood::Holding } else { Mood::Idle },
+        if self.is_master {
+            Face::new("Primary", "主库", Mood::Holding)
+        } else {
+            Face::new("Replica", "从库", Mood::Idle)
         }
     }
 }

@@ -44,6 +44,20 @@ pub struct Tables {
     pub sold: u32,
     /// One bit for each buyer.
     refused: Vec<u8>,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) paid: u32,
+    /// The first one, for the state card only.
+    #[serde(skip)]
+    pub(super) anomaly: Option<Anomaly>,
+}
+
+/// A commit that breaks a rule of the sale.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Anomaly {
+    Oversold,
+    DuplicateOrder,
+    PaidOrderClosed,
 }
 
 /// The pieces that a row begins with.
@@ -93,6 +107,11 @@ impl Durable for Tables {
                 self.rows = (0..rows).map(|row| share(pieces, rows, row)).collect()
             }
             Transaction::Sale { ticket, row } => {
+                if !self.has_stock(row) {
+                    self.anomaly.get_or_insert(Anomaly::Oversold);
+                } else if self.has_order(ticket.buyer) {
+                    self.anomaly.get_or_insert(Anomaly::DuplicateOrder);
+                }
                 let key = (ticket.buyer, self.orders.len() as u32);
                 self.orders.insert(key, Order { ticket, row, is_paid: false, is_closed: false });
                 self.sold += 1;
@@ -105,12 +124,16 @@ impl Durable for Tables {
             }
             Transaction::Payment { buyer, number } => {
                 self.orders.entry((buyer, number)).and_modify(|order| order.is_paid = true);
+                self.paid += 1;
             }
             Transaction::Closure { buyer, number } => {
                 let Some(order) = self.orders.get_mut(&(buyer, number)).filter(|order| !order.is_closed) else {
                     return;
                 };
                 order.is_closed = true;
+                if order.is_paid {
+                    self.anomaly.get_or_insert(Anomaly::PaidOrderClosed);
+                }
                 let row = order.row;
                 self.sold -= 1;
                 self.add(row, 1);

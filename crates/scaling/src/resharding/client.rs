@@ -3,7 +3,7 @@
 use super::message::{Message, Reply, Request, Timer, Verb};
 use super::placement::{Epoch, Layout};
 use super::settings::{Way, Work};
-use super::store::Key;
+use super::store::{Key, RowChange};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::sync::Arc;
@@ -27,9 +27,30 @@ pub struct Client {
     done: u32,
     /// What is under way, and to which shard.
     pub pending: Option<(NodeId, Request)>,
+    /// These three are for the state card only.
+    #[serde(skip)]
+    pub(super) last_write: Option<RowChange>,
+    #[serde(skip)]
+    pub(super) last_read: Option<RowChange>,
+    #[serde(skip)]
+    pub(super) redirects: u32,
 }
 
 impl Client {
+    pub(super) fn epoch(&self) -> Epoch {
+        self.epoch
+    }
+
+    fn remember(&mut self, Request { key, verb, .. }: Request, reply: Reply) {
+        match (verb, reply) {
+            (_, Reply::Moved { .. } | Reply::Ask(_)) => self.redirects += 1,
+            (_, Reply::Row(row)) => self.last_read = Some(RowChange { key, row: Some(row) }),
+            (Verb::Read, _) => self.last_read = Some(RowChange { key, row: None }),
+            (_, Reply::Written(row)) => (self.last_write, self.last_read) = (Some(RowChange { key, row }), None),
+            (_, Reply::ZeroRows) => {}
+        }
+    }
+
     /// The next request, and how long after the one before it is due.
     fn next(&self, turn: &Turn<Client>) -> Option<(Span, Key, Verb)> {
         let settings = &self.layout.settings;
@@ -116,13 +137,24 @@ impl Role for Client {
 
     fn start((layout, place): &Self::Setup, turn: &mut Turn<Client>) -> Client {
         turn.set(Timer::Next, layout.settings.begins + STAGGER.times((*place).into()));
-        Client { layout: layout.clone(), place: *place, epoch: 0, slots: SortedMap::new(), done: 0, pending: None }
+        Client {
+            layout: layout.clone(),
+            place: *place,
+            epoch: 0,
+            slots: SortedMap::new(),
+            done: 0,
+            pending: None,
+            last_write: None,
+            last_read: None,
+            redirects: 0,
+        }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Client>) {
         match *message {
             Message::Table(epoch) => self.epoch = self.epoch.max(epoch),
             Message::Reply { request, reply } if self.pending == Some((from, request)) => {
+                self.remember(request, reply);
                 self.answered(request, reply, turn);
             }
             _ => {}
@@ -146,11 +178,10 @@ impl Role for Client {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        match (self.pending, self.epoch) {
-            (Some(_), _) => Face::new("waits", "等待答复", Mood::Waiting),
-            _ if self.layout.settings.way == Way::Slots => Face::new("idle", "空闲", Mood::Idle),
-            (None, 1) => Face::new("new table", "新路由", Mood::Idle),
-            (None, _) => Face::new("old table", "旧路由", Mood::Idle),
+        if self.pending.is_some() {
+            Face::new("Waiting", "等待响应", Mood::Waiting)
+        } else {
+            Face::new("Idle", "空闲", Mood::Idle)
         }
     }
 }

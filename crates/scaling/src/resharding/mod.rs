@@ -18,8 +18,10 @@
 //! **Sources.** Vitess, *VReplication* and *Reshard*. · *Redis cluster specification*. · Karger and others,
 //! *Consistent Hashing and Random Trees*, 1997.
 
+mod cards;
 pub mod client;
 pub mod comparison;
+mod labels;
 mod map;
 mod measures;
 pub mod message;
@@ -41,7 +43,7 @@ use client::Client;
 use faultline_check::Measure;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use mover::Mover;
 use placement::Layout;
 use properties::claim;
@@ -54,6 +56,11 @@ use std::sync::Arc;
 pub struct Resharding;
 
 faultline_protocol::scenarios!(Resharding, "resharding");
+
+/// A running shard's layout, which saves placing every row again.
+fn layout(view: &View, settings: &Settings) -> Arc<Layout> {
+    map::layout_in(view).unwrap_or_else(|| Arc::new(Layout::of(*settings)))
+}
 
 impl Definition for Resharding {
     type Settings = Settings;
@@ -82,7 +89,7 @@ impl Definition for Resharding {
 
     fn topology(settings: &Settings) -> Topology {
         let (layout, fsync) = (Arc::new(Layout::of(*settings)), Distribution::Fixed(settings.fsync));
-        let application = || Text::new("Application", "应用");
+        let application = || Text::new("App", "应用");
         let mut nodes = Vec::new();
         let clients = [("c1", Position::Initiator), ("c2", Position::Service(u8::MAX))];
         for (place, (name, position)) in (0..settings.writers()).zip(clients) {
@@ -92,7 +99,7 @@ impl Definition for Resharding {
             nodes.push(node::<Analyst>("c1", application(), Position::Initiator, fsync, &layout));
         }
         if settings.added > 0 {
-            nodes.push(node::<Mover>("m", Text::new("Mover", "迁移程序"), Position::Decider, fsync, &layout));
+            nodes.push(node::<Mover>("m", Text::new("Migrator", "迁移程序"), Position::Decider, fsync, &layout));
         }
         for (place, name) in (0..settings.all_shards()).zip(words::SHARDS) {
             let title = if place < settings.shards {
@@ -107,6 +114,15 @@ impl Definition for Resharding {
 
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        let view = moment.view();
+        cards::cards(&view, &layout(&view, settings))
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(labels::label(message.payload.get()?, moment, settings))
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
@@ -134,7 +150,6 @@ impl Definition for Resharding {
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
         let view = moment.view();
-        let layout = map::layout_in(&view).unwrap_or_else(|| Arc::new(Layout::of(*settings)));
-        vec![panels::panel(&map::Map::of(&view, &layout))]
+        vec![panels::panel(&map::Map::of(&view, &layout(&view, settings)))]
     }
 }

@@ -54,6 +54,18 @@ pub struct Checkpoint {
 #[derive(Clone, Default, Serialize)]
 pub struct Progress(Option<Checkpoint>);
 
+impl Checkpoint {
+    pub(super) fn copied_up_to(&self) -> Key {
+        self.copied_up_to
+    }
+}
+
+impl Progress {
+    pub(super) fn checkpoint(&self) -> Option<&Checkpoint> {
+        self.0.as_ref()
+    }
+}
+
 impl Durable for Progress {
     type Record = Checkpoint;
 
@@ -354,15 +366,15 @@ impl Role for Mover {
 
     fn face(&self, _disk: &Progress) -> Face {
         match (self.at.stage, self.at.epoch) {
-            (Stage::Import | Stage::Migrate, _) => Face::new("opens slots", "标记槽", Mood::Busy),
-            (Stage::Copy, _) => Face::new("copies", "复制存量", Mood::Busy),
-            (Stage::Follow, _) => Face::new("reads log", "追日志", Mood::Busy),
-            (Stage::Stop, _) => Face::new("stops writes", "停写", Mood::Holding),
-            (Stage::Compare, _) => Face::new("compares", "校验", Mood::Busy),
-            (Stage::Assign | Stage::Switch, _) => Face::new("switches", "切换", Mood::Holding),
-            (Stage::Undo, _) => Face::new("calls off", "放弃切换", Mood::Busy),
-            (Stage::Rest | Stage::Done, 1) => Face::new("switched", "已切换", Mood::Decided(Outcome::Commit)),
-            (Stage::Rest | Stage::Done, _) => Face::new("old table", "仍用旧路由", Mood::Decided(Outcome::Abort)),
+            (Stage::Import | Stage::Migrate, _) => Face::new("Preparing", "标记槽", Mood::Busy),
+            (Stage::Copy, _) => Face::new("Copying", "复制存量", Mood::Busy),
+            (Stage::Follow, _) => Face::new("Catching up", "追日志", Mood::Busy),
+            (Stage::Stop, _) => Face::new("Cutting over", "停写", Mood::Holding),
+            (Stage::Compare, _) => Face::new("Comparing", "校验", Mood::Busy),
+            (Stage::Assign | Stage::Switch, _) => Face::new("Switching", "切换", Mood::Holding),
+            (Stage::Undo, _) => Face::new("Aborting", "放弃切换", Mood::Busy),
+            (Stage::Rest | Stage::Done, 1) => Face::new("Switched", "已切换", Mood::Decided(Outcome::Commit)),
+            (Stage::Rest | Stage::Done, _) => Face::new("Reverted", "仍用旧路由", Mood::Decided(Outcome::Abort)),
         }
     }
 }

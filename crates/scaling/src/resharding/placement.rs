@@ -19,11 +19,23 @@ const SMALL_SELLERS: u32 = 7;
 pub struct Layout {
     pub settings: Settings,
     owners: Vec<[u8; 2]>,
+    shares: Vec<Share>,
+}
+
+/// One shard's part of the rows.
+#[derive(Clone, Default)]
+pub(super) struct Share {
+    /// How many it owns under the old table and the new.
+    pub rows: [u32; 2],
+    /// The rows that move, in ascending order.
+    pub leaving: Vec<Key>,
+    pub arriving: Vec<Key>,
 }
 
 impl Layout {
     pub fn of(settings: Settings) -> Layout {
-        let mut layout = Layout { settings, owners: Vec::new() };
+        let mut layout =
+            Layout { settings, owners: Vec::new(), shares: vec![Share::default(); settings.all_shards().into()] };
         let counts = [settings.shards, settings.all_shards()];
         let keys = layout.keys();
         layout.owners = match settings.placed_by() {
@@ -35,7 +47,21 @@ impl Layout {
                 positions.map(|at| rings.each_ref().map(|ring| ring.owner(at).unwrap_or(0) as u8)).collect()
             }
         };
+        for (key, owners) in (1..).zip(&layout.owners) {
+            let [old, new] = owners.map(usize::from);
+            layout.shares[old].rows[0] += 1;
+            layout.shares[new].rows[1] += 1;
+            if old != new {
+                layout.shares[old].leaving.push(key);
+                layout.shares[new].arriving.push(key);
+            }
+        }
         layout
+    }
+
+    /// By the places of the shards.
+    pub(super) fn shares(&self) -> &[Share] {
+        &self.shares
     }
 
     pub fn keys(&self) -> RangeInclusive<Key> {
@@ -70,11 +96,15 @@ impl Layout {
 
     /// The slot of a row's key in Redis, where the shard key is a hash tag.
     pub fn slot(&self, key: Key) -> u16 {
-        slots::slot(&match self.settings.shard_key {
+        slots::slot(&self.redis_key(key))
+    }
+
+    pub(super) fn redis_key(&self, key: Key) -> String {
+        match self.settings.shard_key {
             ShardKey::Id => format!("order:{key}"),
             ShardKey::Seller => format!("{{seller{}}}:order:{key}", self.seller(key)),
             ShardKey::Shop => format!("{{shop}}:order:{key}"),
-        })
+        }
     }
 
     /// A row's table within its shard, from 0.

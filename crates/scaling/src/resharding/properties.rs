@@ -5,7 +5,6 @@ use super::message::{Message, Reply, Timer, Verb};
 use super::placement::Layout;
 use super::shard::Shard;
 use super::store::{Accepted, Key, Row};
-use super::words::shard_name;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -127,9 +126,8 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
-    outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, home)| {
-        let home = shard_name(home);
-        say!("{home} answers for row {key}, and lacks its last write", "第 {key} 行归 {home}，那里却没有它最后一次写入")
+    outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
+        say!("the shard that serves row {key} lacks its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
     })
 }
 
@@ -138,9 +136,8 @@ fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| commits.is_deleted(key) && row.is_some());
-    outstanding.judge(wrong, |(key, home)| {
-        let home = shard_name(home);
-        say!("row {key} was deleted, and {home} serves it", "第 {key} 行已被删除，在 {home} 上却还能查到")
+    outstanding.judge(wrong, |(key, _)| {
+        say!("row {key} was deleted, but its shard still serves it", "第 {key} 行已被删除，在所属分片上却还能查到")
     })
 }
 

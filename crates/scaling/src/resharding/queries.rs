@@ -139,9 +139,9 @@ impl Role for Analyst {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.is_refused, self.awaited.is_empty()) {
-            (true, _) => Face::new("failed", "查询失败", Mood::Decided(Outcome::Abort)),
-            (false, true) => Face::new("has result", "得到结果", Mood::Decided(Outcome::Commit)),
-            (false, false) => Face::new("waits", "等待答复", Mood::Waiting),
+            (true, _) => Face::new("Failed", "查询失败", Mood::Decided(Outcome::Abort)),
+            (false, true) => Face::new("Done", "得到结果", Mood::Decided(Outcome::Commit)),
+            (false, false) => Face::new("Waiting", "等待响应", Mood::Waiting),
         }
     }
 }

@@ -200,12 +200,12 @@ impl Role for Shard {
     fn face(&self, disk: &Store) -> Face {
         let is_new = self.place >= self.layout.settings.shards;
         match disk {
-            Store { is_read_only: true, .. } => Face::new("read-only", "只读", Mood::Waiting),
-            Store { has_open_slots: true, .. } if is_new => Face::new("importing", "导入中", Mood::Busy),
-            Store { has_open_slots: true, .. } => Face::new("migrating", "迁出中", Mood::Busy),
-            Store { epoch: 1, .. } => Face::new("new table", "新路由", Mood::Decided(Outcome::Commit)),
-            _ if is_new => Face::new("stands by", "待命", Mood::Idle),
-            _ => Face::new("serves", "服务中", Mood::Idle),
+            Store { is_read_only: true, .. } => Face::new("Read-only", "只读", Mood::Waiting),
+            Store { has_open_slots: true, .. } if is_new => Face::new("Importing", "导入中", Mood::Busy),
+            Store { has_open_slots: true, .. } => Face::new("Migrating", "迁出中", Mood::Busy),
+            Store { epoch: 1, .. } => Face::new("New routing", "新路由", Mood::Decided(Outcome::Commit)),
+            _ if is_new => Face::new("Standby", "待命", Mood::Idle),
+            _ => Face::new("Serving", "服务中", Mood::Idle),
         }
     }
 }

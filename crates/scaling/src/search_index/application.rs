@@ -65,6 +65,16 @@ impl Application {
         (!list.iter().any(is_shown)).then_some(saved)
     }
 
+    pub(super) fn saved(&self) -> Option<Product> {
+        self.saved
+    }
+
+    /// Whether an edit has yet to reach the database or the index.
+    pub(super) fn is_saving(&self) -> bool {
+        let mut awaited = self.statements.then.values().chain(self.writes.then.values());
+        awaited.any(|then| matches!(then, Then::Commit(..) | Then::Index(_) | Then::Saved(_)))
+    }
+
     pub fn list(&self) -> Option<&[Document]> {
         self.list.as_deref()
     }
@@ -251,9 +261,9 @@ impl Role for Application {
 
     fn face(&self, _disk: &Diskless) -> Face {
         if [&self.statements, &self.writes, &self.reads].iter().any(|awaited| !awaited.then.is_empty()) {
-            Face::new("waits", "等答复", Mood::Waiting)
+            Face::new("Waiting", "等待响应", Mood::Waiting)
         } else {
-            Face::new("idle", "空闲", Mood::Idle)
+            Face::new("Idle", "空闲", Mood::Idle)
         }
     }
 }

@@ -56,6 +56,11 @@ impl Follower {
         self.read.changes
     }
 
+    /// How often it has sent its oldest change.
+    pub(super) fn attempts(&self) -> u8 {
+        self.tasks.first().map_or(0, |task| task.attempts)
+    }
+
     pub fn awaits(&self, number: u32) -> bool {
         self.tasks.iter().any(|task| task.number == number)
     }
@@ -159,9 +164,10 @@ impl Role for Follower {
     }
 
     fn face(&self, _disk: &Records<Checkpoint>) -> Face {
-        match self.backlog() {
-            0 => Face::new("idle", "空闲", Mood::Idle),
-            backlog => Face { word: say!("{backlog} to do", "积压 {backlog} 条"), mood: Mood::Waiting },
+        if self.tasks.is_empty() {
+            Face::new("Idle", "空闲", Mood::Idle)
+        } else {
+            Face::new("Indexing", "同步中", Mood::Waiting)
         }
     }
 }

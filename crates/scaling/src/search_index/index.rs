@@ -262,15 +262,15 @@ impl Role for Index {
 
     fn face(&self, _disk: &Disk) -> Face {
         if self.routing.replica == Some(self.me) {
-            Face::new("replica", "副本分片", Mood::Idle)
+            Face::new("Replica", "副本分片", Mood::Idle)
         } else if !self.is_primary() {
-            Face::new("replaced", "已被取代", Mood::Idle)
+            Face::new("Replaced", "已被取代", Mood::Idle)
         } else if !self.unconfirmed.is_empty() {
-            Face::new("replicates", "等副本", Mood::Waiting)
+            Face::new("Replicating", "等副本", Mood::Waiting)
         } else if !self.shard.shows(self.shard.sequence()) {
-            Face::new("unrefreshed", "待刷新", Mood::Busy)
+            Face::new("Unrefreshed", "待刷新", Mood::Busy)
         } else {
-            Face::new("refreshed", "已刷新", Mood::Idle)
+            Face::new("Refreshed", "已刷新", Mood::Idle)
         }
     }
 }

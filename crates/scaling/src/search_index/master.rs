@@ -82,7 +82,6 @@ impl Role for Master {
     }
 
     fn face(&self, _disk: &Records<Routing>) -> Face {
-        let copies = 1 + u8::from(self.routing.replica.is_some());
-        Face { word: say!("{copies} in sync", "{copies} 份同步"), mood: Mood::Idle }
+        Face::new("Ready", "就绪", Mood::Idle)
     }
 }

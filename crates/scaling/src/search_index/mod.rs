@@ -20,8 +20,10 @@
 //! `VersionType.java`. · Debezium, *Outbox Event Router*.
 
 pub mod application;
+mod cards;
 pub mod follower;
 pub mod index;
+mod labels;
 pub mod master;
 mod measures;
 pub mod message;
@@ -40,9 +42,8 @@ use application::Application;
 use faultline_check::Measure;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use follower::Follower;
 use index::Index;
 use master::Master;
@@ -97,7 +98,7 @@ impl Definition for SearchIndex {
             // The follower's lag is the time that the log takes to reach it.
             let latency = settings.latency_model.around(settings.lag);
             links.push(LinkSpec { from: DATABASE, to: NodeId(nodes.len() as u8), latency });
-            nodes.push(node::<Follower>("f", Text::new("Follower", "同步程序"), Position::Service(1), fsync, settings));
+            nodes.push(node::<Follower>("f", Text::new("Indexer", "同步程序"), Position::Service(1), fsync, settings));
         }
         nodes.push(node::<Index>("es", Text::new("Index", "搜索索引"), Position::Service(2), fsync, settings));
         if settings.replicas > 0 {
@@ -107,15 +108,16 @@ impl Definition for SearchIndex {
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        match message.kind() {
-            "follow" => ArrowLabel::Routine,
-            _ => ArrowLabel::WithSubject,
-        }
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(labels::label(message.payload.get()?, moment, settings))
+    }
+
+    fn narrate(moment: &Moment) -> Option<Text> {
+        narration::narrate(moment)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {

@@ -4,7 +4,7 @@ use super::index::Index;
 use super::properties::history;
 use super::settings::{DATABASE, Settings};
 use super::shard::{Content, Operation, Shard};
-use super::tables::{Category, Document, Product, Products};
+use super::tables::{Document, Product, Products};
 use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
@@ -41,9 +41,6 @@ fn letter(id: u8, state: Text, mood: Mood) -> Letter {
 }
 
 fn described(Document { product: Product { version, price, stock, .. }, category }: Document) -> Text {
-    let name = match category {
-        Category::Phones => Text::new("Phones", "电话"),
-        Category::Mobiles => Text::new("Mobiles", "手机"),
-    };
+    let name = category.name();
     say!("v{version}: price {price}, stock {stock}, {name}", "v{version}：价格 {price}，库存 {stock}，{}", name.zh)
 }

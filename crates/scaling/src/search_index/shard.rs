@@ -85,6 +85,9 @@ pub struct Shard {
     /// The greatest sequence number, now and at the last refresh.
     sequence: u32,
     refreshed: u32,
+    /// How many refreshes had something to show, for the state card only.
+    #[serde(skip)]
+    pub(super) segments: u32,
 }
 
 impl Shard {
@@ -164,6 +167,7 @@ impl Shard {
     }
 
     pub fn refresh(&mut self) {
+        self.segments += u32::from(self.sequence > self.refreshed);
         self.searchable = self.latest.clone();
         self.refreshed = self.sequence;
     }

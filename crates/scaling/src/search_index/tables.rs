@@ -35,6 +35,15 @@ pub enum Category {
     Mobiles,
 }
 
+impl Category {
+    pub(super) fn name(self) -> Text {
+        match self {
+            Category::Phones => Text::new("Phones", "电话"),
+            Category::Mobiles => Text::new("Mobiles", "手机"),
+        }
+    }
+}
+
 /// A product as the index has it: joined with its category.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Document {
@@ -93,11 +102,8 @@ impl store::Row for Row {
         if let Row::Product(product) = self { product.version } else { 1 }
     }
 
-    fn face(log: &Log<Row>) -> Face {
-        match log.0.len() {
-            0 => Face::new("idle", "空闲", Mood::Idle),
-            commits => Face { word: say!("{commits} committed", "已提交 {commits} 个"), mood: Mood::Idle },
-        }
+    fn face(_log: &Log<Row>) -> Face {
+        Face::new("Ready", "就绪", Mood::Idle)
     }
 }
 

@@ -45,6 +45,12 @@ impl Breaker {
         matches!(self, Breaker::Closed { .. })
     }
 
+    /// How long it had been open at its last refusal, if it should have let a probe through by then.
+    pub(super) fn overdue(&self) -> Option<Span> {
+        let Breaker::Open { since, last_refusal } = *self else { return None };
+        Some(last_refusal.since(since)).filter(|open| *open >= OPEN_FOR)
+    }
+
     /// Whether this call may leave. One that `counts_refusals` takes each for a fresh failure of the callee.
     pub fn admits(&mut self, call: Ticket, now: LocalTime, counts_refusals: bool) -> bool {
         match self {

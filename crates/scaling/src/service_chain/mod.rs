@@ -21,6 +21,7 @@
 //! *Deadlines*. · Resilience4j, *CircuitBreaker*.
 
 mod alarms;
+mod cards;
 mod charting;
 pub mod guards;
 mod measures;
@@ -43,7 +44,7 @@ use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::TIME_MAX_MICROS;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use properties::claim;
 use service::Service;
 use settings::{Breakers, LATENCY, SecondPath, Settings};
@@ -81,15 +82,15 @@ impl Definition for ServiceChain {
         let service = |name, number| {
             node::<Service>(name, Text::new("Service", "服务"), Position::Service(number), fsync, settings)
         };
-        let store = |name, position| node::<Store>(name, Text::new("Store", "数据库"), position, fsync, settings);
+        let store = |name, title, position| node::<Store>(name, title, position, fsync, settings);
         let mut nodes = vec![node::<Users>("u", Text::new("Users", "用户"), Position::Initiator, fsync, settings)];
         nodes.extend((1..=settings.depth).zip(["a", "b", "c", "d", "e"]).map(|(number, name)| service(name, number)));
-        nodes.push(store("db", Position::Store));
+        nodes.push(store("db", Text::new("Database", "数据库"), Position::Store));
         if settings.side_service().is_some() {
             nodes.push(service("x", 6));
         }
         if matches!(settings.second_path, SecondPath::Service | SecondPath::Shard) {
-            nodes.push(store("db2", Position::Service(7)));
+            nodes.push(store("db2", Text::new("Database 2", "数据库 2"), Position::Service(7)));
         }
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)
     }
@@ -105,6 +106,14 @@ impl Definition for ServiceChain {
             id if id == claim::BREAKER_PROBES.id => settings.breakers != Breakers::Off,
             id => id == properties::owed_to_users(settings).id,
         }
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(&moment.view(), settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, settings))
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {

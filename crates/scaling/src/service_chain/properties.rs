@@ -1,6 +1,6 @@
 //! What is judged: what clicks cost the stores, whether anybody waits for the work, and what users get.
 
-use super::guards::{Breaker, OPEN_FOR};
+use super::guards::Breaker;
 use super::message::{Message, Origin, Timer};
 use super::service::Service;
 use super::settings::{LATENCY, SecondPath, Settings, USERS};
@@ -75,8 +75,7 @@ pub static PROPERTIES: &[Property] = &[
     claim::BREAKER_PROBES.watched(|| watching((), breaker_probes)),
 ];
 
-/// Recovery is judged by so many latest clicks, and useful work by so many calls at a time.
-const LATEST_CLICKS: u32 = 5;
+/// Useful work is judged by so many calls at a time.
 const GOODPUT_CALLS: u32 = 20;
 
 /// What users can expect under these settings: of four claims, the one that is judged.
@@ -148,8 +147,7 @@ fn begun_for(view: &View) -> Option<Origin> {
 }
 
 fn recovers(outage: &mut Outstanding<()>, view: &View) -> Judgement {
-    let failed = users(view).map_or(0, |users| (users.failures & ((1 << LATEST_CLICKS) - 1)).count_ones());
-    outage.judge((2 * failed > LATEST_CLICKS).then_some(()), |()| {
+    outage.judge(users(view).is_some_and(Users::is_in_outage).then_some(()), |()| {
         Text::new("Of the last five clicks that ended, most have failed", "最近结束的五次点击，多数失败了")
     })
 }
@@ -198,11 +196,7 @@ fn one_order(ordered: &mut BTreeSet<u32>, view: &View) -> Judgement {
 
 fn breaker_probes(_: &mut (), view: &View) -> Judgement {
     let Some((Some(service), _)) = view.node::<Service>(view.step.node) else { return Judgement::Unchanged };
-    let refused_after = |breaker: &Breaker| match *breaker {
-        Breaker::Open { since, last_refusal } => Some(last_refusal.since(since)),
-        _ => None,
-    };
-    match service.breakers.iter().filter_map(refused_after).find(|span| *span >= OPEN_FOR) {
+    match service.breakers.iter().find_map(Breaker::overdue) {
         Some(span) => Judgement::Broken(say!(
             "The breaker opened {span} ago and still lets no call try",
             "熔断已过去 {span}，仍然不放行任何试探"

@@ -43,6 +43,9 @@ pub struct Service {
     next_serial: u64,
     /// Calls since it started.
     pub received: u32,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) retries: u32,
     pools: [Workers; 2],
     budgets: [Budget; 2],
     pub breakers: [Breaker; 2],
@@ -64,6 +67,7 @@ impl Role for Service {
             // An answer to a call from before a crash must match no new one.
             next_serial: turn.now().as_micros() << 20,
             received: 0,
+            retries: 0,
             pools: Default::default(),
             budgets: Default::default(),
             breakers: [Breaker::NEW; 2],
@@ -96,9 +100,9 @@ impl Role for Service {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.busy(), self.waiting()) {
-            _ if !self.breakers.iter().all(Breaker::is_closed) => Face::new("breaker open", "已熔断", Mood::Holding),
-            (0, _) => Face::new("idle", "空闲", Mood::Idle),
-            (busy, 0) => Face { word: say!("{busy} busy", "{busy} 个在处理"), mood: Mood::Busy },
+            _ if !self.breakers.iter().all(Breaker::is_closed) => Face::new("Breaker open", "已熔断", Mood::Holding),
+            (0, _) => Face::new("Idle", "空闲", Mood::Idle),
+            (_, 0) => Face::new("Busy", "处理中", Mood::Busy),
             (_, waiting) => Face { word: say!("{waiting} queued", "{waiting} 个排队"), mood: Mood::Waiting },
         }
     }
@@ -145,6 +149,8 @@ impl Service {
         }
         if job.tries == 0 {
             self.budgets[self.branch(click)].earn(settings.budget);
+        } else {
+            self.retries = self.retries.saturating_add(1);
         }
         self.next_serial += 1;
         job.tries = job.tries.saturating_add(1);

@@ -35,6 +35,9 @@ pub struct Store {
     pub trouble: Option<Trouble>,
     /// Calls since it started.
     pub received: u32,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) executed: u32,
 }
 
 impl Role for Store {
@@ -44,7 +47,7 @@ impl Role for Store {
     type Setup = Settings;
 
     fn start(settings: &Settings, _turn: &mut Turn) -> Self {
-        Store { settings: *settings, pool: Pool::new(1), trouble: None, received: 0 }
+        Store { settings: *settings, pool: Pool::new(1), trouble: None, received: 0, executed: 0 }
     }
 
     fn receive(&mut self, caller: NodeId, message: &Message, turn: &mut Turn) {
@@ -65,6 +68,7 @@ impl Role for Store {
         match timer {
             Timer::Done(origin) => {
                 self.pool.finish(0);
+                self.executed = self.executed.saturating_add(1);
                 origin.answer(Answer::Reply, turn);
             }
             Timer::WellAgain => self.trouble = None,
@@ -86,12 +90,11 @@ impl Role for Store {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        match (self.trouble, self.waiting()) {
-            (Some(Trouble::Stalled), _) => Face::new("stalled", "卡住", Mood::Waiting),
-            (Some(Trouble::Failing), _) => Face::new("failing", "报错中", Mood::Waiting),
-            (None, 0) if self.is_busy() => Face::new("working", "处理中", Mood::Busy),
-            (None, 0) => Face::new("idle", "空闲", Mood::Idle),
-            (None, waiting) => Face { word: say!("{waiting} queued", "{waiting} 个排队"), mood: Mood::Busy },
+        match self.trouble {
+            Some(Trouble::Stalled) => Face::new("Stalled", "卡住", Mood::Waiting),
+            Some(Trouble::Failing) => Face::new("Failing", "报错中", Mood::Waiting),
+            None if self.is_busy() => Face::new("Busy", "处理中", Mood::Busy),
+            None => Face::new("Idle", "空闲", Mood::Idle),
         }
     }
 }

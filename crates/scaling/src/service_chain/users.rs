@@ -11,6 +11,9 @@ type Turn<'a> = RoleTurn<'a, Users>;
 /// Leaves room for faults that are there from the beginning.
 const FIRST_CLICK: Span = Span::millis(10);
 
+/// An outage is judged by this many latest requests.
+const LATEST_CLICKS: u32 = 5;
+
 /// The users' memory.
 #[derive(Clone, Serialize)]
 pub struct Users {
@@ -24,6 +27,11 @@ pub struct Users {
     pub failed: Option<u32>,
     /// One bit for each click that has ended, the latest lowest: set where it failed.
     pub failures: u32,
+    /// These two are for the state card only.
+    #[serde(skip)]
+    pub(super) failed_count: u32,
+    #[serde(skip)]
+    pub(super) had_outage: bool,
 }
 
 impl Role for Users {
@@ -37,7 +45,16 @@ impl Role for Users {
         if turn.now() == LocalTime::default() {
             turn.set(Timer::Click(1), FIRST_CLICK);
         }
-        Users { settings: *settings, awaited: Alarms::new(), clicks: 0, answered: 0, failed: None, failures: 0 }
+        Users {
+            settings: *settings,
+            awaited: Alarms::new(),
+            clicks: 0,
+            answered: 0,
+            failed: None,
+            failures: 0,
+            failed_count: 0,
+            had_outage: false,
+        }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
@@ -58,10 +75,10 @@ impl Role for Users {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.awaited.is_empty(), self.failures & 1 == 1) {
-            (false, _) => Face::new("waiting", "等待中", Mood::Waiting),
-            (true, true) => Face::new("failed", "失败", Mood::Idle),
-            (true, false) if self.answered > 0 => Face::new("answered", "已答复", Mood::Idle),
-            (true, false) => Face::new("idle", "空闲", Mood::Idle),
+            (false, _) => Face::new("Waiting", "等待中", Mood::Waiting),
+            (true, true) => Face::new("Failed", "失败", Mood::Idle),
+            (true, false) if self.answered > 0 => Face::new("Done", "已完成", Mood::Idle),
+            (true, false) => Face::new("Idle", "空闲", Mood::Idle),
         }
     }
 }
@@ -89,7 +106,14 @@ impl Users {
             self.answered += 1;
         } else {
             self.failed = Some(ticket.click);
+            self.failed_count += 1;
+            self.had_outage |= self.is_in_outage();
         }
+    }
+
+    /// Whether most of the latest requests have failed.
+    pub(super) fn is_in_outage(&self) -> bool {
+        2 * (self.failures & ((1 << LATEST_CLICKS) - 1)).count_ones() > LATEST_CLICKS
     }
 
     /// When that click was made, if it is still waited for.

@@ -3,6 +3,7 @@
 use super::id::Id;
 use super::message::{Message, Timer};
 use super::settings::{FIRST_REQUEST, Format, Settings};
+use super::shards::Spread;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 use std::collections::BTreeMap;
@@ -19,11 +20,19 @@ pub struct Client {
     /// The first of them and the latest, as they were sent.
     pub first: Option<Id>,
     pub latest: Option<Id>,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) spread: Option<Spread>,
 }
 
 impl Client {
     pub fn awaits(&self, request: u32) -> bool {
         self.open.contains_key(&request)
+    }
+
+    /// How many requests were refused or timed out.
+    pub(super) fn failed(&self) -> u32 {
+        self.asked - self.received - self.open.len() as u32
     }
 
     /// What it takes an id for.
@@ -84,7 +93,8 @@ impl Role for Client {
 
     fn start(&settings: &Settings, turn: &mut Turn<Client>) -> Client {
         turn.set(Timer::Order, FIRST_REQUEST);
-        Client { settings, asked: 0, open: BTreeMap::new(), received: 0, first: None, latest: None }
+        let spread = settings.fills_shards().then(|| Spread::new(settings.shards));
+        Client { settings, asked: 0, open: BTreeMap::new(), received: 0, first: None, latest: None, spread }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Client>) {
@@ -95,6 +105,9 @@ impl Role for Client {
             self.received += 1;
             self.first.get_or_insert(id);
             self.latest = Some(id);
+            if let Some(spread) = &mut self.spread {
+                spread.add(id);
+            }
         }
     }
 
@@ -109,8 +122,8 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.open.is_empty() {
-            true => Face::new("idle", "空闲", Mood::Idle),
-            false => Face::new("waits", "等待 ID", Mood::Waiting),
+            true => Face::new("Idle", "空闲", Mood::Idle),
+            false => Face::new("Waiting", "等待 ID", Mood::Waiting),
         }
     }
 }

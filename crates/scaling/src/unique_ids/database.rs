@@ -33,6 +33,12 @@ pub struct Advanced(u64);
 #[derive(Clone, Default, Serialize)]
 pub struct Disk(Option<Advanced>);
 
+impl Disk {
+    pub(super) fn next(&self) -> Option<u64> {
+        self.0.map(|Advanced(next)| next)
+    }
+}
+
 impl Durable for Disk {
     type Record = Advanced;
 
@@ -45,6 +51,10 @@ impl Durable for Disk {
 pub struct Database(Counter);
 
 impl Database {
+    pub(super) fn next(&self) -> u64 {
+        self.0.next
+    }
+
     fn advance(&mut self, by: u64, turn: &mut Turn<Database>) -> Range<u64> {
         let first = self.0.next;
         self.0.next += by;
@@ -61,7 +71,7 @@ impl Role for Database {
     type Setup = Counter;
 
     fn start(counter: &Counter, turn: &mut Turn<Database>) -> Database {
-        Database(Counter { next: turn.disk().0.map_or(counter.next, |Advanced(next)| next), ..*counter })
+        Database(Counter { next: turn.disk().next().unwrap_or(counter.next), ..*counter })
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Database>) {
@@ -79,7 +89,6 @@ impl Role for Database {
     }
 
     fn face(&self, _disk: &Disk) -> Face {
-        let next = self.0.next;
-        Face { word: say!("next {next}", "下一个 {next}"), mood: Mood::Idle }
+        Face::new("Ready", "就绪", Mood::Idle)
     }
 }

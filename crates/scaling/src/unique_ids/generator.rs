@@ -90,6 +90,10 @@ impl Generator {
         matches!(self.stage, Stage::Running(_))
     }
 
+    pub(super) fn worker(&self) -> Option<u32> {
+        if let Stage::Running(snowflake) = &self.stage { Some(snowflake.worker()) } else { None }
+    }
+
     /// Without a limit on disk, every millisecond since the epoch looks unused.
     fn run_as(&mut self, worker: u32, disk: &Disk) {
         self.stage = Stage::Running(Snowflake::new(self.settings, worker, disk.limit.unwrap_or(Millisecond(0))));
@@ -223,13 +227,12 @@ impl Role for Generator {
     }
 
     fn face(&self, _disk: &Disk) -> Face {
-        match (&self.stage, self.wait, self.latest) {
-            (Stage::Registering, ..) => Face::new("registers", "注册中", Mood::Waiting),
-            (Stage::StartFailed, ..) => Face::new("failed", "启动失败", Mood::Decided(Outcome::Abort)),
-            (_, Some(Wait::Limit(_)), _) => Face::new("writes", "落盘中", Mood::Busy),
-            (_, Some(_), _) => Face::new("waits", "等时钟", Mood::Waiting),
-            (_, None, Some(parts)) => Id::Snowflake(parts.id()).face(),
-            (_, None, None) => Face::new("ready", "就绪", Mood::Idle),
+        match (&self.stage, self.wait) {
+            (Stage::Registering, _) => Face::new("Registering", "注册中", Mood::Waiting),
+            (Stage::StartFailed, _) => Face::new("Failed", "启动失败", Mood::Decided(Outcome::Abort)),
+            (_, Some(Wait::Limit(_))) => Face::new("Syncing", "落盘中", Mood::Busy),
+            (_, Some(_)) => Face::new("Waiting", "等时钟", Mood::Waiting),
+            (_, None) => Face::new("Ready", "就绪", Mood::Idle),
         }
     }
 }

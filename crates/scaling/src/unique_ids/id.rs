@@ -37,6 +37,7 @@ impl Id {
     }
 
     /// The face of whoever gave this id last.
+    #[deprecated(note = "a generator's state card shows its last ID")]
     pub fn face(self) -> Face {
         let short = self.short();
         Face { word: say!("{short}", "{short}"), mood: Mood::Idle }

@@ -18,6 +18,7 @@
 //! **Sources.** Twitter, Snowflake: `IdWorker.scala` and its tests. · Meituan, Leaf: `SnowflakeIDGenImpl`,
 //! `SnowflakeZookeeperHolder`, `SegmentIDGenImpl`. · RFC 9562, *Universally Unique IDentifiers*.
 
+mod cards;
 mod charting;
 pub mod client;
 pub mod database;
@@ -44,10 +45,8 @@ use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use generator::Generator;
-use message::Message;
 use properties::claim;
 use random::RandomGenerator;
 use registry::Registry;
@@ -110,16 +109,16 @@ impl Definition for UniqueIds {
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)
     }
 
-    fn narrate(moment: &Moment) -> Option<Text> {
-        narration::narrate(moment)
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        match message.as_any().downcast_ref() {
-            Some(Message::Report { .. }) => ArrowLabel::Routine,
-            Some(Message::Issued { id, .. }) => ArrowLabel::WithValue(id.short()),
-            _ => ArrowLabel::WithSubject,
-        }
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, settings))
+    }
+
+    fn narrate(moment: &Moment) -> Option<Text> {
+        narration::narrate(moment)
     }
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {

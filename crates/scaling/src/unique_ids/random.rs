@@ -31,6 +31,6 @@ impl Role for RandomGenerator {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        Face::new("ready", "就绪", Mood::Idle)
+        Face::new("Ready", "就绪", Mood::Idle)
     }
 }

@@ -18,6 +18,12 @@ pub struct Registration {
 #[derive(Clone, Default, Serialize)]
 pub struct Registrations(Vec<Registration>);
 
+impl Registrations {
+    pub(super) fn all(&self) -> &[Registration] {
+        &self.0
+    }
+}
+
 impl Durable for Registrations {
     type Record = Registration;
 
@@ -70,8 +76,7 @@ impl Role for Registry {
         }
     }
 
-    fn face(&self, disk: &Registrations) -> Face {
-        let count = disk.0.len();
-        Face { word: say!("{count} known", "已登记 {count}"), mood: Mood::Idle }
+    fn face(&self, _disk: &Registrations) -> Face {
+        Face::new("Ready", "就绪", Mood::Idle)
     }
 }

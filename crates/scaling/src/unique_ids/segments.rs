@@ -42,6 +42,15 @@ impl SegmentGenerator {
         [&self.current].into_iter().chain(&self.spare).map(|ids| ids.end - ids.start).sum()
     }
 
+    /// The whole segment in use.
+    pub(super) fn segment(&self) -> Option<Range<u64>> {
+        (self.current_length > 0).then(|| self.current.end - self.current_length..self.current.end)
+    }
+
+    pub(super) fn spare(&self) -> Option<&Range<u64>> {
+        self.spare.as_ref()
+    }
+
     fn fetch(&mut self, turn: &mut Turn<Self>) {
         let length = match self.fetched {
             Some((length, Some(at))) => next_length(length, turn.wall().since(at), self.settings.segment),
@@ -128,8 +137,10 @@ impl Role for SegmentGenerator {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        let left = self.left();
-        let mood = if self.queue.is_empty() { Mood::Idle } else { Mood::Waiting };
-        Face { word: say!("{left} left", "剩 {left} 个"), mood }
+        if self.queue.is_empty() {
+            Face::new("Ready", "就绪", Mood::Idle)
+        } else {
+            Face::new("Waiting", "等号段", Mood::Waiting)
+        }
     }
 }

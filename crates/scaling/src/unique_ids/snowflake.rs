@@ -111,6 +111,10 @@ impl Snowflake {
         Snowflake { settings, last: Parts { time: used, worker, sequence: settings.sequences - 1 }, call: Call::Begins }
     }
 
+    pub(super) fn worker(&self) -> u32 {
+        self.last.worker
+    }
+
     /// Goes on with the current call, or begins the next. `draw` is 64 random bits.
     pub fn next(&mut self, now: Millisecond, draw: u64) -> Next {
         let call = std::mem::replace(&mut self.call, Call::Begins);

@@ -1,0 +1,145 @@
+//! State cards and message labels: what each balancer believes, and what each provider has to do.
+
+use super::balancer::Balancer;
+use super::client::Client;
+use super::message::Message;
+use super::picks::Picks;
+use super::provider::Provider;
+use super::settings::{Settings, Weights};
+use faultline_components::balancing::Index;
+use faultline_components::balancing::algorithms::Looks;
+use faultline_protocol::prelude::*;
+
+pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
+    let view = moment.view();
+    let first_balancer = view.all::<Balancer>().find_map(|(_, balancer)| balancer);
+    let card = |node| match (settings.place(node), view.node::<Balancer>(node)) {
+        (Some(place), _) => {
+            let provider = view.node::<Provider>(node).and_then(|(provider, _)| provider);
+            provider_card(provider, place, first_balancer, settings)
+        }
+        (_, Some((balancer, _))) => balancer_card(balancer, moment, settings),
+        _ => clients_card(view.node::<Client>(node).and_then(|(client, _)| client)),
+    };
+    view.nodes().map(card).collect()
+}
+
+fn number(value: Option<u32>) -> Option<Text> {
+    value.map(literal)
+}
+
+fn listed(values: &mut dyn Iterator<Item = u32>, separator: &str) -> Text {
+    literal(values.map(|value| value.to_string()).collect::<Vec<_>>().join(separator))
+}
+
+fn checked(value: Option<Text>, is_wrong: bool) -> FieldValue {
+    value.map_or(FieldValue::Absent, if is_wrong { FieldValue::Wrong } else { FieldValue::Text })
+}
+
+fn clients_card(client: Option<&Client>) -> Card {
+    let outcomes = client.map(Client::outcomes);
+    let failed = outcomes.map(|(_, failed)| failed);
+    Card::new(Icon::Client)
+        .optional(Text::new("succeeded", "成功"), number(outcomes.map(|(succeeded, _)| succeeded)))
+        .with(Text::new("failed", "失败"), checked(number(failed), failed > Some(0)))
+        .alert((failed > Some(0)).then_some(Text::new("Got 502", "收到 502")))
+}
+
+fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settings) -> Card {
+    let picks = balancer.map(Balancer::picks);
+    let is_miscounted = balancer.is_some_and(|balancer| {
+        let counted: u32 = balancer.fleet().providers().iter().map(|provider| provider.in_flight).sum();
+        counted as usize != balancer.awaited().count()
+    });
+    let card = Card::new(Icon::Balancer);
+    let card = match settings.algorithm.looks() {
+        Looks::AtLoad => {
+            let counts = balancer.map(|balancer| listed(&mut balancer.counts().into_iter(), " · "));
+            card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
+        }
+        Looks::AtKey if Picks::follows_keys(settings) => {
+            let moved = picks.map(|Picks { moved, .. }| moved.len()).zip(picks.map(Picks::keys_seen));
+            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen} clients", "{moved} / {seen} 个客户端"));
+            card.optional(Text::new("moved", "换节点"), moved)
+        }
+        _ => {
+            let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
+            let latest = latest.map(|latest| listed(&mut latest.iter().map(|place| u32::from(*place) + 1), " "));
+            card.optional(Text::new("last picks", "最近选择"), latest)
+        }
+    };
+    card.field(Text::new("algorithm", "算法"), Text::same(settings.algorithm.key()))
+        .optional(Text::new("retries", "重试"), number(picks.map(|picks| picks.retries)))
+        .band(balancer.and_then(|balancer| marked_down(balancer, moment, settings)))
+        .alert(is_miscounted.then_some(Text::new("Miscounted", "计数错误")))
+}
+
+fn marked_down(balancer: &Balancer, moment: &Moment, settings: &Settings) -> Option<Band> {
+    let mut down = settings.places().filter(|place| balancer.has_marked_down(*place));
+    let (first, others) = (down.next()?, down.count());
+    let count = others + 1;
+    let name = match others {
+        0 => moment.display_name(settings.provider(first)),
+        _ if !settings.places().any(|place| balancer.believes_well(place)) => Text::new("all providers", "全部提供者"),
+        _ => say!("{count} providers", "{count} 个提供者"),
+    };
+    let label = Text { en: format!("{} marked down", name.en).into(), zh: format!("已摘除{}", name.zh).into() };
+    Some(Band::new(BandKind::Held, label, say!("{count} down", "摘除 {count} 个")))
+}
+
+fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Balancer>, settings: &Settings) -> Card {
+    let load = provider.map(Provider::load);
+    let (workers, slowness) = (settings.workers, settings.slowness(place));
+    let seen = balancer.and_then(|balancer| balancer.fleet().get(place));
+    let weight = seen.map_or(settings.weight(place), |seen| seen.weight);
+    let band = |kind, label: Text, short| Some(Band::new(kind, label, short));
+    let regime = match provider.zip(load) {
+        None => None,
+        Some((provider, _)) if !provider.is_member() => {
+            band(BandKind::Value, Text::new("not registered", "未注册"), Text::new("offline", "未注册"))
+        }
+        Some((_, (_, 1..))) => {
+            band(BandKind::Waiting, Text::new("requests queue", "请求排队"), Text::new("queue", "排队"))
+        }
+        _ if weight < settings.weight(place) => {
+            band(BandKind::Value, Text::new("warming up", "预热中"), Text::new("warm-up", "预热"))
+        }
+        _ if settings.is_backup(place) && seen.is_some_and(|seen| !seen.available) => {
+            band(BandKind::Value, Text::new("backup, unused", "备用，未启用"), Text::new("backup", "备用"))
+        }
+        _ => None,
+    };
+    let mut card = Card::new(Icon::Server).band(regime);
+    card = card.optional(Text::new("requests", "请求数"), number(provider.map(Provider::calls)));
+    if slowness > 1 {
+        card = card.field(Text::new("speed", "速度"), say!("{slowness}× slower", "慢 {slowness} 倍"));
+    }
+    if settings.weights != Weights::Equal {
+        card = card.field(Text::new("weight", "权重"), literal(weight));
+    }
+    card.optional(Text::new("queued", "排队"), number(load.map(|(_, waiting)| waiting)))
+        .optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
+}
+
+pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+    let (en, zh) = match *message {
+        Message::Call { attempt: 2.., .. } => ("retry", "重试"),
+        Message::Request { key, .. } | Message::Call { key, .. } if settings.algorithm.looks() == Looks::AtKey => {
+            let client = say!("client {key}", "客户端 {key}");
+            let home = moment.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().home(key));
+            let has_moved = |home: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *home);
+            let Some(home) = home.filter(has_moved) else { return MessageLabel::of(client) };
+            let Text { en, zh } = moment.display_name(settings.provider(home));
+            return MessageLabel::new(say!("client {key}, was on {en}", "客户端 {key}，原在{zh}"), client);
+        }
+        Message::Request { .. } | Message::Call { .. } => ("request", "请求"),
+        Message::Reply { .. } | Message::Response { .. } => ("200 OK", "200 OK"),
+        Message::Refusal { .. } => ("queue full", "队列已满"),
+        Message::Failure { .. } => return MessageLabel::new(Text::same("502 Bad Gateway"), Text::same("502")),
+        Message::Check => return MessageLabel::routine(Text::new("health check", "健康检查")),
+        Message::Healthy { .. } => return MessageLabel::routine(Text::new("healthy", "健康")),
+        Message::Join => ("register", "注册"),
+        Message::Leave => ("deregister", "注销"),
+    };
+    MessageLabel::of(Text::new(en, zh))
+}

@@ -1,0 +1,184 @@
+//! State cards and message labels: the stock in both places, the backlog, and what buyers were told.
+
+use super::broker::Broker;
+use super::buyers::Buyers;
+use super::database::OrderDatabase;
+use super::message::{Decision, Message, Reply, Ticket};
+use super::redis::Redis;
+use super::settings::{BUYERS, Settings, Way};
+use super::tables::{Anomaly, Tables};
+use crate::cards::{band, checked, fraction, joined, listed, number};
+use faultline_protocol::prelude::*;
+use faultline_sim::recorder::Status;
+use faultline_sim::world::Action;
+
+/// A larger stock changes too often for a band.
+const STOCK_BAND_MAX: i64 = 12;
+
+const STOCK: Text = Text::new("stock", "库存");
+
+pub(super) fn cards(view: &View, world: &World, settings: &Settings) -> Vec<Card> {
+    let card = |node| {
+        if let Some((buyers, _)) = view.node::<Buyers>(node) {
+            buyers_card(buyers)
+        } else if let Some((redis, _)) = view.node::<Redis>(node) {
+            let is_primary = redis.is_some() && primary(view) == Some(node);
+            redis_card(redis, is_primary.then(|| settled_stock(view, world, settings)).flatten())
+        } else if let Some((broker, log)) = view.node::<Broker>(node) {
+            broker_card(broker, broker.map_or(log.backlog(), Broker::backlog) as u32, world.monotonic(node), settings)
+        } else if let Some((database, disk)) = view.node::<OrderDatabase>(node) {
+            database_card(database, disk, settings)
+        } else {
+            Card::new(Icon::Balancer)
+        }
+    };
+    view.nodes().map(card).collect()
+}
+
+fn buyers_card(buyers: Option<&Buyers>) -> Card {
+    let outcomes = buyers.map(|buyers| buyers.outcomes);
+    let timeouts = outcomes.map(|outcomes| outcomes.timeouts);
+    let timing_out = band(BandKind::Wrong, ["requests time out", "timeouts"], ["请求超时", "超时"]);
+    Card::new(Icon::Client)
+        .optional(Text::new("told bought", "抢购成功"), number(outcomes.map(|outcomes| outcomes.bought)))
+        .optional(Text::new("rejected", "被拒绝"), number(outcomes.map(|outcomes| outcomes.rejected)))
+        .with(Text::new("timeouts", "超时"), checked(number(timeouts), timeouts > Some(0)))
+        .band(timing_out.filter(|_| outcomes.is_some_and(|outcomes| outcomes.is_timing_out)))
+}
+
+/// The Redis that became the primary last, of those that are up.
+fn primary(view: &View) -> Option<NodeId> {
+    view.all::<Redis>().filter(|(_, redis)| redis.is_some_and(|redis| redis.is_master)).last().map(|(node, _)| node)
+}
+
+/// The database's stock, if no order is in progress. Only then must Redis agree with it.
+fn settled_stock(view: &View, world: &World, settings: &Settings) -> Option<i64> {
+    let (database, disk) = view.node::<OrderDatabase>(settings.database())?;
+    let is_paused =
+        |node: NodeId| world.status(node) != Status::Running && world.nodes()[node.index()].face().is_some();
+    let is_settled = view.node::<Broker>(settings.broker())?.0?.backlog() == 0
+        && database?.jobs().next().is_none()
+        && !disk.rows.is_empty()
+        && !view.nodes().any(|node| node != BUYERS && is_paused(node))
+        && world.enabled().iter().all(|action| matches!(action, Action::Fire { .. }));
+    is_settled.then(|| disk.left())
+}
+
+fn stock_band(left: i64, kind: BandKind) -> Option<Band> {
+    (left <= STOCK_BAND_MAX).then(|| Band::new(kind, joined(&STOCK, " = ", &literal(left)), literal(left)))
+}
+
+fn redis_card(redis: Option<&Redis>, in_database: Option<i64>) -> Card {
+    let (card, reserved) = (Card::new(Icon::Cache), Text::new("reserved", "已预扣"));
+    let Some(redis) = redis else { return card.optional(STOCK, None).optional(reserved, None) };
+    let (left, marks) = (redis.left, redis.marks.len() as i64);
+    let differing = in_database.filter(|stock| *stock != left);
+    let alert = match differing {
+        _ if left + marks > redis.settings.stock.into() => Some(Text::new("Returned twice", "重复回补")),
+        Some(stock) if left < stock => Some(Text::new("Stock leaked", "少卖")),
+        Some(_) => Some(Text::new("Stock too high", "库存虚高")),
+        None => None,
+    };
+    let value = differing.map_or(literal(left), |stock| literal(format!("{left} ≠ {stock}")));
+    let is_wrong = alert.is_some() || left < 0;
+    card.with(STOCK, checked(Some(value), is_wrong))
+        .field(reserved, literal(marks))
+        .band(stock_band(left, if is_wrong { BandKind::Wrong } else { BandKind::Value }))
+        .alert(alert)
+}
+
+fn broker_card(broker: Option<&Broker>, backlog: u32, now: LocalTime, settings: &Settings) -> Card {
+    let limit = settings.places();
+    let regime = match broker.and_then(|broker| broker.longest_wait(now)) {
+        _ if limit.is_some_and(|limit| backlog >= limit) => {
+            band(BandKind::Held, ["queue full", "full"], ["队列已满", "已满"])
+        }
+        Some(wait) if wait + settings.service > settings.timeout => {
+            band(BandKind::Wrong, ["wait exceeds the timeout", "too long"], ["排队时间超过超时", "积压过久"])
+        }
+        Some(_) => band(BandKind::Waiting, ["orders wait in the queue", "backlog"], ["订单排队", "排队"]),
+        None => None,
+    };
+    let backlog = limit.map_or(literal(backlog), |limit| fraction(backlog, limit));
+    Card::new(Icon::Queue).field(Text::new("backlog", "积压"), backlog).band(regime)
+}
+
+fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) -> Card {
+    let is_stocked = !disk.rows.is_empty();
+    let for_worker = database.map(|database| database.pool.waiting.len() as u32);
+    let for_lock = database.map(|database| database.locks.iter().map(|lock| lock.waiting.len() as u32).sum());
+    let alert = disk.anomaly.map(|anomaly| match anomaly {
+        Anomaly::Oversold => Text::new("Oversold", "超卖"),
+        Anomaly::DuplicateOrder => Text::new("Duplicate order", "重复下单"),
+        Anomaly::PaidOrderClosed => Text::new("Paid but closed", "误关订单"),
+    });
+    let regime = if for_worker > Some(0) {
+        band(BandKind::Waiting, ["overloaded: all workers busy", "overload"], ["过载：线程全忙", "过载"])
+    } else if for_lock > Some(0) {
+        band(BandKind::Waiting, ["workers wait for the row lock", "row lock"], ["线程等待行锁", "等行锁"])
+    } else {
+        stock_band(disk.left(), if alert.is_some() { BandKind::Wrong } else { BandKind::Value }).filter(|_| is_stocked)
+    };
+    let stock = is_stocked.then(|| listed(&mut disk.rows.iter().copied(), "+"));
+    let (sold, closed) = (disk.sold, disk.orders.len() as u32 - disk.sold);
+    let orders = if closed == 0 { literal(sold) } else { say!("{sold}, {closed} closed", "{sold}，关闭 {closed}") };
+    let mut card = Card::new(Icon::Database)
+        .with(STOCK, checked(stock, disk.anomaly == Some(Anomaly::Oversold)))
+        .with(Text::new("orders", "订单"), checked(Some(orders), alert.is_some()));
+    if settings.hold > Span::ZERO {
+        card = card.optional(Text::new("lock queue", "等行锁"), number(for_lock));
+    }
+    if settings.way == Way::Direct && settings.buyers > settings.workers {
+        card = card.optional(Text::new("queued", "排队"), number(for_worker));
+    }
+    card.field(Text::new("paid", "已支付"), literal(disk.paid)).band(regime).alert(alert)
+}
+
+pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
+    let (ticket, en, zh) = match *message {
+        Message::Buy(ticket @ Ticket { attempt: 0, .. }) => (ticket, "buy", "抢购"),
+        Message::Buy(ticket) => (ticket, "retry", "重试"),
+        Message::Answer { ticket, reply } => match reply {
+            Reply::Accepted => (ticket, "accepted", "排队中"),
+            Reply::Repeated => (ticket, "duplicate", "重复请求"),
+            Reply::Bought => (ticket, "bought", "抢购成功"),
+            Reply::SoldOut => (ticket, "sold out", "已售罄"),
+            Reply::Failed => (ticket, "failed", "抢购失败"),
+            Reply::Busy => (ticket, "busy", "系统繁忙"),
+            Reply::Closed => (ticket, "closed", "订单关闭"),
+        },
+        Message::Take(ticket) => (ticket, "reserve", "预扣"),
+        Message::Get(ticket) => (ticket, "GET stock", "GET stock"),
+        Message::Decrement(ticket) => (ticket, "DECR stock", "DECR stock"),
+        Message::SomeLeft(ticket) => (ticket, "in stock", "有库存"),
+        Message::NoneLeft(ticket) => (ticket, "no stock", "无库存"),
+        Message::Taken(ticket) => (ticket, "reserved", "预扣成功"),
+        Message::Marked(ticket) => (ticket, "duplicate", "重复请求"),
+        Message::PutBack(ticket) => (ticket, "put back", "回补"),
+        Message::Publish(ticket) => (ticket, "publish", "投递"),
+        Message::Queued(ticket) => (ticket, "queued", "已入队"),
+        Message::Rejected(ticket) => (ticket, "rejected", "队列拒绝"),
+        Message::Order { ticket, .. } => (ticket, "order", "下单"),
+        Message::Ack { ticket, .. } => (ticket, "ack", "ack"),
+        Message::Decided { ticket, decision, .. } => match decision {
+            Decision::Ordered => (ticket, "committed", "下单成功"),
+            Decision::Duplicate => (ticket, "duplicate", "订单已存在"),
+            Decision::NoStock => (ticket, "no stock", "库存不足"),
+            Decision::Expired => (ticket, "expired", "订单过期"),
+        },
+        Message::Reset { left, .. } => {
+            return MessageLabel::new(literal(format!("SET stock {left}")), Text::same("SET stock"));
+        }
+        Message::Replicate(ref command) => {
+            let short = Text::new("replicate", "复制");
+            return MessageLabel::new(joined(&short, " ", &label(command, settings).short), short);
+        }
+        Message::NewMaster => return MessageLabel::of(Text::new("new primary", "新主库")),
+        Message::Subscribe => return MessageLabel::of(Text::new("subscribe", "重新订阅")),
+    };
+    let (short, buyer) = (Text::new(en, zh), ticket.buyer);
+    if settings.buyers == 1 {
+        return MessageLabel::of(short);
+    }
+    MessageLabel::new(say!("buyer {buyer}: {en}", "买家 {buyer}：{zh}"), short)
+}

@@ -1,0 +1,112 @@
+//! Message labels. A row has one column, `x`.
+
+use super::message::{Message, Order, Reply, Report, Request, Tail, Verb};
+use super::queries::{Analyst, Found, Query};
+use super::settings::{Settings, Way, Work};
+use super::store::{Key, Row, RowChange};
+use crate::cards::{joined, listed};
+use faultline_protocol::prelude::*;
+
+pub(super) fn row_name(key: Key) -> Text {
+    say!("row {key}", "行 {key}")
+}
+
+pub(super) fn row_value(row: Option<Row>) -> Text {
+    row.map_or(Text::new("deleted", "已删除"), |row| literal(format!("x = {}", row.value)))
+}
+
+fn rows(count: usize) -> Text {
+    if count == 1 { Text::new("1 row", "1 行") } else { say!("{count} rows", "{count} 行") }
+}
+
+fn plain(en: &'static str, zh: &'static str) -> MessageLabel {
+    MessageLabel::of(Text::new(en, zh))
+}
+
+fn with(short: Text, content: &Text) -> MessageLabel {
+    MessageLabel::new(joined(&short, " ", content), short)
+}
+
+/// Changes come in key or log order, so the first is that of the row which a scripted workload edits.
+fn changes(changes: &[RowChange], settings: &Settings) -> Text {
+    let [first, rest @ ..] = changes else { return rows(0) };
+    if settings.writers() == 0 || rest.len() > 1 {
+        return rows(changes.len());
+    }
+    let text = joined(&row_name(first.key), ": ", &row_value(first.row));
+    if rest.is_empty() { text } else { joined(&text, ", ", &Text::same("…")) }
+}
+
+pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+    let redirect = |word, place| with(Text::same(word), &moment.display_name(settings.shard(place)));
+    match message {
+        Message::Request(request) => request_label(request, settings),
+        Message::Reply { reply, .. } => match *reply {
+            Reply::Written(_) => plain("OK", "OK"),
+            Reply::Row(row) => MessageLabel::of(row_value(Some(row))),
+            Reply::ZeroRows => MessageLabel::of(rows(0)),
+            Reply::Moved { owner, .. } => redirect("MOVED", owner),
+            Reply::Ask(target) => redirect("ASK", target),
+        },
+        Message::Order { order, .. } => match order {
+            Order::Copy { .. } => plain("read batch", "读存量"),
+            Order::Follow { .. } => plain("read log", "读日志"),
+            Order::Load { changes: loaded, .. } => with(Text::new("load", "导入"), &changes(loaded, settings)),
+            Order::Stop { .. } => plain("stop writes", "停写"),
+            Order::Compare => plain("compare", "校验"),
+            Order::Switch(1) => plain("switch", "切换路由"),
+            Order::Switch(_) => plain("switch back", "切回"),
+            Order::Resume => plain("resume", "恢复写入"),
+            Order::Importing => MessageLabel::new(Text::same("SETSLOT IMPORTING"), Text::same("IMPORTING")),
+            Order::Migrating => MessageLabel::new(Text::same("SETSLOT MIGRATING"), Text::same("MIGRATING")),
+            Order::Forget(_) => MessageLabel::new(Text::new("DEL moved keys", "DEL 已迁移的键"), Text::same("DEL")),
+        },
+        Message::Report { report, .. } => match report {
+            Report::Rows { rows: batch, .. } | Report::Listed(batch) => {
+                MessageLabel::new(changes(batch, settings), rows(batch.len()))
+            }
+            Report::Stopped(Tail { changes, .. }) if changes.is_empty() => plain("stopped", "已停写"),
+            Report::Log(log) | Report::Stopped(log) => with(Text::new("log", "日志"), &changes(&log.changes, settings)),
+            Report::Done => plain("done", "完成"),
+        },
+        Message::Table(1) => plain("new routing", "新路由"),
+        Message::Table(_) => plain("old routing", "旧路由"),
+        Message::Query(query) => query_label(*query, moment).unwrap_or(plain("MGET", "MGET")),
+        Message::Found(Found::Rows(ids)) if settings.work == Work::Insert => {
+            with(Text::new("IDs", "ID"), &listed(&mut ids.iter().map(|id| (*id).into()), ", "))
+        }
+        Message::Found(Found::Rows(keys)) => MessageLabel::of(rows(keys.len())),
+        Message::Found(Found::Counts(counts)) => MessageLabel::of(rows(counts.iter().sum::<u32>() as usize)),
+        Message::Found(Found::CrossSlot) => plain("CROSSSLOT", "CROSSSLOT"),
+    }
+}
+
+fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
+    let (sql, redis, value) = match request.verb {
+        Verb::Update(value) => ("UPDATE", "SET", Some(Row { value, ..Row::FIRST })),
+        Verb::SecondWrite(row @ Some(_)) if settings.way == Way::Update => ("UPDATE", "SET", row),
+        Verb::SecondWrite(row @ Some(_)) => ("UPSERT", "SET", row),
+        Verb::Delete | Verb::SecondWrite(None) => ("DELETE", "DEL", None),
+        Verb::Read => ("SELECT", "GET", None),
+    };
+    let mut content = row_name(request.key);
+    if value.is_some() {
+        content = joined(&content, ": ", &row_value(value));
+    }
+    let label = with(Text::same(if settings.way == Way::Slots { redis } else { sql }), &content);
+    if request.is_asking { with(Text::same("ASKING"), &label.long) } else { label }
+}
+
+fn query_label(query: Query, moment: &Moment) -> Option<MessageLabel> {
+    let (verb, content) = match query {
+        Query::List { seller } => ("SELECT", format!("WHERE seller = {seller}")),
+        Query::First(rows) => ("SELECT", format!("LIMIT {rows}")),
+        Query::Count => return Some(plain("COUNT(*)", "COUNT(*)")),
+        Query::Insert => return Some(plain("INSERT", "INSERT")),
+        Query::Both([one, other]) => {
+            let layout = &moment.runs::<Analyst>()?.0.layout;
+            ("MGET", format!("{} {}", layout.redis_key(one), layout.redis_key(other)))
+        }
+    };
+    Some(with(Text::same(verb), &literal(content)))
+}
