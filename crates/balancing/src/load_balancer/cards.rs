@@ -84,7 +84,7 @@ fn marked_down(balancer: &Balancer, moment: &Moment, settings: &Settings) -> Opt
         _ => say!("{count} providers", "{count} 个提供者"),
     };
     let label = Text { en: format!("{} marked down", name.en).into(), zh: format!("已摘除{}", name.zh).into() };
-    Some(Band::new(BandKind::Held, label, say!("{count} down", "摘除 {count} 个")))
+    Some(Band::new(BandKind::Waiting, label, say!("{count} down", "摘除 {count} 个")))
 }
 
 fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Balancer>, settings: &Settings) -> Card {
@@ -117,7 +117,11 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
     if settings.weights != Weights::Equal {
         card = card.field(Text::new("weight", "权重"), literal(weight));
     }
-    card.optional(Text::new("queued", "排队"), number(load.map(|(_, waiting)| waiting)))
+    let queued = provider.map(|provider| match (provider.load().1, provider.waiting_max) {
+        (waiting, peak) if waiting < peak => say!("{waiting} (peak {peak})", "{waiting}（峰值 {peak}）"),
+        (waiting, _) => literal(waiting),
+    });
+    card.optional(Text::new("queued", "排队"), queued)
         .optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
 }
 

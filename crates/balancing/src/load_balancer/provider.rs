@@ -35,6 +35,9 @@ pub struct Provider {
     /// First come, first served.
     waiting: Vec<Job>,
     member: bool,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) waiting_max: u32,
 }
 
 impl Provider {
@@ -78,7 +81,7 @@ impl Role for Provider {
         let member = settings.is_member_at_first(place);
         let (serving, waiting) = (Vec::new(), Vec::new());
         let started = (turn.now() > LocalTime::default()).then_some(turn.now());
-        Provider { setup: *setup, started, jobs: 0, serving, waiting, member }
+        Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
@@ -92,6 +95,7 @@ impl Role for Provider {
                     self.serve(job, turn);
                 } else if (self.waiting.len() as u32) < settings.queue {
                     self.waiting.push(job);
+                    self.waiting_max = self.waiting_max.max(self.waiting.len() as u32);
                 } else {
                     turn.send_connected(from, Message::Refusal { number, attempt });
                 }

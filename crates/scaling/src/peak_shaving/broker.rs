@@ -66,6 +66,9 @@ pub struct Broker {
     /// What is handed out and not acknowledged, with a place for each worker.
     pub handed_out: Vec<Option<Queued>>,
     end: Offset,
+    /// For the state card only.
+    #[serde(skip)]
+    pub(super) backlog_max: u32,
 }
 
 impl Broker {
@@ -89,6 +92,7 @@ impl Broker {
         let offset = self.end;
         self.end += 1;
         self.waiting.push_back(Queued { ticket, offset, since: turn.now(), deliveries: 0 });
+        self.backlog_max = self.backlog_max.max(self.backlog() as u32);
         turn.write(QueueRecord::Enqueued { ticket, offset });
         self.hand_out(turn);
         force(&dropped, turn);
@@ -165,7 +169,13 @@ impl Role for Broker {
         let (log, since) = (turn.disk(), turn.now());
         let waiting = log.orders.iter().map(|(&offset, &ticket)| Queued { ticket, offset, since, deliveries: 0 });
         let handed_out = vec![None; settings.workers as usize];
-        let mut broker = Broker { settings: *settings, waiting: waiting.collect(), handed_out, end: log.end };
+        let mut broker = Broker {
+            settings: *settings,
+            waiting: waiting.collect(),
+            handed_out,
+            end: log.end,
+            backlog_max: log.backlog() as u32,
+        };
         broker.hand_out(turn);
         broker
     }

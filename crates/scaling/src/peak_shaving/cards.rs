@@ -60,8 +60,24 @@ fn settled_stock(view: &View, world: &World, settings: &Settings) -> Option<i64>
         && database?.jobs().next().is_none()
         && !disk.rows.is_empty()
         && !view.nodes().any(|node| node != BUYERS && is_paused(node))
-        && world.enabled().iter().all(|action| matches!(action, Action::Fire { .. }));
+        && !world.enabled().into_iter().any(|action| may_settle_stock(action, view));
     is_settled.then(|| disk.left())
+}
+
+/// Whether an action may still turn a reservation into an order, or release it.
+fn may_settle_stock(action: Action, view: &View) -> bool {
+    let Action::Deliver(message) = action else { return matches!(action, Action::Perform(_) | Action::Sync(_)) };
+    matches!(
+        view.trace.message(message).payload.get(),
+        Some(
+            Message::Taken(_)
+                | Message::Publish(_)
+                | Message::Rejected(_)
+                | Message::Order { .. }
+                | Message::PutBack(_)
+                | Message::Reset { .. }
+        )
+    )
 }
 
 fn stock_band(left: i64, kind: BandKind) -> Option<Band> {
@@ -91,7 +107,7 @@ fn broker_card(broker: Option<&Broker>, backlog: u32, now: LocalTime, settings: 
     let limit = settings.places();
     let regime = match broker.and_then(|broker| broker.longest_wait(now)) {
         _ if limit.is_some_and(|limit| backlog >= limit) => {
-            band(BandKind::Held, ["queue full", "full"], ["队列已满", "已满"])
+            band(BandKind::Waiting, ["queue full", "full"], ["队列已满", "已满"])
         }
         Some(wait) if wait + settings.service > settings.timeout => {
             band(BandKind::Wrong, ["wait exceeds the timeout", "too long"], ["排队时间超过超时", "积压过久"])
@@ -99,8 +115,13 @@ fn broker_card(broker: Option<&Broker>, backlog: u32, now: LocalTime, settings: 
         Some(_) => band(BandKind::Waiting, ["orders wait in the queue", "backlog"], ["订单排队", "排队"]),
         None => None,
     };
-    let backlog = limit.map_or(literal(backlog), |limit| fraction(backlog, limit));
-    Card::new(Icon::Queue).field(Text::new("backlog", "积压"), backlog).band(regime)
+    // A limit far above the demand would only distract.
+    let backlog =
+        limit.filter(|limit| *limit <= settings.buyers).map_or(literal(backlog), |limit| fraction(backlog, limit));
+    Card::new(Icon::Queue)
+        .field(Text::new("backlog", "积压"), backlog)
+        .optional(Text::new("peak", "峰值"), number(broker.map(|broker| broker.backlog_max)))
+        .band(regime)
 }
 
 fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) -> Card {

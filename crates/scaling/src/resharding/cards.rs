@@ -124,7 +124,7 @@ fn shard_card(place: u8, map: &Map, edited: Option<&EditedRow>, copied_up_to: Ke
         card = card.field(Text::new("copied in", "已迁入"), copied(&share.arriving));
     }
     if store.is_read_only && settings.writers() > 0 {
-        card.band = band(BandKind::Held, ["writes stopped", "read-only"], ["停写", "停写"]);
+        card.band = band(BandKind::Waiting, ["writes stopped", "read-only"], ["停写", "停写"]);
     }
     card
 }
@@ -183,8 +183,10 @@ fn query_card(analyst: Option<&Analyst>, layout: &Layout) -> Card {
         card = card.optional(Text::new("rows back", "返回行数"), number(fetched));
     }
     if settings.work == Work::Page {
+        // The cost of a deep page is in the rows, so they come first.
         let kept = analyst.filter(|analyst| analyst.awaited.is_empty()).map(|analyst| analyst.page().count() as u32);
         card = card.optional(Text::new("rows kept", "保留行数"), number(kept));
+        card.fields.rotate_left(1);
     }
     card
 }

@@ -50,7 +50,7 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
         } else {
             let (label, primary) = (Text::new("primary", "主分片"), moment.display_name(routing.primary));
             Card::new(Icon::Coordinator)
-                .band(Some(Band::new(BandKind::Leader, joined(&label, " = ", &primary), primary.clone())))
+                .band(Some(Band::new(BandKind::Value, joined(&label, " = ", &primary), primary.clone())))
                 .field(label, primary)
                 .field(Text::new("in sync", "同步副本"), fraction(1 + u32::from(routing.replica.is_some()), 2))
                 .field(Text::new("term", "任期"), literal(routing.term))

@@ -47,9 +47,9 @@ fn service_card(service: Option<&Service>, settings: &Settings) -> Card {
     let waiting = service.map(Service::waiting);
     let regime = match breaker {
         Some(Breaker::HalfOpen { .. }) => {
-            band(BandKind::Held, ["breaker half-open", "half-open"], ["熔断器半开", "半开"])
+            band(BandKind::Waiting, ["breaker half-open", "half-open"], ["熔断器半开", "半开"])
         }
-        Some(_) => band(BandKind::Held, ["circuit breaker open", "open"], ["熔断器打开", "熔断"]),
+        Some(_) => band(BandKind::Waiting, ["circuit breaker open", "open"], ["熔断器打开", "熔断"]),
         None if waiting > Some(0) => {
             band(BandKind::Waiting, ["all workers busy", "saturated"], ["线程池耗尽", "线程满"])
         }
@@ -68,7 +68,7 @@ fn service_card(service: Option<&Service>, settings: &Settings) -> Card {
 
 fn database_card(store: Option<&Store>, requests: u32, settings: &Settings) -> Card {
     let regime = store.and_then(|store| match (store.trouble, store.waiting()) {
-        (Some(Trouble::Stalled), _) => band(BandKind::Held, ["stalled"; 2], ["卡顿"; 2]),
+        (Some(Trouble::Stalled), _) => band(BandKind::Waiting, ["stalled"; 2], ["卡顿"; 2]),
         (Some(Trouble::Failing), _) => band(BandKind::Wrong, ["every call fails", "failing"], ["调用全部报错", "报错"]),
         (None, 0) => None,
         (None, waiting) if waiting >= settings.queue => {

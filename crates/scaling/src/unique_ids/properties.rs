@@ -80,8 +80,9 @@ fn client<'a>(view: &View<'a>) -> Option<&'a Client> {
 fn unique(seen: &mut BTreeMap<Id, u32>, view: &View) -> Judgement {
     let Some((request, id)) = given(view) else { return Judgement::Unchanged };
     seen.insert(id, request).map_or(Judgement::Unchanged, |first| {
+        let id = id.short();
         Judgement::Broken(say!(
-            "order {request} gets the id {id}, as order {first} did",
+            "order {request} gets the same ID as order {first}: {id}",
             "订单 {request} 和订单 {first} 拿到了同一个 ID：{id}"
         ))
     })
