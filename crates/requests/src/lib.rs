@@ -6,6 +6,7 @@ extern crate faultline_protocol as faultline;
 pub mod comparison;
 pub mod idempotent_request;
 pub mod ordered_requests;
+mod show;
 
 use faultline_protocol::prelude::*;
 

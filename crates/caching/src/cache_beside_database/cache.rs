@@ -198,9 +198,9 @@ impl Role for Cache {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.memory.kept(self.settings.read_key().name()).map(|value| decoded(value)) {
-            Some(Some(Row { price, .. })) => Face { word: say!("has {price}", "缓存 {price}"), mood: Mood::Holding },
-            Some(None) => Face::new("leased", "已发租约", Mood::Waiting),
-            None => Face::new("empty", "空", Mood::Idle),
+            Some(Some(_)) => Face::new("Up", "正常", Mood::Idle),
+            Some(None) => Face::new("Leased", "已发租约", Mood::Waiting),
+            None => Face::new("Empty", "空", Mood::Idle),
         }
     }
 }

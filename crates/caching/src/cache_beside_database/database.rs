@@ -24,6 +24,9 @@ pub struct Database {
     settings: Settings,
     /// The position up to which the log is written, durable or not.
     written: u32,
+    /// The price at that position, for the card.
+    #[serde(skip)]
+    written_price: u32,
     rolls_back: bool,
     resends: u8,
 }
@@ -32,6 +35,11 @@ impl Database {
     /// The row as loads see it.
     pub fn row(&self, log: &Log) -> Row {
         log.0.last().map_or(self.settings.first_row(), |commit| commit.row)
+    }
+
+    /// The price that is written and not yet durable.
+    pub(super) fn uncommitted(&self, log: &Log) -> Option<u32> {
+        (self.written > log.0.last().map_or(0, |commit| commit.position)).then_some(self.written_price)
     }
 
     fn update(&mut self, writer: NodeId, price: u32, version: Option<u64>, turn: &mut Turn<Database>) {
@@ -53,7 +61,7 @@ impl Database {
     }
 
     fn append(&mut self, commit: Commit, turn: &mut Turn<Database>) {
-        self.written = commit.position;
+        (self.written, self.written_price) = (commit.position, commit.row.price);
         turn.write(commit);
         turn.fsync();
     }
@@ -88,7 +96,7 @@ impl Role for Database {
 
     fn start(settings: &Settings, turn: &mut Turn<Database>) -> Database {
         let written = turn.disk().0.last().map_or(0, |commit| commit.position);
-        let database = Database { settings: *settings, written, rolls_back: false, resends: 0 };
+        let database = Database { settings: *settings, written, written_price: 0, rolls_back: false, resends: 0 };
         database.publish_last(turn);
         if turn.me() != settings.database() && !is_first_start(turn) {
             turn.send_connected(settings.database(), Message::Follow);
@@ -122,10 +130,9 @@ impl Role for Database {
     }
 
     fn face(&self, log: &Log) -> Face {
-        let Row { price, .. } = self.row(log);
-        match self.written > log.0.last().map_or(0, |commit| commit.position) {
-            true => Face::new("commits", "提交中", Mood::Busy),
-            false => Face { word: say!("has {price}", "价格 {price}"), mood: Mood::Idle },
+        match self.uncommitted(log) {
+            Some(_) => Face::new("Committing", "提交中", Mood::Busy),
+            None => Face::new("Up", "正常", Mood::Idle),
         }
     }
 }

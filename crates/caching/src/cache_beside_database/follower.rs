@@ -13,10 +13,10 @@ const ATTEMPTS_MAX: u8 = 10;
 #[derive(Clone, Serialize)]
 pub struct Follower {
     #[serde(skip)]
-    settings: Settings,
+    pub(super) settings: Settings,
     cache: NodeId,
     /// The last entry, until the cache has replied to it. It stands for all before.
-    pending: Option<Commit>,
+    pub(super) pending: Option<Commit>,
     attempt: u8,
 }
 
@@ -69,8 +69,8 @@ impl Role for Follower {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.pending {
-            Some(_) => Face::new("applies", "处理日志", Mood::Busy),
-            None => Face::new("follows", "订阅中", Mood::Idle),
+            Some(_) => Face::new("Applying", "处理日志", Mood::Busy),
+            None => Face::new("Following", "订阅中", Mood::Idle),
         }
     }
 }

@@ -17,9 +17,11 @@
 //! *Client-side caching reference*.
 
 pub mod cache;
+mod cards;
 pub mod comparison;
 pub mod database;
 pub mod follower;
+mod labels;
 mod measures;
 pub mod message;
 mod narration;
@@ -40,11 +42,11 @@ use faultline_check::Measure;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use follower::Follower;
 use properties::claim;
 use reader::Reader;
-use settings::Settings;
+use settings::{SecondCache, Settings};
 use writer::Writer;
 
 /// A replica's time is its lag; its disk is a data-centre SSD.
@@ -85,10 +87,15 @@ impl Definition for CacheBesideDatabase {
         let (fsync, mut nodes) = (Distribution::Fixed(settings.commit), Vec::new());
         for (place, name) in (0..settings.readers).zip(["r1", "r2", "r3"]) {
             let position = if place == 0 { Position::Initiator } else { Position::Service(4 + place) };
-            nodes.push(node::<Reader>(name, Text::new("Reader", "读取方"), position, fsync, settings));
+            nodes.push(node::<Reader>(name, Text::new("Reader", "读请求"), position, fsync, settings));
         }
         for (place, name) in (0..settings.caches()).zip(["c", "c2"]) {
-            nodes.push(node::<Cache>(name, Text::new("Cache", "缓存"), Position::Service(1 + place), fsync, settings));
+            let title = match settings.second_cache {
+                _ if place == 0 => Text::new("Cache", "缓存"),
+                SecondCache::Replica => Text::new("Cache replica", "缓存从库"),
+                _ => Text::new("Spare cache", "备用缓存"),
+            };
+            nodes.push(node::<Cache>(name, title, Position::Service(1 + place), fsync, settings));
         }
         nodes.push(node::<Database>("db", Text::new("Database", "数据库"), Position::Store, fsync, settings));
         let mut links = Vec::new();
@@ -99,18 +106,26 @@ impl Definition for CacheBesideDatabase {
             links.push(LinkSpec { from: settings.database(), to: replica, latency });
         }
         if settings.follower().is_some() {
-            let title = Text::new("Follower of the log", "日志订阅者");
+            let title = Text::new("Log follower", "日志订阅者");
             nodes.push(node::<Follower>("log", title, Position::Service(4), fsync, settings));
         }
         let writers = [("w1", Position::Decider, 80), ("w2", Position::Service(7), 90)];
         for (name, position, price) in writers.into_iter().take(settings.writers.into()) {
-            nodes.push(node::<Writer>(name, Text::new("Writer", "写入方"), position, fsync, &(*settings, price)));
+            nodes.push(node::<Writer>(name, Text::new("Writer", "写请求"), position, fsync, &(*settings, price)));
         }
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?, moment, settings)
     }
 
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {

@@ -11,8 +11,8 @@ pub mod claim {
     pub const AGREES: Claim =
         eventually("cache-agrees", "The cache is put right without waiting for the ttl", "不靠过期，缓存也能回到一致")
             .so_far("Cache and database differ", "缓存与数据库不一致")
-            .broken("A wrong price stayed in the cache", "缓存里留下了错的价格")
-            .held("No wrong price stays in the cache", "缓存里没有留下错的价格")
+            .broken("A stale price stayed in the cache", "缓存里留下了旧值")
+            .held("No stale price stays in the cache", "缓存里没有留下旧值")
             .source("Nishtala 2013, §3.2.1: a stale set leaves a value that is not the latest");
     pub const BOUNDED: Claim = always(
         "age-bounded",
@@ -74,7 +74,7 @@ fn agrees(Agreement { wrong, expired, outstanding }: &mut Agreement, view: &View
         Some(current) => {
             say!("{cached} is cached, and the database has {current}", "缓存里是 {cached}，数据库里是 {current}")
         }
-        None => say!("the wrong price {cached} stayed cached until it expired", "错的价格 {cached} 一直留到过期"),
+        None => say!("the stale price {cached} stays cached until its TTL expires", "旧值 {cached} 一直留到过期"),
     })
 }
 
@@ -105,7 +105,7 @@ fn answers<'a>(view: &View<'a>) -> &'a [(Request, u32)] {
     reader(view).map_or(&[], |reader| &reader.answered)
 }
 
-fn is_older(view: &View, price: u32, than: u32) -> bool {
+pub(super) fn is_older(view: &View, price: u32, than: u32) -> bool {
     position(view, price).zip(position(view, than)).is_some_and(|(one, other)| one < other)
 }
 

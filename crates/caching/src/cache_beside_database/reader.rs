@@ -210,11 +210,11 @@ impl Role for Reader {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.pending.last().map(|read| read.stage), self.answered.last()) {
-            (Some(Stage::Asking { .. }), _) => Face::new("asks", "读缓存", Mood::Busy),
-            (Some(Stage::Loading { .. }), _) => Face::new("loads", "回源中", Mood::Busy),
-            (Some(Stage::Waiting | Stage::Joined(_)), _) => Face::new("waits", "等待", Mood::Waiting),
-            (None, Some((_, price))) => Face { word: say!("read {price}", "读到 {price}"), mood: Mood::Idle },
-            (None, None) => Face::new("idle", "空闲", Mood::Idle),
+            (Some(Stage::Asking { .. }), _) => Face::new("Reading", "读缓存", Mood::Busy),
+            (Some(Stage::Loading { .. }), _) => Face::new("Loading", "回源中", Mood::Busy),
+            (Some(Stage::Waiting | Stage::Joined(_)), _) => Face::new("Waiting", "等待中", Mood::Waiting),
+            (None, Some(_)) => Face::new("Done", "已完成", Mood::Idle),
+            (None, None) => Face::new("Idle", "空闲", Mood::Idle),
         }
     }
 }

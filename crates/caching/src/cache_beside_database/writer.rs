@@ -130,12 +130,12 @@ impl Role for Writer {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.steps.first() {
-            Some(Step::Commit) => Face::new("updates", "更新中", Mood::Busy),
-            Some(Step::Delete) => Face::new("deletes", "删缓存", Mood::Busy),
-            Some(Step::Set | Step::Mark) => Face::new("sets", "写缓存", Mood::Busy),
-            Some(Step::Sleep) => Face::new("sleeps", "等待再删", Mood::Waiting),
-            _ if self.is_saved => Face::new("saved", "已保存", Mood::Decided(Outcome::Commit)),
-            _ => Face::new("idle", "空闲", Mood::Idle),
+            Some(Step::Commit) => Face::new("Updating", "更新中", Mood::Busy),
+            Some(Step::Delete) => Face::new("Deleting", "删缓存", Mood::Busy),
+            Some(Step::Set | Step::Mark) => Face::new("Setting", "写缓存", Mood::Busy),
+            Some(Step::Sleep) => Face::new("Waiting", "等待再删", Mood::Waiting),
+            _ if self.is_saved => Face::new("Saved", "已保存", Mood::Decided(Outcome::Commit)),
+            _ => Face::new("Idle", "空闲", Mood::Idle),
         }
     }
 }

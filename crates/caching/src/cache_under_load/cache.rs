@@ -1,6 +1,7 @@
 //! A cache server: entries that expire, room for so many of them, and the loaders' locks. A restart leaves it empty.
 
 use super::message::{Item, Key, Message, Read, Timer};
+use super::meter::Meter;
 use super::settings::{BACKLOG_MAX, Settings, Way};
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
@@ -19,7 +20,7 @@ pub struct Cached {
 pub struct Lock {
     pub holder: NodeId,
     token: Read,
-    expires: Option<LocalTime>,
+    pub(super) expires: Option<LocalTime>,
 }
 
 impl Lock {
@@ -46,6 +47,10 @@ pub struct Cache {
     pub locks: BTreeMap<Key, Lock>,
     /// Used where lookups take time.
     lookups: Pool<Lookup>,
+    #[serde(skip)]
+    pub(super) meter: Meter,
+    #[serde(skip)]
+    pub(super) hits: u32,
 }
 
 impl Cache {
@@ -56,6 +61,15 @@ impl Cache {
 
     pub fn waiting(&self) -> usize {
         self.lookups.waiting.len()
+    }
+
+    /// How many entries have expired and are still stored.
+    pub(super) fn expired(&self, now: LocalTime) -> u32 {
+        self.by_expiry.iter().take_while(|(expires, _)| *expires <= now).count() as u32
+    }
+
+    pub(super) fn first_expiry(&self) -> Option<LocalTime> {
+        self.by_expiry.first().map(|(expires, _)| *expires)
     }
 
     /// Where old values are served, the expiry is part of the value and the server itself knows of none.
@@ -97,6 +111,7 @@ impl Cache {
     }
 
     fn get(&mut self, lookup: Lookup, turn: &mut Turn<Cache>) {
+        self.meter.record(turn.now(), self.settings.cache_capacity(), self.waiting());
         match self.settings.cache_capacity() {
             None => self.look_up(lookup, turn),
             Some(_) if self.waiting() >= BACKLOG_MAX => {
@@ -115,6 +130,7 @@ impl Cache {
         let answer = match self.remove(read.key).filter(|cached| !self.is_gone(cached.expires, now)) {
             Some(Cached { item, expires, .. }) => {
                 self.insert(read.key, item, expires);
+                self.hits += 1;
                 Message::Hit { read, again, item, left: expires.since(now) }
             }
             None => Message::Miss { read, again },
@@ -157,6 +173,8 @@ impl Role for Cache {
             by_expiry: BTreeSet::new(),
             locks: BTreeMap::new(),
             lookups: Pool::new(1),
+            meter: Meter::default(),
+            hits: 0,
         };
         if turn.now() == LocalTime::default() && settings.warm > Span::ZERO {
             cache.warm_up(turn);
@@ -192,10 +210,9 @@ impl Role for Cache {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.waiting(), self.entries.len()) {
-            (0, 0) => Face::new("empty", "空", Mood::Idle),
-            (0, 1) => Face::new("1 key", "1 个键", Mood::Idle),
-            (0, keys) => Face { word: say!("{keys} keys", "{keys} 个键"), mood: Mood::Idle },
-            (waiting, _) => Face { word: say!("{waiting} queued", "{waiting} 个排队"), mood: Mood::Waiting },
+            (0, 0) => Face::new("Empty", "空", Mood::Idle),
+            (0, _) => Face::new("Up", "正常", Mood::Idle),
+            _ => Face::new("Queueing", "排队中", Mood::Waiting),
         }
     }
 }

@@ -32,11 +32,27 @@ pub struct Client {
     pub last_failed: Option<u32>,
     /// The first read that was told “not found” of a row that it knew to exist.
     pub denied: Option<Read>,
+    #[serde(skip)]
+    pub(super) tally: Tally,
+}
+
+/// The number of reads, and how their attempts ended. Kept only for the card.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Tally {
+    pub reads: u32,
+    pub answered: u32,
+    pub timed_out: u32,
+    pub failed: u32,
 }
 
 impl Client {
     pub fn awaits(&self, read: Read) -> bool {
         self.awaited.contains(&read)
+    }
+
+    /// The last read that failed, unless a tenth of all reads have been answered after it.
+    pub(super) fn unrecovered(&self) -> Option<u32> {
+        self.last_failed.filter(|failed| self.last_answered < failed + self.settings.requests.div_ceil(10))
     }
 
     fn key(&self, number: u32, turn: &Turn<Client>) -> Key {
@@ -101,8 +117,13 @@ impl Client {
             self.denied.get_or_insert(read);
         }
         if reply.is_some_and(Reply::is_answer) {
+            self.tally.answered += 1;
             self.last_answered = self.last_answered.max(read.number);
             return;
+        }
+        match reply {
+            Some(_) => self.tally.failed += 1,
+            None => self.tally.timed_out += 1,
         }
         self.last_failed = self.last_failed.max(Some(read.number));
         if reply != Some(Reply::Refused) && read.retries > 0 {
@@ -128,6 +149,7 @@ impl Role for Client {
             last_answered: 0,
             last_failed: None,
             denied: None,
+            tally: Tally::default(),
         };
         // After a crash it would use its numbers a second time.
         if turn.now() == LocalTime::default() {
@@ -147,6 +169,7 @@ impl Role for Client {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         match *timer {
             Timer::Arrival(number) => {
+                self.tally.reads += 1;
                 self.ask(self.key(number, turn), number, self.settings.retries, turn);
                 self.expect(number + 1, turn);
             }
@@ -162,7 +185,7 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.awaited.len() {
-            0 => Face::new("idle", "空闲", Mood::Idle),
+            0 => Face::new("Idle", "空闲", Mood::Idle),
             reads => Face { word: say!("{reads} waiting", "{reads} 个在等"), mood: Mood::Waiting },
         }
     }

@@ -1,6 +1,7 @@
 //! The database: so many queries at once, the others in a queue. It also stands for whoever inserts a row.
 
 use super::message::{Found, Message, Read, Timer};
+use super::meter::Meter;
 use super::settings::{BACKLOG_MAX, Mistake, Settings};
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
@@ -21,6 +22,8 @@ pub struct Database {
     pub settings: Settings,
     /// It works each off, whether anybody still waits for it or not.
     pub queries: Pool<(NodeId, Read)>,
+    #[serde(skip)]
+    pub(super) meter: Meter,
     fails_next: bool,
     has_inserted: bool,
     /// Who must note the new row before it is announced.
@@ -62,10 +65,20 @@ impl Role for Database {
 
     fn start(settings: &Settings, turn: &mut Turn<Database>) -> Database {
         let (queries, has_inserted) = (Pool::new(settings.connections), !turn.disk().0.is_empty());
-        Database { settings: *settings, queries, fails_next: false, has_inserted, to_note: BTreeSet::new() }
+        Database {
+            settings: *settings,
+            queries,
+            meter: Meter::default(),
+            fails_next: false,
+            has_inserted,
+            to_note: BTreeSet::new(),
+        }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Database>) {
+        if let Message::Load(_) = message {
+            self.meter.record(turn.now(), Some(self.settings.database_capacity()), self.queries.waiting.len());
+        }
         match *message {
             Message::Load(read) if self.queries.waiting.len() >= BACKLOG_MAX => {
                 turn.send_connected(from, Message::Loaded { read, found: Found::Failed });
@@ -105,9 +118,9 @@ impl Role for Database {
 
     fn face(&self, _disk: &Records<NewRow>) -> Face {
         match (self.queries.waiting.len(), self.queries.serving().count()) {
-            (0, 0) => Face::new("idle", "空闲", Mood::Idle),
-            (0, running) => Face { word: say!("{running} running", "{running} 个查询"), mood: Mood::Busy },
-            (waiting, _) => Face { word: say!("{waiting} queued", "{waiting} 个排队"), mood: Mood::Waiting },
+            (0, 0) => Face::new("Idle", "空闲", Mood::Idle),
+            (0, _) => Face::new("Querying", "查询中", Mood::Busy),
+            _ => Face::new("Queueing", "排队中", Mood::Waiting),
         }
     }
 }

@@ -54,6 +54,13 @@ pub struct Instance {
     shared: BTreeMap<Key, Read>,
     /// When the loads of the last query's length began: what the limit counts.
     recent_loads: VecDeque<LocalTime>,
+    /// Totals for the card: reads, those that the filter stopped, and queries.
+    #[serde(skip)]
+    pub(super) reads: u32,
+    #[serde(skip)]
+    pub(super) filtered: u32,
+    #[serde(skip)]
+    pub(super) loads: u32,
 }
 
 fn answer(read: Read, reply: Reply, turn: &mut Turn<Instance>) {
@@ -77,8 +84,19 @@ impl Instance {
         loading.filter(|(id, _)| !self.has_given_up(**id, now)).count()
     }
 
+    /// How many reads wait for a load at this instant.
+    pub(super) fn waiters(&self, now: LocalTime) -> usize {
+        self.flights.values().flat_map(|flight| &flight.waiters).filter(|(until, _)| now < *until).count()
+    }
+
+    pub(super) fn has_lock(&self) -> bool {
+        self.flights.values().any(|flight| flight.has_lock)
+    }
+
     fn read(&mut self, read: Read, turn: &mut Turn<Instance>) {
+        self.reads += 1;
         if self.filter.as_ref().is_some_and(|filter| !filter.may_have(read.key)) {
+            self.filtered += 1;
             answer(read, Reply::Filtered, turn);
         } else if read.key == HOT_KEY && self.local_until.is_some_and(|until| turn.now() < until) {
             answer(read, Reply::Value, turn);
@@ -198,6 +216,7 @@ impl Instance {
         }
         let Some(flight) = self.flights.get_mut(&id) else { return };
         flight.loading_since = Some(turn.now());
+        self.loads += 1;
         turn.send_connected(self.settings.database(), Message::Load(id));
     }
 
@@ -282,6 +301,9 @@ impl Role for Instance {
             flights: BTreeMap::new(),
             shared: BTreeMap::new(),
             recent_loads: VecDeque::new(),
+            reads: 0,
+            filtered: 0,
+            loads: 0,
         }
     }
 
@@ -329,10 +351,10 @@ impl Role for Instance {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.flights.values().next() {
-            None => Face::new("idle", "空闲", Mood::Idle),
-            Some(Flight { has_lock: true, .. }) => Face::new("loader", "持锁回源", Mood::Holding),
-            Some(Flight { loading_since: Some(_), .. }) => Face::new("loading", "回源中", Mood::Busy),
-            Some(_) => Face::new("waiting", "等锁", Mood::Waiting),
+            None => Face::new("Idle", "空闲", Mood::Idle),
+            Some(Flight { has_lock: true, .. }) => Face::new("Holds lock", "持锁回源", Mood::Holding),
+            Some(Flight { loading_since: Some(_), .. }) => Face::new("Loading", "回源中", Mood::Busy),
+            Some(_) => Face::new("Waiting", "等锁", Mood::Waiting),
         }
     }
 }

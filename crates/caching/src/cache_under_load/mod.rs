@@ -23,13 +23,16 @@
 
 pub mod bloom;
 pub mod cache;
+mod cards;
 mod charting;
 pub mod client;
 pub mod closed_forms;
 pub mod database;
 pub mod instance;
+mod labels;
 mod measures;
 pub mod message;
+mod meter;
 mod narration;
 mod panels;
 pub mod properties;
@@ -47,7 +50,7 @@ use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
 use properties::claim;
 use settings::{LATENCY, OnFailure, Settings, Way};
@@ -102,7 +105,7 @@ impl Definition for CacheUnderLoad {
         let mut nodes = vec![node::<Client>("c", Text::new("Clients", "客户端"), Position::Initiator, fsync, &clients)];
         let instances = (*settings, settings.filter().map(Arc::new));
         for (number, name) in (1..=settings.instances).zip(INSTANCES) {
-            let title = Text::new("Instance", "服务实例");
+            let title = Text::new("Instance", "实例");
             nodes.push(node::<Instance>(name, title, Position::Service(number), fsync, &instances));
         }
         let servers = SERVERS.into_iter().take(settings.servers.into());
@@ -121,6 +124,14 @@ impl Definition for CacheUnderLoad {
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
         panels::panels(&moment.view(), settings)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(labels::label(message.payload.get()?, settings))
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], _ending: Ending) -> Vec<Measure> {

@@ -5,7 +5,8 @@ use super::client::Client;
 use super::database::Database;
 use super::instance::Instance;
 use super::message::{Message, Read};
-use super::settings::{Capacity, Settings};
+use super::meter::excess;
+use super::settings::Settings;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -66,9 +67,6 @@ pub static PROPERTIES: &[Property] = &[
     claim::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
 ];
 
-/// Rates are judged over so long at least: single instants are noise.
-const WINDOW: Span = Span::millis(100);
-
 /// The role that runs at a node.
 fn at<'a, R: Role>(view: &View<'a>, node: NodeId) -> Option<&'a R> {
     view.node::<R>(node)?.0
@@ -80,17 +78,6 @@ fn sent(view: &View) -> Option<Message> {
 
 fn delivered(view: &View) -> Option<Message> {
     view.delivered()?.payload.get().copied()
-}
-
-/// Notes an arrival. If the window has more than can be done in it: how many, how many can, and its length.
-fn excess(arrivals: &mut VecDeque<LocalTime>, now: LocalTime, capacity: Capacity) -> Option<(u64, u64, Span)> {
-    let rounds = WINDOW.as_micros().div_ceil(capacity.time.as_micros());
-    let (window, possible) = (capacity.time.times(rounds), u64::from(capacity.requests) * rounds);
-    while arrivals.front().is_some_and(|first| now.since(*first) >= window) {
-        arrivals.pop_front();
-    }
-    arrivals.push_back(now);
-    Some((arrivals.len() as u64, possible, window)).filter(|(asked, ..)| *asked > possible)
 }
 
 fn database_copes(arrivals: &mut VecDeque<LocalTime>, view: &View) -> Judgement {
@@ -153,15 +140,18 @@ fn one_per_process(_: &mut (), view: &View) -> Judgement {
 }
 
 fn no_miss(_: &mut (), view: &View) -> Judgement {
-    let Some(Message::Miss { read: Read { key, number, .. }, .. }) = sent(view) else { return Judgement::Unchanged };
-    Judgement::Broken(say!("read {number} finds key {key} missing", "请求 {number} 在缓存里没查到键 {key}"))
+    let Some(Message::Miss { read: Read { key, .. }, .. }) = sent(view) else { return Judgement::Unchanged };
+    Judgement::Broken(say!(
+        "a read misses key {key} and has to wait for the database",
+        "请求没命中键 {key}，只能等回源"
+    ))
 }
 
 fn never_denied(_: &mut (), view: &View) -> Judgement {
     match at::<Client>(view, Settings::CLIENTS).and_then(|client| client.denied) {
-        Some(Read { key, number, .. }) => Judgement::Broken(say!(
-            "read {number} is told that row {key} does not exist, and it does",
-            "请求 {number} 被告知记录 {key} 不存在，其实它存在"
+        Some(Read { key, .. }) => Judgement::Broken(say!(
+            "key {key} exists in the database, but a read gets “not found”",
+            "数据库里有键 {key}，请求却得到“不存在”"
         )),
         None => Judgement::Unchanged,
     }
@@ -172,13 +162,7 @@ fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> Judgement {
     if client.is_none() && outstanding.has_begun() {
         return Judgement::Unchanged;
     }
-    let failed = client.and_then(|client| {
-        client.last_failed.filter(|failed| client.last_answered < failed + client.settings.requests.div_ceil(10))
-    });
-    outstanding.judge(failed, |number| {
-        say!(
-            "read {number} has failed, and too few have been answered after it",
-            "请求 {number} 失败了，此后得到答复的请求还太少"
-        )
+    outstanding.judge(client.and_then(Client::unrecovered), |_| {
+        Text::new("reads have failed, and too few have succeeded since", "有请求失败，此后成功的请求还太少")
     })
 }

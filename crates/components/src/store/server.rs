@@ -51,6 +51,19 @@ pub enum Answer<R: Row> {
     RolledBack(Option<R>),
 }
 
+impl<R: Row> Answer<R> {
+    /// The arrow's label, where the protocol has nothing more specific to say.
+    pub fn label(&self) -> MessageLabel {
+        MessageLabel::of(match self {
+            Answer::Found(_) => Text::new("1 row", "查到记录"),
+            Answer::Missing => Text::new("no row", "没有记录"),
+            Answer::Rows(_) => Text::new("rows", "扫描结果"),
+            Answer::Committed => Text::new("committed", "已提交"),
+            Answer::RolledBack(_) => Text::new("rolled back", "已回滚"),
+        })
+    }
+}
+
 /// One local transaction in the database's log.
 #[derive(Clone, Debug, Serialize, Named)]
 #[word("transaction", "本地事务", "数据库日志中的一个本地事务。")]
@@ -104,7 +117,8 @@ impl<M: Carries<Message<R>>, R: Row> Server<M, R> {
         }
     }
 
-    fn is_ahead_of(&self, disk: &Log<R>) -> bool {
+    /// Whether a transaction is written and not yet durable.
+    pub fn is_ahead_of(&self, disk: &Log<R>) -> bool {
         self.written as usize > disk.0.len()
     }
 }
@@ -164,7 +178,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
 
     fn face(&self, disk: &Log<R>) -> Face {
         match self.is_ahead_of(disk) {
-            true => Face::new("commits", "提交中", Mood::Busy),
+            true => Face::new("Committing", "提交中", Mood::Busy),
             false => R::face(disk),
         }
     }

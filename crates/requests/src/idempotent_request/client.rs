@@ -15,7 +15,7 @@ pub struct Client {
     #[serde(skip)]
     settings: Settings,
     /// The latest that was sent.
-    request: Request,
+    pub(super) request: Request,
     /// The numbers of those whose answers are still listened for.
     awaited: Vec<u32>,
     /// The place of the instance that it talks to.
@@ -24,6 +24,9 @@ pub struct Client {
     failures: u8,
     back_offs: u8,
     belief: Belief,
+    /// The last response that it acted on, for its card.
+    #[serde(skip)]
+    pub(super) response: Option<Reply>,
 }
 
 /// What the customer is shown.
@@ -75,6 +78,7 @@ impl Client {
     }
 
     fn answered(&mut self, reply: Reply, turn: &mut Turn<Client>) {
+        self.response = Some(reply);
         match reply {
             Reply::Paid(_) if self.settings.plan == Plan::OtherAmount && self.request.amount == PRICE => {
                 self.request.amount = 2 * PRICE;
@@ -153,6 +157,7 @@ impl Role for Client {
             failures: 0,
             back_offs: 0,
             belief: Belief::Waiting,
+            response: None,
         };
         client.ask(Verb::Pay, turn);
         if settings.plan == Plan::DoubleClick {
@@ -185,11 +190,11 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.belief {
-            Belief::Waiting => Face::new("waits", "等待结果", Mood::Waiting),
-            Belief::Paid => Face::new("paid", "支付成功", Mood::Decided(Outcome::Commit)),
-            Belief::Unpaid => Face::new("not paid", "未支付", Mood::Decided(Outcome::Abort)),
-            Belief::TurnedAway | Belief::Rejected => Face::new("refused", "被拒绝", Mood::Decided(Outcome::Abort)),
-            Belief::Unknown => Face::new("unsure", "结果未知", Mood::Idle),
+            Belief::Waiting => Face::new("Waiting", "等待结果", Mood::Waiting),
+            Belief::Paid => Face::new("Paid", "支付成功", Mood::Decided(Outcome::Commit)),
+            Belief::Unpaid => Face::new("Not paid", "未支付", Mood::Decided(Outcome::Abort)),
+            Belief::TurnedAway | Belief::Rejected => Face::new("Rejected", "被拒绝", Mood::Decided(Outcome::Abort)),
+            Belief::Unknown => Face::new("Unknown", "结果未知", Mood::Idle),
         }
     }
 }

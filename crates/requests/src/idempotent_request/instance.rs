@@ -74,6 +74,11 @@ impl Instance {
         self.memory.values()
     }
 
+    /// The idempotency key of the oldest request that it is handling.
+    pub(super) fn handled_key(&self) -> Option<u32> {
+        self.waiting.values().find_map(|(_, handler)| handler.request.key)
+    }
+
     /// Whether its next step throws an exception.
     pub fn throws(&self) -> bool {
         self.throws
@@ -314,8 +319,8 @@ impl Role for Instance {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.waiting.is_empty() {
-            true => Face::new("idle", "空闲", Mood::Idle),
-            false => Face::new("working", "处理中", Mood::Busy),
+            true => Face::new("Idle", "空闲", Mood::Idle),
+            false => Face::new("Working", "处理中", Mood::Busy),
         }
     }
 }

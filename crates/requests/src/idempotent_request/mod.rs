@@ -21,8 +21,10 @@
 //! **Sources.** IETF draft, *The Idempotency-Key HTTP Header Field*. · Stripe, *Idempotent requests*. · B. Leach,
 //! rocket-rides-atomic. · AWS Powertools and the Idempo gem, for Redis.
 
+mod cards;
 pub mod client;
 pub mod instance;
+mod labels;
 mod measures;
 pub mod message;
 mod narration;
@@ -39,12 +41,10 @@ mod words;
 
 use client::Client;
 use faultline_check::Measure;
-use faultline_components::redis::message::Message as RedisMessage;
-use faultline_components::redis::{Command, log::Persistence, server as redis};
+use faultline_components::redis::{log::Persistence, server as redis};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
 use message::Message;
 use properties::claim;
@@ -92,12 +92,16 @@ impl Definition for IdempotentRequest {
         let mut nodes = Vec::new();
         let clients = [("c", Position::Initiator), ("c2", Position::Service(4))];
         for (customer, (name, position)) in (1..=settings.customers()).zip(clients) {
-            nodes.push(node::<Client>(name, Text::new("Client", "客户端"), position, fsync, &(*settings, customer)));
+            let title = match settings.customers() {
+                1 => Text::new("Client", "客户端"),
+                _ => say!("Client {customer}", "客户端 {customer}"),
+            };
+            nodes.push(node::<Client>(name, title, position, fsync, &(*settings, customer)));
         }
         for (number, name) in (1..=settings.instances).zip(["s1", "s2", "s3"]) {
             nodes.push(node::<Instance>(
                 name,
-                Text::new("Instance", "服务实例"),
+                Text::new("Instance", "实例"),
                 Position::Service(number),
                 fsync,
                 settings,
@@ -116,7 +120,7 @@ impl Definition for IdempotentRequest {
                 let setup = redis::Setup { persistence: Persistence::None, master, clients, restart_delay: Span::ZERO };
                 nodes.push(node::<Redis>(
                     name,
-                    Text::new("Redis", "Redis 服务器"),
+                    Text::new("Redis", "Redis（服务器）"),
                     Position::Service(number),
                     fsync,
                     &setup,
@@ -124,13 +128,7 @@ impl Definition for IdempotentRequest {
             }
         }
         if settings.way.calls_provider() {
-            nodes.push(node::<Provider>(
-                "p",
-                Text::new("Payment provider", "支付渠道"),
-                Position::Service(5),
-                fsync,
-                settings,
-            ));
+            nodes.push(node::<Provider>("p", Text::new("Provider", "支付渠道"), Position::Service(5), fsync, settings));
         }
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
@@ -153,16 +151,12 @@ impl Definition for IdempotentRequest {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        if let Some(Message::Redis(RedisMessage::Ask { command: Command::Set { only_new: true, .. }, .. })) =
-            message.get()
-        {
-            return ArrowLabel::WithValue("NX".to_owned());
-        }
-        match message.kind() {
-            "psync" | "full-sync" => ArrowLabel::Routine,
-            _ => ArrowLabel::WithSubject,
-        }
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {

@@ -88,7 +88,7 @@ fn once(_: &mut (), view: &View) -> Judgement {
     let mut charged = SortedSet::new();
     match charges_at(view, view.step.node).find(|charge| !charged.insert(charge.customer)) {
         Some(Receipt { amount, .. }) => Judgement::Broken(say!(
-            "another {amount} is taken for an order that is paid already",
+            "an order that is already paid is charged another {amount}",
             "订单已经付过款，又被扣了 {amount}"
         )),
         None => Judgement::Unchanged,
@@ -119,16 +119,15 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
 }
 
 fn same_answer(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> Judgement {
-    let Some((Request { number, customer, key, .. }, reply @ (Reply::Paid(_) | Reply::Duplicate))) = replied(view)
-    else {
+    let Some((Request { customer, key, .. }, reply @ (Reply::Paid(_) | Reply::Duplicate))) = replied(view) else {
         return Judgement::Unchanged;
     };
     if *first.entry((customer, key)).or_insert(reply) == reply {
         return Judgement::Unchanged;
     }
-    Judgement::Broken(say!(
-        "request {number} gets another result than was given for its key before",
-        "请求 {number} 的结果与同一个键之前的结果不同"
+    Judgement::Broken(Text::new(
+        "a request gets a different result from an earlier one with the same key",
+        "同一个幂等键，这次的结果与之前的不同",
     ))
 }
 

@@ -110,7 +110,7 @@ pub fn charges(log: &Log<Row>) -> impl Iterator<Item = Receipt> {
 /// The face of whoever has so many charges on the books.
 pub fn face(charges: usize) -> Face {
     match charges {
-        0 => Face::new("idle", "空闲", Mood::Idle),
-        _ => Face { word: say!("charged {charges}×", "扣款 {charges} 次"), mood: Mood::Decided(Outcome::Commit) },
+        0 => Face::new("Idle", "空闲", Mood::Idle),
+        _ => Face::new("Charged", "已扣款", Mood::Decided(Outcome::Commit)),
     }
 }

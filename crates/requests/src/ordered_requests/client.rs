@@ -17,7 +17,7 @@ pub struct Client {
     /// What is decided and not accepted, oldest first.
     open: Vec<Request>,
     /// How many steps it has decided, in all and for each partition.
-    decided: u32,
+    pub(super) decided: u32,
     sequences: SortedMap<Partition, u32>,
     partitions: u32,
 }
@@ -40,6 +40,10 @@ enum State {
 }
 
 impl Client {
+    pub(super) fn unacknowledged(&self) -> impl Iterator<Item = Step> {
+        self.open.iter().map(|request| request.step)
+    }
+
     fn decide(&mut self, step: Step, turn: &mut Turn<Client>) {
         let partition = self.partition(step);
         let next = self.sequences.entry(partition).or_default();
@@ -154,8 +158,8 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.open.is_empty() {
-            true => Face::new("idle", "空闲", Mood::Idle),
-            false => Face::new("waits", "等待确认", Mood::Waiting),
+            true => Face::new("Idle", "空闲", Mood::Idle),
+            false => Face::new("Waiting", "等待确认", Mood::Waiting),
         }
     }
 }

@@ -19,8 +19,10 @@
 //! **Sources.** Apache Kafka, producer and consumer configuration. · Apache RocketMQ, `ConsumeMessageOrderlyService`. ·
 //! RabbitMQ, *Queues*: message ordering.
 
+mod cards;
 pub mod client;
 pub mod instance;
+mod labels;
 mod measures;
 pub mod message;
 mod narration;
@@ -39,10 +41,9 @@ use faultline_components::broker::partitioned::server as broker;
 use faultline_components::redis::{log::Persistence, server as redis};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
-use message::{BrokerMessage, Message, Step};
+use message::{Message, Step};
 use properties::claim;
 use router::Router;
 use settings::{CLIENT, Failing, Guard, INSTANCE_NAMES, Settings, Way};
@@ -100,7 +101,7 @@ impl Definition for OrderedRequests {
         for (number, name) in (1..=settings.instances + settings.standby).zip(INSTANCE_NAMES) {
             nodes.push(node::<Instance>(
                 name,
-                Text::new("Instance", "服务实例"),
+                Text::new("Instance", "实例"),
                 Position::Service(number),
                 fsync,
                 settings,
@@ -116,7 +117,7 @@ impl Definition for OrderedRequests {
             };
             nodes.push(node::<redis::Server<Message>>(
                 "r",
-                Text::new("Redis", "Redis 服务器"),
+                Text::new("Redis", "Redis（服务器）"),
                 Position::Service(6),
                 fsync,
                 &setup,
@@ -133,13 +134,12 @@ impl Definition for OrderedRequests {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        match message.get() {
-            Some(Message::Broker(BrokerMessage::Heartbeat { .. })) => ArrowLabel::Routine,
-            // The number of a command would be taken for that of an order.
-            Some(Message::Redis(_)) => ArrowLabel::Word,
-            _ => ArrowLabel::WithSubject,
-        }
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings)
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?, settings)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {

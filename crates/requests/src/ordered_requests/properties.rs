@@ -48,6 +48,11 @@ pub static PROPERTIES: &[Property] = &[
     claim::OTHERS_GO_ON.watched(|| watching(Progress::default(), others_go_on)),
 ];
 
+fn described(step: Step) -> Text {
+    let (order, action) = (step.order, step.action.name());
+    say!("the {action} of order {order}", "订单 {order} 的{}", action.zh)
+}
+
 /// What has become durable in the database since a monitor last looked.
 fn newly_applied<'a>(view: &View<'a>, position: &mut u32) -> impl Iterator<Item = Step> + use<'a> {
     view.node::<Store>(view.step.node).map(|(_, log)| tables::applied(log, position)).into_iter().flatten()
@@ -57,10 +62,10 @@ fn newly_applied<'a>(view: &View<'a>, position: &mut u32) -> impl Iterator<Item 
 fn in_order((position, states): &mut (u32, SortedMap<u32, Action>), view: &View) -> Judgement {
     for step in newly_applied(view, position) {
         if let Some(later) = states.insert(step.order, step.action).filter(|before| *before > step.action) {
-            let (step, later) = (step.name(), later.state());
+            let (order, step, later) = (step.order, step.action.name(), later.state());
             return Judgement::Broken(say!(
-                "{step} is applied to an order that is {later} already",
-                "订单{}，之后才执行{}",
+                "the {step} is applied after order {order} was already {later}",
+                "订单 {order} {}，之后才执行{}",
                 later.zh,
                 step.zh
             ));
@@ -81,9 +86,9 @@ fn one_at_a_time(at_work: &mut SortedMap<(NodeId, u32), (u32, bool)>, view: &Vie
         return Judgement::Unchanged;
     };
     if let Some((_, true)) = at_work.remove(&(node, call.job)) {
-        let step = call.step.name();
+        let step = described(call.step);
         return Judgement::Broken(say!(
-            "another thread wrote the order while {step} was at work",
+            "another thread changed the order during {step}",
             "{}处理期间，另一个线程改了这笔订单",
             step.zh
         ));
@@ -117,7 +122,7 @@ impl Progress {
             return Judgement::Unchanged;
         }
         let open = self.accepted.iter().copied().find(|step| is_open(self, step));
-        self.outstanding.judge(open, |step| why(step.name()))
+        self.outstanding.judge(open, |step| why(described(step)))
     }
 
     fn is_behind(&self, step: &Step) -> bool {
@@ -126,7 +131,7 @@ impl Progress {
 }
 
 fn all_applied(progress: &mut Progress, view: &View) -> Judgement {
-    let why = |step: Text| say!("{step} is accepted and not applied", "{}已受理，但没有执行", step.zh);
+    let why = |step: Text| say!("{step} was accepted but has not been applied", "{}已受理，但没有执行", step.zh);
     progress.judge(view, |progress, step| !progress.applied.contains(step), why)
 }
 
@@ -139,5 +144,5 @@ fn others_go_on(progress: &mut Progress, view: &View) -> Judgement {
 }
 
 fn behind(step: Text) -> Text {
-    say!("{step} is accepted, and the order is in a state before it", "{}已受理，订单却还是之前的状态", step.zh)
+    say!("{step} was accepted, but the order is in an earlier state", "{}已受理，订单却还是之前的状态", step.zh)
 }

@@ -16,6 +16,11 @@ pub struct Router {
     held: Vec<Step>,
     /// Where keys are drained: what instances have not finished.
     unfinished: Vec<(NodeId, Step)>,
+    /// For the card: the steps that were passed on, and those whose instance has disconnected since.
+    #[serde(skip)]
+    passed: Vec<(NodeId, Step)>,
+    #[serde(skip)]
+    pub(super) orphaned: Vec<Step>,
 }
 
 impl Router {
@@ -32,6 +37,7 @@ impl Router {
             if self.drains {
                 self.unfinished.push((owner, step));
             }
+            self.passed.push((owner, step));
             turn.send_connected(owner, Message::Do(step));
         }
     }
@@ -62,6 +68,8 @@ impl Role for Router {
             picker: algorithm.picker(&balancing::Settings::default()),
             held: Vec::new(),
             unfinished: Vec::new(),
+            passed: Vec::new(),
+            orphaned: Vec::new(),
         }
     }
 
@@ -84,14 +92,15 @@ impl Role for Router {
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Router>) {
         self.fleet.set_available(place(peer).into(), false);
+        self.orphaned.extend(self.passed.extract_if(.., |(at, _)| *at == peer).map(|(_, step)| step));
         self.unfinished.retain(|(at, _)| *at != peer);
         self.pass_on(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.held.len() {
-            0 => Face::new("routes", "转发", Mood::Idle),
-            held => Face { word: say!("holds {held}", "暂存 {held}"), mood: Mood::Waiting },
+            0 => Face::new("Routing", "转发", Mood::Idle),
+            _ => Face::new("Holding", "暂存中", Mood::Waiting),
         }
     }
 }

@@ -64,10 +64,9 @@ impl store::Row for Row {
     }
 
     fn face(log: &Log<Row>) -> Face {
-        let Some(Step { order, action, .. }) = applied(log, &mut 0).last() else {
-            return Face::new("empty", "空", Mood::Idle);
-        };
-        let state = action.state();
-        Face { word: say!("#{order} {state}", "#{order} {}", state.zh), mood: Mood::Idle }
+        match log.0.is_empty() {
+            true => Face::new("Empty", "空", Mood::Idle),
+            false => Face::new("Up", "正常", Mood::Idle),
+        }
     }
 }

@@ -8,6 +8,7 @@
 
 use faultline_components::timing::{FSYNC, LATENCY};
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 
 // What travels and what is waited for. The comment is what the page says of it, in English; the attribute has the word that
 // links use, and the Chinese. Each is about its first field.
@@ -92,8 +93,8 @@ impl Role for Client {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.is_answered {
-            true => Face::new("answered", "已答复", Mood::Idle),
-            false => Face::new("waits", "等待答复", Mood::Waiting),
+            true => Face::new("Done", "已完成", Mood::Idle),
+            false => Face::new("Waiting", "等待响应", Mood::Waiting),
         }
     }
 }
@@ -122,8 +123,8 @@ impl Role for Server {
 
     fn face(&self, disk: &Records<Written>) -> Face {
         match disk.0.is_empty() {
-            true => Face::new("empty", "空", Mood::Idle),
-            false => Face::new("has it", "已保存", Mood::Idle),
+            true => Face::new("Empty", "空", Mood::Idle),
+            false => Face::new("Stored", "已保存", Mood::Idle),
         }
     }
 }
@@ -170,6 +171,31 @@ impl Definition for Note {
             node::<Server>("s", Text::new("Server", "服务器"), Position::Decider, fsync, settings),
         ];
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
+    }
+
+    /// One card for each node, in the topology's order. A band shows a state on the lifeline.
+    fn cards(moment: &Moment, _world: &World, _settings: &Settings) -> Vec<Card> {
+        let view = moment.view();
+        let client = view.node::<Client>(CLIENT).and_then(|(client, _)| client);
+        let response = client.filter(|client| client.is_answered).map(|_| Text::new("kept", "已保存"));
+        let stored = view.node::<Server>(SERVER).map_or(0, |(_, disk)| disk.0.len());
+        let band = Band::new(BandKind::Value, Text::new("note on disk", "内容已落盘"), Text::new("on disk", "已落盘"));
+        vec![
+            Card::new(Icon::Client).optional(Text::new("response", "响应"), response),
+            Card::new(Icon::Database)
+                .field(Text::new("notes", "条数"), literal(stored))
+                .band((stored > 0).then_some(band)),
+        ]
+    }
+
+    /// What each arrow says.
+    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        Some(match message.payload.get()? {
+            Message::Keep { .. } => {
+                MessageLabel::new(Text::new("keep this note", "保存这条内容"), Text::new("keep", "保存"))
+            }
+            Message::Kept { .. } => MessageLabel::of(Text::new("kept", "已保存")),
+        })
     }
 
     /// More than the arrow says, where there is more to say.

@@ -34,6 +34,11 @@ impl Locks {
         self.is_with(queue, consumer) && self.0.remove(&queue).is_some()
     }
 
+    /// Who holds a queue's lock, and until when.
+    pub fn holder(&self, queue: Partition, now: WallTime) -> Option<(NodeId, WallTime)> {
+        self.0.get(&queue).copied().filter(|(_, until)| now <= *until)
+    }
+
     fn is_with(&self, queue: Partition, consumer: NodeId) -> bool {
         self.0.get(&queue).is_some_and(|(holder, _)| *holder == consumer)
     }

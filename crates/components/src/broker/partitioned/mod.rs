@@ -15,6 +15,9 @@ pub mod message;
 pub mod partitioner;
 pub mod sequences;
 pub mod server;
+mod show;
+
+pub use show::card;
 
 /// A partition's number, from 0. RocketMQ calls it a queue.
 pub type Partition = u32;

@@ -49,10 +49,31 @@ pub struct Server<M, B> {
     messages: PhantomData<M>,
 }
 
+/// Which consumer owns each partition, according to the broker.
+#[derive(Clone, Copy)]
+pub struct Owners<'a> {
+    locks: Option<&'a Locks>,
+    readers: &'a SortedMap<Partition, (NodeId, u32)>,
+}
+
+impl Owners<'_> {
+    /// A partition's owner, with the end of its lock if it has one.
+    pub fn of(self, partition: Partition, now: WallTime) -> Option<(NodeId, Option<WallTime>)> {
+        match self.locks {
+            Some(locks) => locks.holder(partition, now).map(|(holder, until)| (holder, Some(until))),
+            None => self.readers.get(&partition).map(|(reader, _)| (*reader, None)),
+        }
+    }
+}
+
 impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
     /// The log, with what is not durable yet.
     pub fn log(&self) -> &Log<B> {
         &self.log
+    }
+
+    pub fn owners(&self) -> Owners<'_> {
+        Owners { locks: (self.setup.ownership == Ownership::Locks).then_some(&self.locks), readers: &self.readers }
     }
 
     fn partitions(&self) -> u32 {
@@ -286,9 +307,9 @@ impl<M: Carries<Message<B>>, B: Body + Named> Role for Server<M, B> {
     fn face(&self, _disk: &Log<B>) -> Face {
         let rebalances = self.setup.ownership != Ownership::Locks && self.group.phase != Phase::Stable;
         match self.log.lag() {
-            _ if rebalances => Face::new("rebalances", "重平衡", Mood::Waiting),
-            0 => Face::new("idle", "空闲", Mood::Idle),
-            lag => Face { word: say!("lag {lag}", "积压 {lag}"), mood: Mood::Busy },
+            _ if rebalances => Face::new("Rebalancing", "重平衡", Mood::Waiting),
+            0 => Face::new("Idle", "空闲", Mood::Idle),
+            _ => Face::new("Backlog", "有积压", Mood::Busy),
         }
     }
 }

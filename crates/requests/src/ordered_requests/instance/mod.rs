@@ -128,9 +128,9 @@ impl Role for Instance {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match (self.jobs().len(), &self.source) {
-            (0, Source::None) => Face::new("stands by", "未加入", Mood::Idle),
-            (0, _) => Face::new("idle", "空闲", Mood::Idle),
-            (jobs, _) => Face { word: say!("{jobs} to do", "待办 {jobs}"), mood: Mood::Busy },
+            (0, Source::None) => Face::new("Standby", "未加入", Mood::Idle),
+            (0, _) => Face::new("Idle", "空闲", Mood::Idle),
+            _ => Face::new("Working", "处理中", Mood::Busy),
         }
     }
 }

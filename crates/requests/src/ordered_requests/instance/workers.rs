@@ -72,6 +72,19 @@ impl Job {
         matches!(self.phase, Phase::Locking | Phase::Working | Phase::Writing)
     }
 
+    pub(crate) fn is_running(&self) -> bool {
+        matches!(self.phase, Phase::Working | Phase::Writing)
+    }
+
+    pub(crate) fn has_failed(&self) -> bool {
+        self.failures > 0
+    }
+
+    /// Whether it has failed as often as a step that would be skipped.
+    pub(crate) fn is_stuck(&self) -> bool {
+        self.failures == FAILURES_MAX
+    }
+
     fn holds_up(&self, other: &Job) -> bool {
         self.queue.is_some() && self.queue == other.queue && (self.has_thread() || self.phase == Phase::Suspended)
     }

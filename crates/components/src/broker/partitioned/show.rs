@@ -1,0 +1,103 @@
+//! The broker's state card, and the labels of its messages. "P0" is partition 0.
+
+use super::Partition;
+use super::group::Refusal;
+use super::log::Log;
+use super::message::Message;
+use super::server::Owners;
+use crate::broker::Body;
+use faultline_protocol::prelude::*;
+
+/// With more partitions in use than this, the card counts them.
+const NAMED_MAX: usize = 2;
+
+/// The card of a broker; `owners` is none while it is down.
+pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owners: Option<Owners>) -> Card {
+    let used: Vec<Partition> = log.used().map(|(partition, _)| partition).collect();
+    let is_named = (1..=NAMED_MAX).contains(&used.len());
+    let (clock, now) = (world.clock(node), world.now());
+    let owner = used.first().zip(owners).and_then(|(partition, owners)| owners.of(*partition, clock.wall(now)));
+    let is_shared =
+        |other: &Partition| owners.and_then(|it| it.of(*other, clock.wall(now))).map(|it| it.0) == owner.map(|it| it.0);
+    let owner = owner.filter(|_| is_named && used.iter().all(is_shared));
+    let partitions = if is_named { names(&used) } else { used.len().to_string() };
+    let consumer = owner.map(|(owner, _)| moment.display_name(owner));
+    let card = Card::new(Icon::Queue)
+        .field(Text::new("lag", "积压"), literal(log.lag()))
+        .optional(Text::new("consumer", "消费者"), consumer.clone());
+    let unread = Band::new(
+        BandKind::Waiting,
+        say!("{partitions}: no consumer", "{partitions}：没有消费者"),
+        Text::new("unread", "无消费者"),
+    );
+    let (Some((_, until)), Some(consumer)) = (owner, consumer) else {
+        return card.band((used.len() == 1 && owners.is_some()).then_some(unread));
+    };
+    let label = match until {
+        Some(_) => say!("{partitions} locked by {consumer}", "{partitions} 被{} 锁定", consumer.zh),
+        None => say!("{partitions} read by {consumer}", "{partitions} 由{} 消费", consumer.zh),
+    };
+    // A lock is still valid at its last microsecond.
+    let ends = until.map(|until| clock.monotonic(now).after(until.since(clock.wall(now)) + Span::micros(1)));
+    let expiry = ends.map(|ends| Expiry {
+        at: clock.instant_of(ends),
+        label: Some(Text::new("lock expires", "锁过期")),
+        then: Some(unread),
+    });
+    card.band(Some(Band::new(BandKind::Held, label, consumer))).expiry(expiry)
+}
+
+fn names(partitions: &[Partition]) -> String {
+    match partitions {
+        [first, _, .., last] if (last.abs_diff(*first) as usize) < partitions.len() => format!("P{first}–P{last}"),
+        _ => partitions.iter().map(|partition| format!("P{partition}")).collect::<Vec<_>>().join(", "),
+    }
+}
+
+impl<B: Body + Named> Message<B> {
+    /// The arrow's label, given those of the bodies.
+    pub fn label(&self, body_label: &dyn Fn(&B) -> MessageLabel) -> MessageLabel {
+        let word = |en, zh| MessageLabel::of(Text::new(en, zh));
+        let of = |en: &'static str, zh: &'static str, partitions: &[Partition]| {
+            let names = if partitions.is_empty() { "∅".to_owned() } else { names(partitions) };
+            MessageLabel::new(say!("{en} {names}", "{zh} {names}"), Text::new(en, zh))
+        };
+        match self {
+            Message::Produce { body, partition, batch } => {
+                let MessageLabel { long, short, .. } = body_label(body);
+                let sequence = batch.map(|batch| format!(", seq {}", batch.first)).unwrap_or_default();
+                MessageLabel::new(
+                    say!("{long} → P{partition}{sequence}", "{} → P{partition}{sequence}", long.zh),
+                    short,
+                )
+            }
+            Message::Deliver { body, .. } => body_label(body),
+            Message::Stored { .. } => word("ack", "已保存"),
+            Message::OutOfSequence { .. } => MessageLabel::new(
+                Text::new("rejected: sequence gap", "拒绝：序号不连续"),
+                Text::new("rejected", "拒绝"),
+            ),
+            Message::Metadata { partitions } => MessageLabel::new(
+                say!("now {partitions} partitions", "现有 {partitions} 个分区"),
+                Text::new("metadata", "元数据"),
+            ),
+            Message::Join => MessageLabel::of(Text::same("JoinGroup")),
+            Message::Assigned { partitions, .. } => of("assigned", "分配", &partitions.clone().collect::<Vec<_>>()),
+            Message::Heartbeat { .. } => MessageLabel::routine(Text::new("heartbeat", "心跳")),
+            Message::Refused(Refusal::UnknownMember) => word("unknown member", "已不在组内"),
+            Message::Refused(Refusal::IllegalGeneration) => word("old generation", "generation 过期"),
+            Message::Refused(Refusal::Rebalancing) => word("rebalancing", "重平衡中"),
+            Message::Commit { offset, .. } => MessageLabel::new(
+                say!("commit offset {offset}", "提交位移 {offset}"),
+                say!("offset {offset}", "位移 {offset}"),
+            ),
+            Message::Lock { acquire, .. } if acquire.is_empty() => MessageLabel::routine(Text::new("renew", "续期")),
+            Message::Lock { acquire, .. } => of("lock", "加锁", acquire),
+            Message::Locked { acquired, .. } if acquired.is_empty() => {
+                MessageLabel::routine(Text::new("no new lock", "没有新锁"))
+            }
+            Message::Locked { acquired, .. } => of("locked", "已锁定", acquired),
+            Message::Unlock { queues } => of("unlock", "解锁", queues),
+        }
+    }
+}

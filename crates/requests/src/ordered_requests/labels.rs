@@ -1,0 +1,64 @@
+//! Arrow labels. A step keeps its name on every hop, so that one can follow it.
+
+use super::message::{Message, Step};
+use super::settings::{Guard, Settings};
+use super::tables::{Row, is_early};
+use faultline_components::redis::{Command, message::Message as Redis};
+use faultline_components::store::{self, Answer, Query, Write};
+use faultline_protocol::prelude::*;
+
+/// "update", or "update #2" where there are several orders.
+pub(super) fn brief(step: Step, settings: &Settings) -> Text {
+    let (action, order) = (step.action.name(), step.order);
+    if settings.orders == 1 { action } else { say!("{action} #{order}", "{} #{order}", action.zh) }
+}
+
+pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLabel> {
+    let named = |step: &Step| {
+        let (action, order) = (step.action.name(), step.order);
+        let long = if settings.orders == 1 {
+            action.clone()
+        } else {
+            say!("{action} order {order}", "{}订单 {order}", action.zh)
+        };
+        MessageLabel::new(long, brief(*step, settings))
+    };
+    let word = |en, zh| MessageLabel::of(Text::new(en, zh));
+    Some(match message {
+        Message::Do(step) => named(step),
+        Message::Accepted(_) => word("accepted", "已受理"),
+        Message::Done(step) => {
+            let step = brief(*step, settings);
+            MessageLabel::new(say!("{step} done", "{}已完成", step.zh), Text::new("done", "已完成"))
+        }
+        Message::Register => word("register", "注册"),
+        Message::Broker(message) => message.label(&named),
+        Message::Store(store::Message::Ask { call, query }) => {
+            let (MessageLabel { long, short, .. }, number) = (named(&call.step), call.step.action.number());
+            let first = if let Query::Transact(writes) = query { writes.first().and_then(Write::row) } else { None };
+            let guard = match (first, settings.guard) {
+                (Some(Row::Fence { generation, .. }), _) => format!(", generation {generation}"),
+                (_, Guard::Sequence) => format!(", seq {number}"),
+                (_, Guard::Version) => format!(", v{number}"),
+                _ => String::new(),
+            };
+            MessageLabel::new(say!("{long}{guard}", "{}{guard}", long.zh), short)
+        }
+        Message::Store(store::Message::Answer { call, answer: Answer::RolledBack(found) }) => {
+            let long = match found {
+                Some(Row::Fence { .. }) => Text::new("rejected: old generation", "拒绝：generation 过期"),
+                _ if is_early(call.step, *found) => Text::new("rejected: too early", "拒绝：前一步未到"),
+                _ => Text::new("rejected: outdated", "拒绝：已过时"),
+            };
+            MessageLabel::new(long, Text::new("rejected", "拒绝"))
+        }
+        Message::Store(store::Message::Answer { answer, .. }) => answer.label(),
+        Message::Redis(Redis::Ask { command: Command::Set { .. }, .. }) => {
+            MessageLabel::new(Text::same("SET lock NX"), Text::same("SET NX"))
+        }
+        Message::Redis(Redis::Ask { .. }) => word("unlock", "解锁"),
+        Message::Redis(Redis::Answer { reply, .. }) => crate::show::redis_reply(reply),
+        // No instance follows the log, and Redis has no replica.
+        Message::Store(_) | Message::Redis(_) => return None,
+    })
+}

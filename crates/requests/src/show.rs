@@ -1,0 +1,25 @@
+//! What the cards and labels of both protocols share.
+
+use faultline_components::redis::Reply;
+use faultline_protocol::prelude::*;
+
+/// The items as one list; none if there are none.
+pub fn joined(items: Vec<Text>) -> Option<Text> {
+    items.into_iter().reduce(|list, item| say!("{list}, {item}", "{}、{}", list.zh, item.zh))
+}
+
+/// When a node's wall clock will show this time; none if it is past.
+pub fn instant_of(world: &World, node: NodeId, time: WallTime) -> Option<Instant> {
+    let (clock, now) = (world.clock(node), world.clock(node).wall(world.now()));
+    (now < time).then(|| clock.instant_of(world.monotonic(node).after(time.since(now))))
+}
+
+pub fn redis_reply(reply: &Reply) -> MessageLabel {
+    MessageLabel::of(match reply {
+        Reply::Ok => Text::same("OK"),
+        Reply::Nil => Text::same("nil"),
+        Reply::Integer(0) => Text::new("0 deleted", "未删除"),
+        Reply::Integer(_) => Text::new("deleted", "已删除"),
+        _ => Text::new("error", "出错"),
+    })
+}
