@@ -195,9 +195,10 @@ fn database_card(database: Option<&Database>, rows: &Records<NewRow>, settings: 
     let key = settings.next_key();
     let band = match running {
         _ if !rows.0.is_empty() => Some((say!("key {key} exists", "键 {key} 已存在"), Text::new("inserted", "已新增"))),
-        Some(running @ 1..) if settings.has_one_key() => {
-            Some((say!("queries running: {running}", "{running} 个查询执行中"), literal(running)))
-        }
+        Some(running @ 1..) if settings.has_one_key() => Some((
+            say!("queries running: {running}", "{running} 个查询执行中"),
+            say!("{running} running", "{running} 个查询"),
+        )),
         _ => None,
     };
     let card = card.band(band.map(|(label, short)| Band::new(BandKind::Value, label, short)));

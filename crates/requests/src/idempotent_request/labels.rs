@@ -35,7 +35,7 @@ pub(super) fn response(reply: Reply) -> MessageLabel {
     )
 }
 
-pub(super) fn label(message: &Message) -> Option<MessageLabel> {
+pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> {
     Some(match message {
         Message::Request(request) => requested(*request),
         Message::Reply { request, reply: Reply::Paid(Receipt { customer, .. }) } if *customer != request.customer => {
@@ -47,6 +47,10 @@ pub(super) fn label(message: &Message) -> Option<MessageLabel> {
             say!("charge {amount}, ref. {key}", "扣款 {amount}，单号 {key}"),
             say!("charge {amount}", "扣款 {amount}"),
         ),
+        // A new charge is confirmed after its fsync, a repeated one at once.
+        Message::Collected { .. } if moment.delivered::<Message>().is_some() => {
+            MessageLabel::new(Text::new("already charged", "此前已扣款"), Text::new("repeat", "重复调用"))
+        }
         Message::Collected { receipt: Receipt { number, .. }, .. } => MessageLabel::new(
             say!("charged, receipt {number}", "已扣款，回执 {number}"),
             Text::new("charged", "已扣款"),
@@ -56,6 +60,13 @@ pub(super) fn label(message: &Message) -> Option<MessageLabel> {
             (_, Answer::Found(Row::Payment(row))) => MessageLabel::of(state(row.state)),
             (Step::Insert | Step::InsertAndCharge | Step::Claim, Answer::RolledBack(_)) => {
                 MessageLabel::new(Text::new("duplicate key", "唯一键冲突"), Text::new("duplicate", "键冲突"))
+            }
+            (Step::CheckToken, Answer::Found(_)) => word("token valid", "Token 有效"),
+            (Step::CheckToken | Step::DeleteToken, Answer::Missing | Answer::RolledBack(_)) => {
+                word("token used", "Token 已用")
+            }
+            (_, Answer::RolledBack(Some(_))) => {
+                MessageLabel::new(Text::new("rejected: old version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
             }
             _ => answer.label(),
         },

@@ -155,8 +155,8 @@ impl Definition for IdempotentRequest {
         cards::cards(moment, world, settings)
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
-        labels::label(message.payload.get()?)
+    fn label(message: &trace::Message, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message.payload.get()?, moment)
     }
 
     fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {

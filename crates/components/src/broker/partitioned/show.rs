@@ -28,7 +28,7 @@ pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owner
     let unread = Band::new(
         BandKind::Waiting,
         say!("{partitions}: no consumer", "{partitions}：没有消费者"),
-        Text::new("unread", "无消费者"),
+        Text::new("no owner", "无消费者"),
     );
     let (Some((_, until)), Some(consumer)) = (owner, consumer) else {
         return card.band((used.len() == 1 && owners.is_some()).then_some(unread));
