@@ -14,12 +14,13 @@ pub fn instant_of(world: &World, node: NodeId, time: WallTime) -> Option<Instant
     (now < time).then(|| clock.instant_of(world.monotonic(node).after(time.since(now))))
 }
 
+/// The only commands that return a number are those that release a lock or a claim.
 pub fn redis_reply(reply: &Reply) -> MessageLabel {
     MessageLabel::of(match reply {
         Reply::Ok => Text::same("OK"),
         Reply::Nil => Text::same("nil"),
-        Reply::Integer(0) => Text::new("0 deleted", "未删除"),
-        Reply::Integer(_) => Text::new("deleted", "已删除"),
+        Reply::Integer(0) => Text::new("not held", "未持有"),
+        Reply::Integer(_) => Text::new("released", "已释放"),
         _ => Text::new("error", "出错"),
     })
 }

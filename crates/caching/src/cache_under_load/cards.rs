@@ -6,7 +6,7 @@ use super::database::{Database, NewRow};
 use super::instance::Instance;
 use super::message::{HOT_KEY, Key};
 use super::meter::Meter;
-use super::settings::{Settings, Way};
+use super::settings::{Popularity, Settings, Way};
 use faultline_protocol::prelude::*;
 
 const QUEUED: Text = Text::new("queued", "排队");
@@ -71,7 +71,8 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     let (Some(instance), Some(key)) = (instance, focus(settings)) else { return card };
     let loads_at = |node, instance: &Instance| instance.loads_of(key, world.monotonic(node));
     let loads = loads_at(node, instance);
-    let home = view.all::<Cache>().find_map(|(server, cache)| {
+    // If the cache has this instance's lock: whether the key is fresh there.
+    let own_lock = view.all::<Cache>().find_map(|(server, cache)| {
         let (cache, now) = (cache?, world.monotonic(server));
         cache.locks.get(&key).filter(|lock| lock.holder == node && lock.is_held(now))?;
         Some(cache.entries.get(&key).is_some_and(|cached| now < cached.expires))
@@ -79,9 +80,12 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     let is_loading_elsewhere =
         || view.all::<Instance>().any(|(other, it)| other != node && it.is_some_and(|it| loads_at(other, it) > 0));
     let is_redundant = (settings.way.shares() && loads > 1)
-        || (loads > 0 && home.is_some_and(|is_fresh| is_fresh || is_loading_elsewhere()));
+        || (loads > 0 && own_lock.is_some_and(|is_fresh| is_fresh || is_loading_elsewhere()));
     let loading = Text::new("loading", "回源中");
     let band = match (loads, instance.has_lock()) {
+        (1.., true) if own_lock.is_none() => {
+            Some(Band::new(BandKind::FalseBelief, Text::new("lock lost, still loading", "锁已失效，仍在回源"), loading))
+        }
         (1.., true) => Some(Band::new(BandKind::Held, Text::new("loads under the lock", "持锁回源"), loading)),
         (1.., false) => Some(Band::new(BandKind::Value, Text::new("loads from the database", "回源查库"), loading)),
         (0, false) if settings.way.locks() && instance.waiters(world.monotonic(node)) > 0 => {
@@ -174,6 +178,9 @@ fn keys_card(world: &World, node: NodeId, cache: Option<&Cache>, settings: &Sett
         _ if expired > 0 => expiring.clone(),
         true if settings.evicts => band(BandKind::Value, "full: evicts keys", "已满，淘汰旧键", full),
         true => band(BandKind::Waiting, "full: rejects new keys", "已满，拒绝新键", full),
+        false if settings.popularity == Popularity::OneHot && cache.entries.contains_key(&HOT_KEY) => {
+            band(BandKind::Held, "has the hot key, key 1", "存有热点键（键 1）", Text::new("hot key", "热点键"))
+        }
         false if stored * 2 < own.min(settings.size) => {
             band(BandKind::Waiting, "cold: few keys cached", "冷缓存", Text::new("cold", "冷缓存"))
         }

@@ -352,7 +352,7 @@ impl Role for Instance {
     fn face(&self, _disk: &Diskless) -> Face {
         match self.flights.values().next() {
             None => Face::new("Idle", "空闲", Mood::Idle),
-            Some(Flight { has_lock: true, .. }) => Face::new("Holds lock", "持锁回源", Mood::Holding),
+            Some(Flight { has_lock: true, .. }) => Face::new("Loading", "回源中", Mood::Holding),
             Some(Flight { loading_since: Some(_), .. }) => Face::new("Loading", "回源中", Mood::Busy),
             Some(_) => Face::new("Waiting", "等锁", Mood::Waiting),
         }

@@ -86,6 +86,8 @@ fn instance_card(view: &View, world: &World, node: NodeId, jobs: &[Job], setting
         let owner = owners.and_then(|owners| owners.of(origin.partition, world.clock(FRONT).wall(world.now())));
         owner.is_some_and(|(owner, _)| owner != node)
     });
+    let shares_key = |job: &Job| jobs.iter().any(|it| it.step.key == job.step.key && it.step.order != job.step.order);
+    let is_hot = settings.by_seller && jobs.iter().filter(|job| !job.is_running()).any(shares_key);
     let busy = Text::new("working", "处理中");
     let band = match (failing, &running) {
         (Some(job), _) => {
@@ -96,6 +98,10 @@ fn instance_card(view: &View, world: &World, node: NodeId, jobs: &[Job], setting
         (_, Some(steps)) if is_replaced => {
             let label = say!("replaced, still runs {steps}", "已被接替，仍在处理{}", steps.zh);
             Some(Band::new(BandKind::FalseBelief, label, Text::new("replaced", "已被接替")))
+        }
+        _ if is_hot => {
+            let label = Text::new("one seller's orders queue up", "同一卖家的订单在排队");
+            Some(Band::new(BandKind::Waiting, label, Text::new("hot key", "热点键")))
         }
         (_, Some(_)) if settings.orders as usize >= NAMED_MAX => Some(Band::new(BandKind::Held, busy.clone(), busy)),
         (_, Some(steps)) => {
