@@ -196,7 +196,7 @@ test("a task is solved by pointing at the run", async () => {
   for (let step = 0; step < 9; step++) await flow.press("ArrowRight");
   // The first key selects the line of c2, the second that of c1, which has just got the lock.
   for (const key of ["ArrowUp", "ArrowUp", "Enter"]) await flow.press(key);
-  await frame(page, "task").locator(".popover", { hasText: "Client c1: holds" }).getByRole("menuitem", { name: "Pause" }).click();
+  await frame(page, "task").locator(".popover", { hasText: "Holder" }).getByRole("menuitem", { name: "Pause" }).click();
   await headline(page, "task", "Solved");
   assert.match(await page.locator(".judging a").getAttribute("href"), /pause=c1/);
   visit.assertQuiet();

@@ -29,6 +29,11 @@ pub struct Client<R: Recipe> {
     hold: Hold,
     /// Turns that it has had.
     turns: u32,
+    /// For display only: whether it has had to wait since it last held the lock, and whether its work hangs.
+    #[serde(skip)]
+    has_waited: bool,
+    #[serde(skip)]
+    is_hung: bool,
 }
 
 impl<R: Recipe> Client<R> {
@@ -48,6 +53,15 @@ impl<R: Recipe> Client<R> {
     pub fn wants(&self) -> Option<Hold> {
         let wants = matches!(self.stage, Stage::Asking | Stage::Waiting | Stage::Drawing(_) | Stage::LookingAgain(_));
         wants.then_some(self.hold)
+    }
+
+    /// The stage to display: a retry counts as waiting, so that polling does not change the client's card.
+    pub fn displayed_stage(&self) -> Stage {
+        if self.has_waited && self.stage == Stage::Asking { Stage::Waiting } else { self.stage }
+    }
+
+    pub(super) fn is_hung(&self) -> bool {
+        self.is_hung
     }
 
     pub fn is_done(&self) -> bool {
@@ -153,6 +167,7 @@ impl<R: Recipe> Client<R> {
 
     fn wait(&mut self, at_most: Option<Span>, turn: &mut Turn<R>) {
         self.stage = Stage::Waiting;
+        self.has_waited = true;
         if let Some(at_most) = at_most {
             Self::set(Timer::Retry(self.hold.number), at_most, turn);
         }
@@ -162,6 +177,7 @@ impl<R: Recipe> Client<R> {
 
     fn begin(&mut self, until: Until, fencing_token: Option<u64>, turn: &mut Turn<R>) {
         self.stage = Stage::Holding(Holding { until, fencing_token, writes: 0 });
+        self.has_waited = false;
         self.recipe.holds(self.hold, turn);
         self.work(turn);
         self.await_lease_end(until, turn);
@@ -173,6 +189,7 @@ impl<R: Recipe> Client<R> {
     }
 
     fn rest(&mut self, turn: &mut Turn<R>) {
+        self.is_hung = false;
         Self::cancel(Timer::Work(self.hold.number), turn);
         Self::cancel(Timer::Resend(self.hold.number), turn);
         self.recipe.rests(self.hold, turn);
@@ -252,6 +269,8 @@ impl<R: Recipe> Role for Client<R> {
             stage: Stage::Thinking,
             hold: Hold { client: turn.me(), number: first_number(turn.now()) },
             turns: 0,
+            has_waited: false,
+            is_hung: false,
         };
         client.think(client.load.begins_after, turn);
         client
@@ -296,13 +315,14 @@ impl<R: Recipe> Role for Client<R> {
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<R>) -> bool {
         let works = matches!(self.stage, Stage::Holding(Holding { writes: 0, .. }));
         if key == "hang" && works {
+            self.is_hung = true;
             Self::cancel(Timer::Work(self.hold.number), turn);
         }
         key == "hang" && works
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        self.recipe.face(self.stage)
+        self.recipe.face(self.displayed_stage())
     }
 
     fn conditions(&self, _disk: &Diskless, _now: LocalTime) -> Vec<Condition> {

@@ -54,6 +54,13 @@ pub struct Counter<R> {
     recipe: PhantomData<R>,
 }
 
+impl<R> Counter<R> {
+    /// The last token issued: by the running counter, or else according to its disk.
+    pub(super) fn last(counter: Option<&Self>, disk: &Last) -> u64 {
+        counter.map_or(disk.0, |counter| counter.last)
+    }
+}
+
 impl<R: Recipe> Role for Counter<R> {
     type Message = MessageOf<R>;
     type Timer = NoTimer;
@@ -73,6 +80,6 @@ impl<R: Recipe> Role for Counter<R> {
     }
 
     fn face(&self, _disk: &Last) -> Face {
-        Face { word: Text::new("counts", "计数"), mood: Mood::Idle }
+        Face { word: Text::new("Up", "正常"), mood: Mood::Idle }
     }
 }

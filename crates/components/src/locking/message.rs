@@ -19,17 +19,15 @@ pub enum Message<R: Recipe> {
     Resource(resource::Message),
 }
 
-/// What keeps replicas and sessions going, whoever has the lock.
-const ROUTINE: [&str; 5] = ["psync", "full-sync", "ping", "pong", "heartbeat"];
-
 impl<R: Recipe> Message<R> {
     /// The only number beside an arrow is a fencing token: that of a request would be taken for one.
+    #[deprecated = "use `Protocol::label`"]
     pub fn arrow_label(message: &dyn payload::Payload) -> ArrowLabel {
         match message.get::<Self>() {
             Some(Message::Resource(resource::Message::Write { token: Some(token), .. })) => {
                 ArrowLabel::WithValue(format!("#{token}"))
             }
-            _ if ROUTINE.contains(&message.kind()) => ArrowLabel::Routine,
+            _ if matches!(message.kind(), "psync" | "full-sync" | "ping" | "pong" | "heartbeat") => ArrowLabel::Routine,
             _ => ArrowLabel::Word,
         }
     }

@@ -12,8 +12,10 @@
 //! A protocol implements [`Probe`] and calls [`properties`]. Sources: C. Gray, D. Cheriton, *Leases*, 1989; M. Burrows,
 //! *The Chubby lock service*, 2006 (sequencers); M. Kleppmann, *How to do distributed locking*, 2016.
 
+pub mod cards;
 pub mod client;
 pub mod counter;
+pub mod labels;
 pub mod leases;
 pub mod measures;
 pub mod message;
@@ -22,6 +24,7 @@ pub mod narration;
 pub mod parameters;
 pub mod queue;
 pub mod recipe;
+pub mod redis_cards;
 pub mod redis_key;
 pub mod resource;
 #[deprecated = "scenarios are declared in each protocol's scenarios.toml"]

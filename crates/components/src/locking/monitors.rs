@@ -1,9 +1,14 @@
 //! The properties of a distributed lock, each a small state machine.
 
 use super::resource::Written;
-use super::{Hold, Probe, Woken, clients, name};
+use super::{Hold, Probe, Woken, clients};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
+
+/// The number in a client's display name.
+fn number(client: NodeId) -> usize {
+    client.index() + 1
+}
 
 pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
     watching((), |(), view| {
@@ -11,10 +16,10 @@ pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
             clients::<P>(view).into_iter().filter(|client| P::belief(view, *client).is_some()).collect();
         match believers[..] {
             [one, other, ..] => {
-                let (one, other) = (name(one), name(other));
+                let (one, other) = (number(one), number(other));
                 Judgement::Broken(say!(
-                    "{one} and {other} both believe that they hold the lock",
-                    "{one} 和 {other} 都认为自己持有锁"
+                    "Client {one} and Client {other} both think they hold the lock",
+                    "客户端 {one} 和客户端 {other} 都认为自己持有锁"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -71,11 +76,10 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
         let Some((written, later)) = written.and_then(|written| Some((written, grants.write(written.hold)?))) else {
             return Judgement::Unchanged;
         };
-        let (earlier, later) = (name(written.hold.client), name(later.client));
+        let (earlier, later) = (number(written.hold.client), number(later.client));
         Judgement::Broken(say!(
-            "The resource accepted a write of {earlier} after one of {later}, which was granted the lock later: what {later} \
-             wrote is overwritten",
-            "{later} 写入之后，资源又接受了前一个持有者 {earlier} 的写入：{later} 的数据被覆盖"
+            "Client {earlier}, an earlier lock holder, overwrites Client {later}'s newer data",
+            "客户端 {later} 写入的新数据，被之前持锁的客户端 {earlier} 覆盖了"
         ))
     })
 }
@@ -97,8 +101,11 @@ pub fn owner_releases<P: Probe>() -> Box<dyn Monitor> {
         let expired = until.is_some_and(|until| until <= now);
         match P::released_by(view) {
             Some(by) if lost && !expired && by != hold.client && P::is_done(view, by).is_some() => {
-                let (by, owner) = (name(by), name(hold.client));
-                Judgement::Broken(say!("{by} released the lock that {owner} held", "{by} 释放了 {owner} 的锁"))
+                let (by, owner) = (number(by), number(hold.client));
+                Judgement::Broken(say!(
+                    "Client {by} released Client {owner}'s lock",
+                    "客户端 {by} 释放了客户端 {owner} 的锁"
+                ))
             }
             _ => Judgement::Unchanged,
         }
@@ -110,8 +117,11 @@ pub fn served<P: Probe>() -> Box<dyn Monitor> {
         match clients::<P>(view).into_iter().find(|client| P::is_done(view, *client) == Some(false)) {
             None => Judgement::Met,
             Some(client) => {
-                let client = name(client);
-                Judgement::Pending(say!("{client} has not had the lock as often as it wants", "{client} 还没拿够锁"))
+                let client = number(client);
+                Judgement::Pending(say!(
+                    "Client {client} has not finished its work under the lock",
+                    "客户端 {client} 还没完成需要持锁的业务"
+                ))
             }
         }
     })
@@ -145,15 +155,15 @@ pub fn in_order<P: Probe>() -> Box<dyn Monitor> {
         // Whoever came earlier must still be waiting: a client that has died is not overtaken.
         let first = waiting.order.iter().position(|waits| wanting.contains(waits) && Some(*waits) != new);
         let overtaking = new.zip(first).filter(|(new, first)| place(*new).is_some_and(|place| *first < place));
-        let overtaken = overtaking.map(|(new, first)| (name(new), name(waiting.order[first])));
+        let overtaken = overtaking.map(|(new, first)| (number(new), number(waiting.order[first])));
         waiting.order.retain(|waits| wanting.contains(waits));
         let come = |client: &NodeId| P::has_come(view, *client) && !waiting.order.contains(client);
         let come: Vec<NodeId> = wanting.into_iter().filter(come).collect();
         waiting.order.extend(come);
         match overtaken {
             Some((new, first)) if P::PROMISES_ORDER => Judgement::Broken(say!(
-                "{new} is granted the lock before {first}, which came earlier and still waits",
-                "{first} 来得更早，还在等，锁却先给了 {new}"
+                "Client {new} gets the lock before Client {first}, which asked first and is still waiting",
+                "客户端 {first} 来得更早，还在等，锁却先给了客户端 {new}"
             )),
             Some(_) => Judgement::Met,
             None => Judgement::Unchanged,
@@ -178,10 +188,10 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
         let holds = dead.hold.is_some_and(|hold| P::held(view).is_some_and(|held| held.hold == hold));
         match (std::mem::replace(&mut dead.holds, holds), dead.hold) {
             (false, Some(hold)) if holds => {
-                let client = name(hold.client);
+                let client = number(hold.client);
                 Judgement::Pending(say!(
-                    "{client} has crashed, and the lock is still held in its name",
-                    "{client} 已宕机，锁却还被它占着"
+                    "Client {client} has crashed, and the lock is still held in its name",
+                    "客户端 {client} 已宕机，锁却还被它占着"
                 ))
             }
             (true, _) if !holds => Judgement::Met,
@@ -212,11 +222,10 @@ pub fn one_woken<P: Probe>() -> Box<dyn Monitor> {
         let is_new = waking.woken.insert(woken.waiter);
         match waking.woken.len() {
             2.. if is_new && P::PROMISES_ONE_WOKEN => {
-                let names: Vec<&str> = waking.woken.iter().map(|waiter| name(*waiter)).collect();
-                let (all, listed) = (names.join(" and "), names.join(" 和 "));
+                let count = waking.woken.len();
                 Judgement::Broken(say!(
-                    "One release woke {all}; one of them gets the lock",
-                    "一次释放唤醒了 {listed}，而只有一个能拿到锁（羊群效应）"
+                    "One release has woken {count} waiters, but only one can get the lock",
+                    "一次释放唤醒了 {count} 个等待者，而只有一个能拿到锁（羊群效应）"
                 ))
             }
             2.. if is_new => Judgement::Met,

@@ -48,13 +48,39 @@ impl Durable for Contents {
     }
 }
 
+/// Recent writes, for display only.
+#[derive(Clone, Copy, Default)]
+pub(super) struct History {
+    /// The last holds whose writes were accepted, the latest first.
+    pub writers: [Option<Hold>; 3],
+    /// When the latest of them wrote.
+    pub written_at: LocalTime,
+    /// The token of the last rejected write.
+    pub rejected: Option<u64>,
+}
+
+impl Contents {
+    fn history(&self) -> History {
+        History { writers: [self.last, None, None], ..History::default() }
+    }
+}
+
 /// The resource of a lock with this recipe.
 #[derive(Clone, Serialize)]
 pub struct Resource<R> {
     /// The newest token seen, durable or not.
     newest: Option<u64>,
     #[serde(skip)]
+    history: History,
+    #[serde(skip)]
     recipe: PhantomData<R>,
+}
+
+impl<R> Resource<R> {
+    /// The highest token and the recent writes: of the running resource, or else according to its disk.
+    pub(super) fn state(resource: Option<&Self>, disk: &Contents) -> (Option<u64>, History) {
+        resource.map_or((disk.newest, disk.history()), |resource| (resource.newest, resource.history))
+    }
 }
 
 impl<R: Recipe> Role for Resource<R> {
@@ -64,25 +90,28 @@ impl<R: Recipe> Role for Resource<R> {
     type Setup = ();
 
     fn start(_setup: &(), turn: &mut Turn<Self>) -> Self {
-        Resource { newest: turn.disk().newest, recipe: PhantomData }
+        Resource { newest: turn.disk().newest, history: turn.disk().history(), recipe: PhantomData }
     }
 
     fn receive(&mut self, from: NodeId, message: &MessageOf<R>, turn: &mut Turn<Self>) {
         let MessageOf::Resource(Message::Write { hold, token }) = message else { return };
         if token.is_some() && *token < self.newest {
+            self.history.rejected = *token;
             turn.send(from, MessageOf::Resource(Message::Refused { hold: *hold }));
             return;
         }
         self.newest = self.newest.max(*token);
+        let [last, previous, _] = self.history.writers;
+        if last != Some(*hold) {
+            self.history.writers = [Some(*hold), last, previous];
+        }
+        self.history.written_at = turn.now();
         turn.write(Written { hold: *hold, token: *token });
         turn.fsync();
         turn.send(from, MessageOf::Resource(Message::Accepted { hold: *hold }));
     }
 
     fn face(&self, _disk: &Contents) -> Face {
-        match self.newest {
-            Some(_) => Face { word: Text::new("fenced", "核对 token"), mood: Mood::Busy },
-            None => Face { word: Text::new("ready", "就绪"), mood: Mood::Idle },
-        }
+        Face::new("Up", "正常", Mood::Idle)
     }
 }

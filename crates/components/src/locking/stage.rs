@@ -62,14 +62,14 @@ impl Stage {
     /// The word on the client's face.
     pub fn face(self) -> Face {
         let (word, mood) = match self {
-            Stage::Thinking => (Text::new("thinks", "空闲"), Mood::Idle),
-            Stage::Asking => (Text::new("asks", "加锁中"), Mood::Busy),
-            Stage::Drawing(_) => (Text::new("draws", "取号"), Mood::Busy),
-            Stage::LookingAgain(_) => (Text::new("looks", "复查"), Mood::Busy),
-            Stage::Waiting => (Text::new("waits", "等锁"), Mood::Waiting),
-            Stage::Holding(_) => (Text::new("holds", "持有锁"), Mood::Holding),
-            Stage::Releasing => (Text::new("releases", "释放中"), Mood::Busy),
-            Stage::Done => (Text::new("done", "完成"), Mood::Idle),
+            Stage::Thinking => (Text::new("Idle", "空闲"), Mood::Idle),
+            Stage::Asking => (Text::new("Acquiring", "加锁中"), Mood::Busy),
+            Stage::Drawing(_) => (Text::new("Needs token", "取 token"), Mood::Busy),
+            Stage::LookingAgain(_) => (Text::new("Rechecking", "复查中"), Mood::Busy),
+            Stage::Waiting => (Text::new("Waiting", "等待中"), Mood::Waiting),
+            Stage::Holding(_) => (Text::new("Holder", "持有锁"), Mood::Holding),
+            Stage::Releasing => (Text::new("Releasing", "释放中"), Mood::Busy),
+            Stage::Done => (Text::new("Done", "已完成"), Mood::Idle),
         };
         Face { word, mood }
     }

@@ -28,10 +28,10 @@ pub fn topology<R: Recipe>(
     };
     let mut nodes: Vec<NodeSpec> = (1..=clients).zip(CLIENT_NAMES).map(client).collect();
     nodes.extend(servers);
-    let resource = Text::new("Resource", "资源");
+    let resource = Text::new("Storage", "存储");
     nodes.push(node::<Resource<R>>("r", resource, Position::Store, fsync, &()));
     if R::load(settings).counter.is_some() {
-        let counter = Text::new("Token counter", "发号计数器");
+        let counter = Text::new("Counter", "发号器");
         nodes.push(node::<Counter<R>>("t", counter, COUNTER_POSITION, fsync, &()));
     }
     let connection_timeout = CONNECTION_TIMEOUT;

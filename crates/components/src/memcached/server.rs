@@ -61,9 +61,9 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     fn face(&self, _disk: &Diskless) -> Face {
         if self.memory.is_empty() {
-            Face { word: Text::new("empty", "空"), mood: Mood::Idle }
+            Face { word: Text::new("Empty", "空"), mood: Mood::Idle }
         } else {
-            Face { word: Text::new("caching", "有缓存"), mood: Mood::Busy }
+            Face { word: Text::new("Up", "正常"), mood: Mood::Busy }
         }
     }
 }

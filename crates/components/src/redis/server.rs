@@ -290,9 +290,9 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     fn face(&self, _disk: &AppendOnlyFile) -> Face {
         match self.is_master() {
-            _ if self.stays_out => Face { word: Text::new("stays out", "暂不服务"), mood: Mood::Waiting },
-            true => Face { word: Text::new("master", "主库"), mood: Mood::Busy },
-            false => Face { word: Text::new("replica", "从库"), mood: Mood::Idle },
+            _ if self.stays_out => Face { word: Text::new("Not serving", "暂不服务"), mood: Mood::Waiting },
+            true => Face { word: Text::new("Primary", "主库"), mood: Mood::Busy },
+            false => Face { word: Text::new("Replica", "从库"), mood: Mood::Idle },
         }
     }
 }

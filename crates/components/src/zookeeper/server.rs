@@ -381,11 +381,11 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     fn face(&self, _disk: &Stored) -> Face {
         match (&self.place, self.serves()) {
-            _ if self.setup.ensemble.len() == 1 => Face { word: Text::new("serves", "服务中"), mood: Mood::Busy },
-            (Place::Looking(_), _) => Face { word: Text::new("looking", "选举中"), mood: Mood::Waiting },
-            (Place::Leading(_), true) => Face { word: Text::same("leader"), mood: Mood::Busy },
-            (Place::Following(_), true) => Face { word: Text::same("follower"), mood: Mood::Idle },
-            (_, false) => Face { word: Text::new("syncing", "同步中"), mood: Mood::Waiting },
+            _ if self.setup.ensemble.len() == 1 => Face { word: Text::new("Up", "正常"), mood: Mood::Busy },
+            (Place::Looking(_), _) => Face { word: Text::new("Looking", "选举中"), mood: Mood::Waiting },
+            (Place::Leading(_), true) => Face { word: Text::same("Leader"), mood: Mood::Busy },
+            (Place::Following(_), true) => Face { word: Text::same("Follower"), mood: Mood::Idle },
+            (_, false) => Face { word: Text::new("Syncing", "同步中"), mood: Mood::Waiting },
         }
     }
 }

@@ -21,6 +21,7 @@
 //! **Sources.** memcached's `doc/protocol.txt`. · twemproxy's README (ejecting servers). · M. Kleppmann, *How to do
 //! distributed locking*, 2016.
 
+mod cards;
 mod narration;
 pub mod recipe;
 pub mod servers;
@@ -38,8 +39,7 @@ use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::server::{Server, Setup};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Adding, Message};
 use settings::{LOCK, SERVERS_MAX, Settings};
 
@@ -86,7 +86,7 @@ impl Definition for MemcachedLock {
     fn topology(settings: &Settings) -> Topology {
         let setup = Setup { items_max: ITEMS_MAX, evictable: LOCK.into() };
         let server = |(place, name)| {
-            let title = Text::new("memcached", "memcached 服务器");
+            let title = Text::same("memcached");
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
         let servers = (0..settings.servers).zip(SERVER_NAMES).map(server).collect();
@@ -97,8 +97,12 @@ impl Definition for MemcachedLock {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        recipe::Message::arrow_label(message)
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<Adding>(message, moment, cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {

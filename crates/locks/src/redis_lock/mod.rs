@@ -22,6 +22,7 @@
 //! **Sources.** Redis documentation, *Distributed Locks with Redis*, *SET*, *Replication*, *Persistence*. · Redisson
 //! documentation, *Locks and synchronizers*. · M. Kleppmann, *How to do distributed locking*, 2016.
 
+mod cards;
 mod narration;
 pub mod recipe;
 pub mod settings;
@@ -38,8 +39,7 @@ use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Message, SingleInstance};
 use settings::Settings;
 
@@ -133,7 +133,7 @@ impl Definition for RedisLock {
             let setup = Setup { persistence, master, clients: clients.clone(), restart_delay: Span::ZERO };
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
-        let mut servers = vec![server(MASTER, Text::new("Redis", "Redis 服务器"), 0, None)];
+        let mut servers = vec![server(MASTER, Text::same("Redis"), 0, None)];
         if settings.replica {
             servers.push(server(REPLICA, Text::new("Replica", "从库"), 1, Some(settings.master())));
         }
@@ -144,8 +144,12 @@ impl Definition for RedisLock {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        recipe::Message::arrow_label(message)
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<SingleInstance>(message, moment, locking::redis_cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {

@@ -23,6 +23,7 @@
 //! `RedissonRedLock` (2.2.17 to 2.2.24 only counted the grants). · M. Kleppmann, *How to do distributed locking*, 2016; S. Sanfilippo, *Is Redlock
 //! safe?*, 2016.
 
+mod cards;
 mod narration;
 pub mod recipe;
 pub mod round;
@@ -40,10 +41,9 @@ use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Majority, Message};
 use settings::{MASTERS_MAX, Settings};
 use std::cmp::Reverse;
@@ -79,7 +79,7 @@ impl Definition for RedLock {
         let (persistence, restart_delay) = (settings.persistence, settings.restart_delay());
         let setup = Setup { persistence, master: None, clients: clients.clone(), restart_delay };
         let master = |(place, name)| {
-            let title = Text::new("Redis master", "Redis 主库");
+            let title = Text::same("Redis");
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
         let masters = (0..settings.masters).zip(MASTER_NAMES).map(master).collect();
@@ -96,8 +96,12 @@ impl Definition for RedLock {
         narration::narrate(moment)
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        recipe::Message::arrow_label(message)
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<Majority>(message, moment, locking::redis_cards::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {

@@ -27,6 +27,8 @@
 //! Wait-free coordination for Internet-scale systems*, USENIX ATC 2010, §2.4. · Apache Curator, `LockInternals` and
 //! `ProtectedMode`. · M. Kleppmann, *How to do distributed locking*, 2016.
 
+mod cards;
+mod labels;
 mod narration;
 pub mod recipe;
 pub mod settings;
@@ -47,9 +49,8 @@ use faultline_components::zookeeper::{EventKind, name, sequence};
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Payload;
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Message, Queueing};
 use settings::{LOCK, Settings};
 
@@ -110,7 +111,7 @@ impl Definition for ZooKeeperLock {
         let server = |(number, name)| {
             // Where all know the same, the one with the highest number leads.
             let position = position(if number == settings.servers() { 0 } else { number });
-            let (title, fsync) = (Text::new("ZooKeeper", "ZooKeeper 服务器"), Distribution::Fixed(settings.fsync));
+            let (title, fsync) = (Text::same("ZooKeeper"), Distribution::Fixed(settings.fsync));
             node::<Server<Message>>(name, title, position, fsync, &setup)
         };
         let servers = (1..=settings.servers()).zip(SERVER_NAMES).map(server).collect();
@@ -127,8 +128,12 @@ impl Definition for ZooKeeperLock {
         if property == locking::claim::ONE_WOKEN.id { ShownBy::Queue } else { ShownBy::Messages }
     }
 
-    fn arrow_label(message: &dyn Payload) -> ArrowLabel {
-        recipe::Message::arrow_label(message)
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &Sent, moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
+        locking::labels::label::<Queueing>(message, moment, labels::label)
     }
 
     fn witnessed(view: &View) -> Vec<(NodeId, Condition)> {

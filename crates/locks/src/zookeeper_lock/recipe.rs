@@ -82,6 +82,11 @@ impl Queueing {
         self.watched.as_ref()
     }
 
+    /// The path of its own znode, as far as it knows.
+    pub(super) fn znode(&self) -> Option<&str> {
+        self.node.as_deref()
+    }
+
     pub fn library(&self) -> &Library {
         &self.library
     }
@@ -322,9 +327,10 @@ impl Recipe for Queueing {
 
     fn face(&self, stage: Stage) -> Face {
         match stage {
-            Stage::Asking => Face { word: Text::new("queues", "排队中"), mood: Mood::Busy },
-            Stage::Waiting => Face { word: Text::new("watches", "等锁"), mood: Mood::Waiting },
-            Stage::Holding(_) if self.suspended => Face { word: Text::new("suspended", "停手"), mood: Mood::Waiting },
+            Stage::Asking => Face { word: Text::new("Joining", "排队中"), mood: Mood::Busy },
+            Stage::Holding(_) if self.suspended => {
+                Face { word: Text::new("Suspended", "已挂起"), mood: Mood::Waiting }
+            }
             _ => stage.face(),
         }
     }

@@ -158,11 +158,8 @@ impl Role for Balancer {
 
     fn face(&self, _disk: &Diskless) -> Face {
         if self.fleet.available().next().is_none() {
-            return Face { word: Text::new("nobody left", "无可用节点"), mood: Mood::Waiting };
+            return Face { word: Text::new("No servers", "无可用节点"), mood: Mood::Waiting };
         }
-        match self.awaited.is_empty() {
-            true => Face { word: Text::new("ready", "就绪"), mood: Mood::Idle },
-            false => Face { word: Text::new("in flight", "请求处理中"), mood: Mood::Busy },
-        }
+        Face::new("Up", "正常", if self.awaited.is_empty() { Mood::Idle } else { Mood::Busy })
     }
 }

@@ -2,7 +2,7 @@
 
 use super::message::{Action, Answer, Ask, Click, Message, Page, SetCookie};
 use super::session::{COOKIE_BYTES_MAX, Contents, Cookie, Holds, Session, SessionId, Token};
-use super::settings::{FOREIGN_FROM, Keeping, LogOut, NUMBERS_OF_A_USER, Settings};
+use super::settings::{FOREIGN_FROM, Keeping, LogOut, NUMBERS_OF_A_USER, Settings, is_foreign};
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -27,12 +27,31 @@ pub enum Standing {
     LoggedOut,
 }
 
+/// What was wrong with a response.
+#[derive(Clone, Copy)]
+pub(super) enum Incident {
+    /// The login form, although the user was logged in and active.
+    LoggedOut,
+    /// The page lacked this many confirmed items.
+    Missing(u32),
+    /// The new cookie, of this many bytes, was too large to keep.
+    CookieDropped(u32),
+    /// A copy of the cookie was accepted after the logout.
+    Replayed,
+    /// The page of this other user.
+    PageOf(u8),
+    Error,
+}
+
 /// A request without an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Awaited {
     action: Action,
     /// The session that it is about.
     id: Option<SessionId>,
+    /// The items confirmed before it was sent, for display only.
+    #[serde(skip)]
+    confirmed: Contents,
 }
 
 /// The browser's memory.
@@ -57,6 +76,9 @@ pub struct Browser {
     foreign: u32,
     /// It has come back from a crash and knows nothing of its user.
     lost_its_memory: bool,
+    /// What was wrong with the last response, for display only.
+    #[serde(skip)]
+    incident: Option<Incident>,
 }
 
 impl Browser {
@@ -80,6 +102,14 @@ impl Browser {
         }
     }
 
+    pub(super) fn address(&self) -> u32 {
+        self.settings.address(self.user, self.moves)
+    }
+
+    pub(super) fn incident(&self) -> Option<Incident> {
+        self.incident
+    }
+
     /// The first request that has failed or is not answered, if one has.
     pub fn unanswered(&self) -> Option<u32> {
         self.failed.first().or_else(|| self.awaited.keys().next()).copied()
@@ -101,12 +131,13 @@ impl Browser {
         self.next += 1;
         // A log-in comes without the cookie of a session before it.
         let cookie = self.cookie.clone().filter(|_| !matches!(action, Action::LogIn { .. }));
-        self.awaited.insert(number, Awaited { action, id: cookie.as_ref().map(Cookie::id) });
+        let confirmed = self.told().map(|(_, told)| told).unwrap_or_default();
+        self.awaited.insert(number, Awaited { action, id: cookie.as_ref().map(Cookie::id), confirmed });
         self.send(number, cookie, action, turn);
     }
 
     fn send(&self, number: u32, cookie: Option<Cookie>, action: Action, turn: &mut Turn) {
-        let address = self.settings.address(self.user, self.moves);
+        let address = self.address();
         turn.send_connected(self.settings.balancer(), Message::Ask(Ask { number, address, cookie, action }));
     }
 
@@ -133,7 +164,31 @@ impl Browser {
         }
     }
 
+    fn incident_in(&self, answer: &Answer) -> Option<Incident> {
+        match (&answer.page, self.standing, self.awaited.get(&answer.number)) {
+            (Page::Shows { session, .. }, ..) if session.user != self.user => Some(Incident::PageOf(session.user)),
+            (Page::Shows { .. }, Standing::LoggedOut, _) if is_foreign(answer.number) => Some(Incident::Replayed),
+            (.., None) => self.incident,
+            (Page::Error, ..) => Some(Incident::Error),
+            // A user who rests for longer than the timeout is logged out by design.
+            (Page::PleaseLogIn, Standing::LoggedIn { .. } | Standing::LoggingIn, _) => {
+                (self.settings.think < self.settings.time_out).then_some(Incident::LoggedOut)
+            }
+            (Page::Shows { id, session }, _, Some(awaited)) => {
+                match (session.contents.lacks(&awaited.confirmed), &answer.cookie) {
+                    (missing @ 1.., _) if awaited.id == Some(*id) => Some(Incident::Missing(missing)),
+                    (_, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
+                        Some(Incident::CookieDropped(cookie.bytes()))
+                    }
+                    _ => None,
+                }
+            }
+            (Page::PleaseLogIn | Page::Goodbye { .. }, ..) => None,
+        }
+    }
+
     fn answered(&mut self, answer: &Answer, turn: &mut Turn) {
+        self.incident = self.incident_in(answer);
         let Some(awaited) = self.awaited.remove(&answer.number) else { return };
         match &answer.cookie {
             SetCookie::Keep => {}
@@ -227,6 +282,7 @@ impl Role for Browser {
             failed: SortedSet::new(),
             foreign: 0,
             lost_its_memory,
+            incident: None,
         }
     }
 
@@ -275,15 +331,15 @@ impl Role for Browser {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.standing {
-            _ if self.lost_its_memory => Face { word: Text::new("lost memory", "已重启"), mood: Mood::Idle },
-            _ if !self.awaited.is_empty() => Face { word: Text::new("loading", "加载中"), mood: Mood::Waiting },
+            _ if self.lost_its_memory => Face { word: Text::new("Restarted", "已重启"), mood: Mood::Idle },
+            _ if !self.awaited.is_empty() => Face { word: Text::new("Loading", "加载中"), mood: Mood::Waiting },
             _ if !self.failed.is_empty() => {
-                Face { word: Text::new("saw an error", "看到错误页"), mood: Mood::Decided(Outcome::Abort) }
+                Face { word: Text::new("Got an error", "看到错误页"), mood: Mood::Decided(Outcome::Abort) }
             }
-            Standing::LoggedIn { .. } => Face { word: Text::new("logged in", "已登录"), mood: Mood::Holding },
-            Standing::LoggedOut => Face { word: Text::new("logged out", "已登出"), mood: Mood::Idle },
+            Standing::LoggedIn { .. } => Face { word: Text::new("Logged in", "已登录"), mood: Mood::Holding },
+            Standing::LoggedOut => Face { word: Text::new("Logged out", "已登出"), mood: Mood::Idle },
             Standing::LoggingIn | Standing::LoggingOut => {
-                Face { word: Text::new("logged out", "未登录"), mood: Mood::Idle }
+                Face { word: Text::new("Logged out", "未登录"), mood: Mood::Idle }
             }
         }
     }

@@ -24,6 +24,8 @@
 
 pub mod balancer;
 pub mod browser;
+mod cards;
+mod labels;
 mod measures;
 pub mod message;
 mod narration;
@@ -42,7 +44,7 @@ use faultline_check::Measure;
 use faultline_components::redis::server::Setup;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use properties::Store;
 use server::Server;
 use settings::{BALANCER, SERVER_NAMES, SERVERS_MAX, STANDBY_MAX, STORE, Settings, USER_NAMES};
@@ -171,24 +173,32 @@ impl Definition for WebSession {
         let mut nodes: Vec<NodeSpec> = Vec::new();
         for (user, name) in (1..=settings.users).zip(USER_NAMES) {
             let position = if user == 1 { Position::Initiator } else { Position::Service(FURTHER_USERS + user) };
-            nodes.push(node::<Browser>(name, Text::new("Browser", "浏览器"), position, fsync, &(*settings, user)));
+            nodes.push(node::<Browser>(name, Text::new("User", "用户"), position, fsync, &(*settings, user)));
         }
-        let title = Text::new("Load balancer", "负载均衡器");
+        let title = Text::new("Balancer", "负载均衡");
         nodes.push(node::<Balancer>(BALANCER, title, Position::Decider, fsync, settings));
         for (place, name) in settings.places().zip(SERVER_NAMES) {
-            let (title, position) = (Text::new("Server", "应用服务器"), Position::Service(1 + place));
+            let (title, position) = (Text::new("Server", "服务器"), Position::Service(1 + place));
             nodes.push(node::<Server>(name, title, position, fsync, &(*settings, place)));
         }
         if settings.has_store() {
             let (persistence, clients) = (settings.persistence(), Vec::new());
             let setup = Setup { persistence, master: None, clients, restart_delay: Span::ZERO };
-            nodes.push(node::<Store>(STORE, Text::new("Redis", "Redis 服务器"), Position::Store, fsync, &setup));
+            nodes.push(node::<Store>(STORE, Text::same("Redis"), Position::Store, fsync, &setup));
         }
         Topology::of(nodes, Distribution::Fixed(settings.latency), settings.latency)
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, settings)
+    }
+
+    fn label(message: &Sent, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        labels::label(message, moment, settings)
     }
 
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {

@@ -121,8 +121,8 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         }
         let (user, time_out) = (user_of(number), browser.settings().time_out.short());
         Judgement::Broken(say!(
-            "u{user} is asked to log in again, and has neither logged out nor been idle for {time_out}",
-            "u{user} 被要求重新登录，但它既没有登出，也没有闲置达到 {time_out}"
+            "User {user} is asked to log in again, without having logged out or been idle for {time_out}",
+            "用户 {user} 被要求重新登录，但既没有登出，也没有闲置达到 {time_out}"
         ))
     })
 }
@@ -146,8 +146,8 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
             missing => {
                 let (user, all) = (user_of(*number), told.count());
                 Judgement::Broken(say!(
-                    "The page of u{user} lacks {missing} of the {all} things that its user was told are there",
-                    "u{user} 已确认放入 {all} 件商品，看到的页面却少了 {missing} 件"
+                    "User {user}'s page is missing confirmed items: {missing} of {all}",
+                    "用户 {user} 已确认放入 {all} 件商品，看到的页面却少了 {missing} 件"
                 ))
             }
         }
@@ -187,19 +187,23 @@ fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
     let (id, told) = browser.told()?;
     let copies = copies(view, browser.settings(), browser, id);
     if copies.is_empty() {
-        return Some(say!("Nobody has the session of u{user} any more", "u{user} 的会话已经不存在了"));
+        return Some(say!("User {user}'s session no longer exists", "用户 {user} 的会话已经不存在了"));
     }
     let (place, lacks) =
         copies.iter().map(|(place, session)| (*place, session.contents.lacks(&told))).find(|(_, lacks)| *lacks > 0)?;
     Some(match place {
         "?" => say!(
-            "The cookie of u{user} lacks {lacks} of the things that its user was told are in the session",
-            "u{user} 的 Cookie 里少了 {lacks} 件已确认放入的商品"
+            "User {user}'s cookie is missing {lacks} of the confirmed items",
+            "用户 {user} 的 Cookie 里少了 {lacks} 件已确认放入的商品"
         ),
-        place => say!(
-            "The session of u{user} at {place} lacks {lacks} of the things that its user was told are in it",
-            "{place} 上 u{user} 的会话少了 {lacks} 件已确认放入的商品"
-        ),
+        place => {
+            let place = place.strip_prefix('s').map_or(Text::same("Redis"), |n| say!("Server {n}", "服务器 {n}"));
+            say!(
+                "User {user}'s session on {place} is missing {lacks} of the confirmed items",
+                "{} 上用户 {user} 的会话少了 {lacks} 件已确认放入的商品",
+                place.zh
+            )
+        }
     })
 }
 
@@ -239,11 +243,11 @@ pub(super) fn out_is_out() -> Box<dyn Monitor> {
                 outs.sessions.insert(*id);
                 Judgement::Unchanged
             }
-            Some(Answer { page: Page::Shows { id, .. }, number, .. }) if outs.since.contains(number) => {
+            Some(Answer { page: Page::Shows { .. }, number, .. }) if outs.since.contains(number) => {
                 let user = user_of(*number);
                 Judgement::Broken(say!(
-                    "Somebody with the cookie of u{user} is let into session {id}, which was logged out before they asked",
-                    "有人凭 u{user} 的 Cookie 进入了会话 {id}，而这个会话在此之前已经登出"
+                    "User {user}'s cookie is still accepted after the logout",
+                    "用户 {user} 已经登出，其 Cookie 却仍能进入会话"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -260,10 +264,7 @@ pub(super) fn own_only() -> Box<dyn Monitor> {
         if asker == owner {
             return Judgement::Unchanged;
         }
-        Judgement::Broken(say!(
-            "The browser of u{asker} is shown a page of u{owner}",
-            "u{asker} 的浏览器看到了 u{owner} 的页面"
-        ))
+        Judgement::Broken(say!("User {asker} is shown User {owner}'s page", "用户 {asker} 看到了用户 {owner} 的页面"))
     })
 }
 
@@ -277,14 +278,14 @@ pub(super) fn answered_all() -> Box<dyn Monitor> {
             return Judgement::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| match browser {
-            None => Some(say!("The browser of u{user} is down", "u{user} 的浏览器已宕机")),
+            None => Some(say!("User {user}'s browser is down", "用户 {user} 的浏览器已宕机")),
             Some(browser) => match browser.unanswered() {
                 Some(number) if browser.has_failed(number) => {
-                    Some(say!("Request {number} was answered with an error", "请求 {number} 得到的是错误页"))
+                    Some(say!("A request from User {user} failed", "用户 {user} 有请求失败了"))
                 }
-                Some(number) => Some(say!("Request {number} is not answered", "请求 {number} 尚未答复")),
+                Some(_) => Some(say!("User {user} is still waiting for a response", "用户 {user} 还在等待响应")),
                 None if browser.is_done() => None,
-                None => Some(say!("u{user} has not finished yet", "u{user} 的操作还没有做完")),
+                None => Some(say!("User {user} has not finished yet", "用户 {user} 的操作还没有做完")),
             },
         });
         last.judge(outstanding, |why| why)

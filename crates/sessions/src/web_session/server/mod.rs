@@ -91,6 +91,10 @@ impl Server {
         self.keys.signs
     }
 
+    pub(super) fn keys(&self) -> Keys {
+        self.keys
+    }
+
     // -- A request, from its arrival to its answer -------------------------------------------------------------------
 
     fn asked(&mut self, balancer: NodeId, ask: &Ask, turn: &mut Turn) {
@@ -310,15 +314,13 @@ impl Role for Server {
 
     fn face(&self, _disk: &Keys) -> Face {
         match (self.jobs.is_empty(), self.is_member) {
-            (false, _) => Face { word: Text::new("serving", "处理中"), mood: Mood::Busy },
+            (false, _) => Face { word: Text::new("Serving", "处理中"), mood: Mood::Busy },
             (true, _) if !self.awaits.is_empty() => {
-                Face { word: Text::new("joining", "加入中"), mood: Mood::Waiting }
+                Face { word: Text::new("Joining", "加入中"), mood: Mood::Waiting }
             }
-            (true, false) => Face { word: Text::new("not a member", "未加入"), mood: Mood::Idle },
-            (true, true) if !self.sessions.is_empty() => {
-                Face { word: Text::new("keeps sessions", "存有会话"), mood: Mood::Holding }
-            }
-            (true, true) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            (true, false) => Face { word: Text::new("Out of pool", "未加入"), mood: Mood::Idle },
+            (true, true) if !self.sessions.is_empty() => Face { word: Text::new("Up", "正常"), mood: Mood::Holding },
+            (true, true) => Face { word: Text::new("Up", "正常"), mood: Mood::Idle },
         }
     }
 }

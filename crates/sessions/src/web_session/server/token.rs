@@ -7,6 +7,7 @@ use super::super::session::{Session, SessionId, Token};
 use super::super::settings::Mistake;
 use super::Server;
 use faultline_protocol::prelude::*;
+use std::ops::RangeInclusive;
 
 /// A server's keys: all of it that survives a restart. Its configuration has them, and a record is the file as it was written
 /// last.
@@ -57,8 +58,9 @@ impl Keys {
         }
     }
 
-    fn accepts(self, key: u32) -> bool {
-        (self.oldest..=self.newest).contains(&key)
+    /// The keys whose signatures are accepted.
+    pub(crate) fn accepted(self) -> RangeInclusive<u32> {
+        self.oldest..=self.newest
     }
 }
 
@@ -71,7 +73,7 @@ impl Server {
     /// The session in a token that one of the accepted keys has signed and that has not expired.
     pub(super) fn verified(&self, token: &Token, wall: WallTime) -> Option<Session> {
         let is_signed = match token.key {
-            Some(key) => self.keys.accepts(key),
+            Some(key) => self.keys.accepted().contains(&key),
             None => self.settings.mistake == Mistake::NoSignature,
         };
         let has_expired = wall >= token.expires;

@@ -1,0 +1,31 @@
+//! State cards: the lock's key at each Redis, and how many of them each client has.
+
+use super::recipe::Majority;
+use super::settings::Settings;
+use faultline_components::locking::cards::{self, Grant};
+use faultline_components::locking::redis_cards;
+use faultline_protocol::prelude::*;
+use faultline_sim::sorted::sort_by_key;
+use std::cmp::Reverse;
+
+pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
+    let view = &moment.view();
+    // A key on the disk of a crashed server counts: that server will grant the lock to no other client.
+    let key = |node| redis_cards::grant(view, node, redis_cards::keys::<Majority>(view, node)?);
+    let mut keys: Vec<Grant> = settings.masters().filter_map(key).collect();
+    sort_by_key(&mut keys, |key| Reverse(key.ends));
+    // The lock is held until the key that completes the majority expires.
+    let majority = keys.iter().find_map(|key| {
+        keys.iter().filter(|other| other.hold == key.hold).nth(usize::from(settings.quorum()) - 1).copied()
+    });
+    let server = |node| redis_cards::card::<Majority>(moment, node, settings.lease, settings.persistence);
+    let cards = cards::cards::<Majority>(moment, Some(majority.as_slice()), settings.fencing, &server);
+    let with_keys = |(card, node): (Card, NodeId)| {
+        if node.0 >= settings.clients {
+            return card;
+        }
+        let (own, all) = (keys.iter().filter(|key| key.hold.client == node).count(), settings.masters);
+        card.field(Text::new("locked on", "已加锁节点"), say!("{own} of {all}", "{own} / {all}"))
+    };
+    cards.into_iter().zip(view.nodes()).map(with_keys).collect()
+}

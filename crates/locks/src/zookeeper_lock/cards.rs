@@ -1,0 +1,81 @@
+//! State cards: the queue of znodes at each server, and each client's place in it.
+
+use super::labels::znode;
+use super::recipe::{Message, Queueing};
+use super::settings::{LOCK, Settings};
+use super::{ZooKeeperLock, in_charge, owner_of};
+use faultline_components::Word;
+use faultline_components::locking::cards::{self, Grant};
+use faultline_components::locking::stage::Stage;
+use faultline_components::locking::{Hold, Probe, clock};
+use faultline_components::zookeeper::server::Server;
+use faultline_components::zookeeper::tree::Tree;
+use faultline_components::zookeeper::{SessionId, sequence};
+use faultline_protocol::prelude::*;
+use faultline_sim::sorted::sort_by_key;
+
+pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
+    let view = &moment.view();
+    // A session ends in an event of its own, so a client's card needs no expiry.
+    let grant = in_charge(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
+    let server = |node| server(moment, node, settings);
+    let cards = cards::cards::<Queueing>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &server);
+    let with_znode = |(mut card, node): (Card, NodeId)| {
+        if node.0 >= settings.clients {
+            return card;
+        }
+        let client = ZooKeeperLock::client(view, node);
+        let waiter = client.filter(|client| client.displayed_stage() == Stage::Waiting);
+        if let Some(watched) = waiter.and_then(|client| client.recipe().watched()) {
+            let name = znode(&watched.path);
+            card.band =
+                Some(Band::new(BandKind::Waiting, say!("watches {name}", "监听 {name}"), Text::new("waiting", "等待")));
+        }
+        card.optional(Text::same("znode"), client.and_then(|client| client.recipe().znode()).map(znode))
+    };
+    cards.into_iter().zip(view.nodes()).map(with_znode).collect()
+}
+
+/// The owners and sessions of the znodes, lowest number first.
+fn queue(tree: &Tree) -> Vec<(Hold, SessionId)> {
+    let mut paths: Vec<&Word> = tree.children(LOCK).collect();
+    sort_by_key(&mut paths, |path| sequence(path));
+    paths.into_iter().filter_map(|path| Some((owner_of(tree, path)?, tree.stat(path)?.owner?))).collect()
+}
+
+fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
+    let view = &moment.view();
+    let Some((server, disk)) = view.node::<Server<Message>>(node) else { return Card::default() };
+    let (queue, now) = (queue(server.map_or(disk.tree(), Server::tree)), view.step.at);
+    let ends = |session| Some(clock(view, node).instant_of(server?.session_ends(session)?));
+    let head = queue.first().copied();
+    let holder = head.map(|(hold, _)| moment.display_name(hold.client));
+    let lease = head.and_then(|(_, session)| ends(session));
+    let card = Card::new(Icon::Coordinator)
+        .field(Text::new("lock", "锁"), holder.clone().unwrap_or(Text::new("free", "空闲")))
+        .field(Text::new("znodes", "节点数"), literal(queue.len()))
+        .lease(
+            Text::new("session", "会话"),
+            lease.map(|ends| Lease { ends, length: settings.granted().max(ends.since(now)) }),
+        );
+    let (Some((hold, session)), Some(holder)) = (head, holder) else { return card };
+
+    // The owner keeps the session alive but will never delete the znode. A follower may merely lag behind.
+    let is_orphaned = in_charge(view).is_some_and(|(leader, _)| leader == node)
+        && ZooKeeperLock::client(view, hold.client)
+            .is_some_and(|client| client.hold() != hold && client.recipe().library().session() == Some(session));
+    let remark = match queue.len() - 1 {
+        _ if is_orphaned => Some(Text::new("orphaned", "无人释放")),
+        0 => None,
+        behind => Some(say!("{behind} queued", "{behind} 个排队")),
+    };
+    let band = cards::lock_band(holder, remark);
+    let first_to_expire = queue.iter().filter_map(|(hold, session)| Some((ends(*session)?, hold.client))).min();
+    let expiry = first_to_expire.filter(|(at, _)| *at > now).map(|(at, client)| {
+        let name = moment.display_name(client);
+        Expiry {
+            at, label: Some(say!("{name}'s session expires", "{} 会话过期", name.zh)), then: Some(band.clone())
+        }
+    });
+    card.band(Some(band)).expiry(expiry).alert(is_orphaned.then_some(Text::new("Orphan znode", "孤儿节点")))
+}

@@ -1,0 +1,210 @@
+//! State cards: what each user has seen, how the balancer routes, and where the sessions are.
+
+use super::balancer::Balancer;
+use super::browser::{Browser, Incident, Standing};
+use super::properties::Store;
+use super::server::{DENIED, Keys, Part, Server};
+use super::session::{Holds, Session, SessionId};
+use super::settings::{Keeping, Routing, Settings};
+use faultline_components::locking::clock;
+use faultline_protocol::prelude::*;
+use faultline_sim::sorted::SortedSet;
+
+const SESSIONS: Text = Text::new("sessions", "会话");
+const ITEMS_MISSING: Text = Text::new("Items lost", "商品丢失");
+
+pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
+    let view = &moment.view();
+    let card = |node| {
+        if let Some((browser, _)) = view.node::<Browser>(node) {
+            user(browser, settings)
+        } else if let Some((balancer, _)) = view.node::<Balancer>(node) {
+            routing(balancer, settings)
+        } else if let Some((server, disk)) = view.node::<Server>(node) {
+            match settings.keeping {
+                Keeping::Token => signer(server.map_or(*disk, Server::keys)),
+                Keeping::Container | Keeping::Above if !settings.local_copy => {
+                    Card::new(Icon::Server).field(SESSIONS, Text::new("in Redis", "存在 Redis"))
+                }
+                _ => memory(view, server, settings),
+            }
+        } else {
+            store(view, node, settings).unwrap_or_default()
+        }
+    };
+    view.nodes().map(card).collect()
+}
+
+pub(super) fn items(count: u32) -> Text {
+    let plural = if count == 1 { "" } else { "s" };
+    say!("{count} item{plural}", "{count} 件商品")
+}
+
+/// "1, 3", or `None` for no numbers.
+fn list(numbers: &mut dyn Iterator<Item = u8>) -> Option<String> {
+    let numbers: Vec<String> = numbers.collect::<SortedSet<u8>>().iter().map(u8::to_string).collect();
+    (!numbers.is_empty()).then(|| numbers.join(", "))
+}
+
+/// "User 1, 3"
+pub(super) fn users(users: &mut dyn Iterator<Item = u8>) -> Option<Text> {
+    list(users).map(|list| say!("User {list}", "用户 {list}"))
+}
+
+fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
+    let told = browser.and_then(Browser::told).map(|(_, told)| told);
+    let cookie = browser.and_then(Browser::cookie);
+    let content = cookie.map(|cookie| match (&cookie.holds, cookie.route) {
+        (Holds::Token(token), _) => {
+            let (bytes, key) = (token.bytes, token.key.unwrap_or(0));
+            say!("{bytes} B, key {key}", "{bytes} B，密钥 {key}")
+        }
+        (Holds::Identifier(_), Some(place)) => {
+            let number = place + 1;
+            say!("to Server {number}", "指向服务器 {number}")
+        }
+        (Holds::Identifier(_), None) => Text::new("session ID", "会话 ID"),
+    });
+    let mut card = Card::new(Icon::Client)
+        .optional(Text::new("added", "已放入"), told.map(|told| items(told.count())))
+        .optional(Text::new("cookie", "Cookie"), content);
+    let Some(browser) = browser else { return card };
+    if settings.routing == Routing::IpHash {
+        card = card.field(Text::same("IP"), literal(std::net::Ipv4Addr::from(browser.address())));
+    }
+    if let Some(incident) = browser.incident() {
+        let (label, alert) = describe(incident);
+        return card.band(Some(Band::new(BandKind::Wrong, label, alert.clone()))).alert(Some(alert));
+    }
+    let short = match browser.standing() {
+        Standing::LoggingIn => return card,
+        Standing::LoggedIn { .. } | Standing::LoggingOut => Text::new("logged in", "已登录"),
+        Standing::LoggedOut => Text::new("logged out", "已登出"),
+    };
+    let is_incomplete = match (cookie.map(|cookie| &cookie.holds), told) {
+        (Some(Holds::Token(token)), Some(told)) => token.session.contents.lacks(&told) > 0,
+        _ => false,
+    };
+    card.band(Some(Band::new(BandKind::Value, short.clone(), short))).alert(is_incomplete.then_some(ITEMS_MISSING))
+}
+
+/// The band's label and the alert.
+fn describe(incident: Incident) -> (Text, Text) {
+    match incident {
+        Incident::LoggedOut => {
+            (Text::new("must log in again", "被要求重新登录"), Text::new("Session lost", "会话丢失"))
+        }
+        Incident::Missing(count) => {
+            let items = items(count);
+            (say!("page lacks {items}", "页面少了 {}", items.zh), ITEMS_MISSING)
+        }
+        Incident::CookieDropped(bytes) => {
+            (say!("drops {bytes} B cookie", "丢弃 {bytes} B 的 Cookie"), Text::new("Over 4 KB", "超过 4 KB"))
+        }
+        Incident::Replayed => {
+            (Text::new("old cookie still works", "旧 Cookie 仍然有效"), Text::new("Hijacked", "会话被盗用"))
+        }
+        Incident::PageOf(user) => {
+            (say!("sees User {user}'s page", "看到用户 {user} 的页面"), Text::new("Impersonator", "冒充他人"))
+        }
+        Incident::Error => (Text::new("gets error pages", "看到错误页"), Text::new("Error page", "错误页")),
+    }
+}
+
+fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
+    let rule = match settings.routing {
+        Routing::Cookie => Text::new("sticky", "会话粘滞"),
+        Routing::IpHash => Text::same("ip_hash"),
+        Routing::RoundRobin => Text::new("round robin", "轮询"),
+    };
+    let is_available = |place: &u8| balancer.is_some_and(|balancer| balancer.is_available(*place));
+    let pool = list(&mut settings.places().filter(is_available).map(|place| place + 1));
+    let band = pool.as_ref().map(|pool| {
+        Band::new(BandKind::Value, say!("{rule}: servers {pool}", "{}：服务器 {pool}", rule.zh), rule.clone())
+    });
+    Card::new(Icon::Balancer)
+        .field(Text::new("routing", "路由"), rule)
+        .optional(Text::new("servers", "可用服务器"), pool.map(literal))
+        .band(band)
+}
+
+fn signer(keys: Keys) -> Card {
+    let (signs, (oldest, newest)) = (keys.signs, keys.accepted().into_inner());
+    let accepted = if oldest == newest { literal(newest) } else { literal(format_args!("{oldest}–{newest}")) };
+    let label = say!("signs with key {signs}, accepts {accepted}", "用密钥 {signs} 签名，接受 {accepted}");
+    Card::new(Icon::Server)
+        .field(Text::new("signing key", "签名密钥"), literal(signs))
+        .field(Text::new("accepts", "接受密钥"), accepted)
+        .band(Some(Band::new(BandKind::Value, label, say!("key {signs}", "密钥 {signs}"))))
+}
+
+fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
+    let kept = || server.into_iter().flat_map(Server::sessions);
+    let sessions: Vec<(SessionId, Session)> = kept().map(|(id, kept)| (id, kept.session)).collect();
+    let card = holder(view, Icon::Server, &sessions, settings);
+    if settings.keeping != Keeping::Backup {
+        return card;
+    }
+    let backups = kept().filter(|(_, kept)| matches!(kept.part, Part::Backup { .. }));
+    card.optional(Text::new("as backup", "其中备份"), users(&mut backups.map(|(_, kept)| kept.session.user)))
+}
+
+fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
+    let (store, disk) = view.node::<Store>(node)?;
+    let (keys, now) = (store.map_or(disk.keys(), Store::keys), clock(view, node).wall(view.step.at));
+    let live = || keys.all().filter(|(key, _)| keys.get(key, now).is_some());
+    if settings.keeping == Keeping::Token {
+        let count = live().filter(|(key, _)| key.starts_with(DENIED)).count();
+        let label = say!("revoked tokens: {count}", "已吊销 {count} 个令牌");
+        let band = (count > 0).then(|| Band::new(BandKind::Value, label, Text::new("revoked", "已吊销")));
+        return Some(Card::new(Icon::Cache).field(Text::new("revoked", "已吊销"), literal(count)).band(band));
+    }
+    let sessions: Vec<(SessionId, Session)> = live()
+        .filter_map(|(key, entry)| {
+            Some((SessionId(key.rsplit(':').next()?.parse().ok()?), Session::stored(&entry.value)?))
+        })
+        .collect();
+    let card = holder(view, Icon::Cache, &sessions, settings);
+    if live().count() == sessions.len() {
+        return Some(card);
+    }
+    let band = Band::new(
+        BandKind::Wrong,
+        Text::new("partial session: no user", "会话残缺：没有用户字段"),
+        Text::new("partial", "残缺"),
+    );
+    Some(card.band(Some(band)).alert(Some(Text::new("Corrupt", "会话残缺"))))
+}
+
+/// A server or a Redis that holds these sessions. It is wrong if one of them lacks an item that its user saw confirmed.
+fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: &Settings) -> Card {
+    let lacks = |(id, session): &(SessionId, Session)| {
+        let (browser, _) =
+            view.node::<Browser>(view.nodes().find(|node| settings.user(*node) == Some(session.user))?)?;
+        let (_, told) = browser?.told().filter(|(current, _)| current == id)?;
+        Some(session.contents.lacks(&told))
+    };
+    let missing: u32 = sessions.iter().filter_map(lacks).sum();
+    let count: u32 = sessions.iter().map(|(_, session)| session.contents.count()).sum();
+    let owners = users(&mut sessions.iter().map(|(_, session)| session.user));
+    let (card, label) = (Card::new(icon).optional(SESSIONS, owners.clone()), Text::new("items", "商品数"));
+    let Some(owners) = owners else { return card.optional(label, None) };
+    if missing > 0 {
+        let all = count + missing;
+        let share = say!("{count} of {all}", "{count} / {all}");
+        let band = Band::new(
+            BandKind::Wrong,
+            say!("only {count} of {all} items", "{all} 件商品只剩 {count} 件"),
+            share.clone(),
+        );
+        return card.with(label, FieldValue::Wrong(share)).band(Some(band)).alert(Some(ITEMS_MISSING));
+    }
+    // With several users the count would change at every request.
+    let band = match items(count) {
+        items if settings.users == 1 => {
+            Band::new(BandKind::Value, say!("session: {items}", "会话：{}", items.zh), items)
+        }
+        _ => Band::new(BandKind::Value, say!("session of {owners}", "{} 的会话", owners.zh), owners),
+    };
+    card.field(label, literal(count)).band(Some(band))
+}
