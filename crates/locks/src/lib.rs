@@ -18,5 +18,31 @@ faultline_protocol::family![
 
 #[cfg(test)]
 mod tests {
+    use faultline_check::Verdict;
+    use faultline_components::locking::claim::NO_STALE_WRITE;
+    use faultline_protocol::prelude::*;
+    use faultline_scenario::run::Run;
+
     faultline_testkit::family_helpers!(super::PROTOCOLS);
+
+    #[test]
+    fn the_storage_shows_stale_data_from_the_event_at_which_the_property_is_violated() {
+        for listed in FAMILY.entries() {
+            let run = Run::of(listed.scenario());
+            let violated = run.verdicts.iter().find_map(|judged| match judged.verdict {
+                Verdict::Violated { at, .. } if judged.property.id == NO_STALE_WRITE.id => Some(at),
+                _ => None,
+            });
+            let shown = run.story().bands.iter().find(|span| span.band.kind == BandKind::Wrong);
+            assert_eq!(shown.map(|span| span.event), violated, "{}", listed.entry.id);
+        }
+    }
+
+    #[test]
+    fn a_paused_holder_is_mistaken_from_the_instant_at_which_its_ttl_expires() {
+        let run = run("1/redis-lock-pause");
+        let bands = run.story().bands.iter().filter(|span| span.node == NodeId(0));
+        let bands: Vec<(BandKind, u64)> = bands.map(|span| (span.band.kind, span.from.as_micros())).collect();
+        assert_eq!(bands, [(BandKind::Held, 2_000), (BandKind::FalseBelief, 30_001_000)]);
+    }
 }

@@ -62,7 +62,7 @@ pub fn cards<R: Recipe>(
 }
 
 /// "token 2"
-pub fn token(token: u64) -> Text {
+pub(super) fn token(token: u64) -> Text {
     literal(format_args!("token {token}"))
 }
 
@@ -157,7 +157,7 @@ fn is_stale(moment: &Moment, node: NodeId, history: &History) -> bool {
 }
 
 /// Whether the client that took a lock is running but no longer knows about it.
-pub fn is_orphaned<R: Recipe>(view: &View, hold: Hold) -> bool {
+fn is_orphaned<R: Recipe>(view: &View, hold: Hold) -> bool {
     let client = view.node::<Client<R>>(hold.client).and_then(|(client, _)| client);
     client.is_some_and(|client| client.hold() != hold || matches!(client.stage(), Stage::Thinking | Stage::Done))
 }
@@ -172,25 +172,33 @@ pub fn lock_band(owner: Text, remark: Option<Text>) -> Band {
 }
 
 /// A cache server that stores the lock as a key with a TTL of the given length.
-pub fn key_server<R: Recipe>(moment: &Moment, grant: Option<Grant>, remark: Option<Text>, length: Span) -> Card {
+pub fn key_server<R: Recipe>(
+    moment: &Moment,
+    node: NodeId,
+    grant: Option<Grant>,
+    remark: Option<Text>,
+    length: Span,
+) -> Card {
     let view = &moment.view();
+    let is_up = |node: NodeId| moment.after.get(node.index()).is_some_and(|node| node.face().is_some());
     let (card, key, ttl) = (Card::new(Icon::Cache), Text::same("lock"), Text::same("TTL"));
     let Some(Grant { hold, ends }) = grant else {
-        return card.field(key, Text::new("free", "空闲")).lease(ttl, None);
+        return card.optional(key, is_up(node).then_some(Text::new("free", "空闲"))).lease(ttl, None);
     };
     let is_orphaned = is_orphaned::<R>(view, hold);
     let owner = moment.display_name(hold.client);
-    let remark = is_orphaned.then_some(Text::new("orphaned", "无人释放")).or(remark);
     let card = card.field(key, owner.clone());
     let Some(ends) = ends else {
-        let is_abandoned = is_orphaned || matches!(view.node::<Client<R>>(hold.client), Some((None, _)));
         return card
             .field(ttl, Text::new("none", "未设置"))
             .band(Some(lock_band(owner, Some(Text::new("no TTL", "无 TTL")))))
-            .alert(is_abandoned.then_some(Text::new("Stuck lock", "死锁")));
+            .alert((is_orphaned || !is_up(hold.client)).then_some(Text::new("Stuck lock", "死锁")));
     };
+    // The owner is known from the previous band, so a short one keeps the remark.
+    let remark = is_orphaned.then_some(Text::new("orphaned", "无人释放")).or(remark);
+    let band = Band { short: remark.clone().unwrap_or_else(|| owner.clone()), ..lock_band(owner, remark) };
     let expiry = Expiry { at: ends, label: Some(Text::new("TTL expires", "锁过期")), then: None };
     card.lease(ttl, Some(Lease { ends, length: length.max(ends.since(view.step.at)) }))
-        .band(Some(lock_band(owner, remark)))
+        .band(Some(band))
         .expiry((ends > view.step.at).then_some(expiry))
 }

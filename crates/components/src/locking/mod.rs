@@ -187,7 +187,7 @@ pub mod claim {
         "任何时刻，最多只有一个客户端认为自己持有锁",
     )
     .so_far("One holder at a time so far", "目前同一时刻最多一人持锁")
-    .broken("Two at once think they hold the lock", "两个客户端都以为自己持锁")
+    .broken("Two lock holders", "两个客户端都以为自己持锁")
     .held("One holder at a time", "同一时刻最多一人持锁")
     .source("Redis documentation, Distributed locks: mutual exclusion");
     pub const NO_STALE_WRITE: Claim = always(
@@ -202,7 +202,7 @@ pub mod claim {
     pub const OWNER_RELEASES: Claim =
         always("only-the-owner-releases", "Nobody but its owner releases the lock", "锁只会被持有者本人释放")
             .so_far("Each released only its own lock so far", "目前锁都由持有者自己释放")
-            .broken("Another's lock was released", "别人的锁被释放了")
+            .broken("Another client's lock was released", "别人的锁被释放了")
             .held("Each released only its own lock", "锁都由持有者自己释放")
             .source("Redis documentation, Distributed locks: only the owner's token releases");
     pub const SERVED: Claim = eventually(

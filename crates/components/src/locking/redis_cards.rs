@@ -36,7 +36,7 @@ pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Sp
         Value::Text(_) => None,
     });
     let remark = reentries.map(|count| say!("count {count}", "计数 {count}"));
-    let mut card = key_server::<R>(moment, grant(view, node, keys), remark, lease);
+    let mut card = key_server::<R>(moment, node, grant(view, node, keys), remark, lease);
     if persistence != Persistence::None {
         let durable = grant(view, node, disk.keys()).map(|grant| moment.display_name(grant.hold.client));
         card = card.optional(Text::new("on disk", "已落盘"), durable);

@@ -16,7 +16,7 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let grants: Vec<Grant> = servers(view).filter_map(grant).collect();
     let cards = cards::cards::<Adding>(moment, Some(&grants), settings.fencing, &|node| {
         let grant = servers(view).find(|(server, _)| *server == node).and_then(grant);
-        cards::key_server::<Adding>(moment, grant, None, settings.lease)
+        cards::key_server::<Adding>(moment, node, grant, None, settings.lease)
     });
     let with_server = |(card, node): (Card, NodeId)| {
         if node.0 >= settings.clients || settings.servers == 1 {

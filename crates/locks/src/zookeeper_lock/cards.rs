@@ -61,9 +61,11 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let (Some((hold, session)), Some(holder)) = (head, holder) else { return card };
 
     // The owner keeps the session alive but will never delete the znode. A follower may merely lag behind.
-    let is_orphaned = in_charge(view).is_some_and(|(leader, _)| leader == node)
-        && ZooKeeperLock::client(view, hold.client)
-            .is_some_and(|client| client.hold() != hold && client.recipe().library().session() == Some(session));
+    let is_leader = in_charge(view).is_some_and(|(leader, _)| leader == node);
+    let owner = ZooKeeperLock::client(view, hold.client)
+        .filter(|client| is_leader && client.hold() != hold && client.recipe().library().session() == Some(session));
+    let (is_orphaned, blocks_owner) =
+        (owner.is_some(), owner.is_some_and(|client| client.displayed_stage() == Stage::Waiting));
     let remark = match queue.len() - 1 {
         _ if is_orphaned => Some(Text::new("orphaned", "无人释放")),
         0 => None,
@@ -77,5 +79,5 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
             at, label: Some(say!("{name}'s session expires", "{} 会话过期", name.zh)), then: Some(band.clone())
         }
     });
-    card.band(Some(band)).expiry(expiry).alert(is_orphaned.then_some(Text::new("Orphan znode", "孤儿节点")))
+    card.band(Some(band)).expiry(expiry).alert(blocks_owner.then_some(Text::new("Orphan znode", "孤儿节点")))
 }

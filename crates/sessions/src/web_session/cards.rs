@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
 const SESSIONS: Text = Text::new("sessions", "会话");
-const ITEMS_MISSING: Text = Text::new("Items lost", "商品丢失");
+const ITEMS_MISSING: Text = Text::new("Incomplete", "缺少商品");
 
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let view = &moment.view();
@@ -190,13 +190,10 @@ fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: 
     let (card, label) = (Card::new(icon).optional(SESSIONS, owners.clone()), Text::new("items", "商品数"));
     let Some(owners) = owners else { return card.optional(label, None) };
     if missing > 0 {
-        let all = count + missing;
+        let (all, lacking) = (count + missing, items(missing));
         let share = say!("{count} of {all}", "{count} / {all}");
-        let band = Band::new(
-            BandKind::Wrong,
-            say!("only {count} of {all} items", "{all} 件商品只剩 {count} 件"),
-            share.clone(),
-        );
+        let band =
+            Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话少了 {}", lacking.zh), share.clone());
         return card.with(label, FieldValue::Wrong(share)).band(Some(band)).alert(Some(ITEMS_MISSING));
     }
     // With several users the count would change at every request.

@@ -319,7 +319,6 @@ impl Role for Server {
                 Face { word: Text::new("Joining", "加入中"), mood: Mood::Waiting }
             }
             (true, false) => Face { word: Text::new("Out of pool", "未加入"), mood: Mood::Idle },
-            (true, true) if !self.sessions.is_empty() => Face { word: Text::new("Up", "正常"), mood: Mood::Holding },
             (true, true) => Face { word: Text::new("Up", "正常"), mood: Mood::Idle },
         }
     }
