@@ -43,11 +43,15 @@ pub fn cards<R: Recipe>(
                 None => Some(Grant { hold: client.hold(), ends: None }),
             };
             let believes = |at| client.belief(clock(view, node).monotonic(at)).is_some();
-            let card = match client.displayed_stage() {
+            let mut card = match client.displayed_stage() {
                 Stage::Holding(holding) => holder(holding, grant, view.step.at, &believes),
                 stage => contender(stage),
             };
-            card.alert(client.is_hung().then_some(Text::new("Work hangs", "业务卡死")))
+            if let Some(band) = card.band.as_mut().filter(|band| band.kind == BandKind::Held && client.is_hung()) {
+                band.label = Text::new("hangs while holding the lock", "业务卡死，仍持有锁");
+                band.short = Text::new("hangs", "卡死");
+            }
+            card
         } else if let Some((resource, disk)) = view.node::<Resource<R>>(node) {
             let (token_max, history) = Resource::state(resource, disk);
             storage(moment, node, &history, has_fencing.then_some(token_max))

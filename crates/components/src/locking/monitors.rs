@@ -221,13 +221,10 @@ pub fn one_woken<P: Probe>() -> Box<dyn Monitor> {
         let Some(woken) = P::woken(view).filter(counts) else { return Judgement::Unchanged };
         let is_new = waking.woken.insert(woken.waiter);
         match waking.woken.len() {
-            2.. if is_new && P::PROMISES_ONE_WOKEN => {
-                let count = waking.woken.len();
-                Judgement::Broken(say!(
-                    "One release has woken {count} waiters, but only one can get the lock",
-                    "一次释放唤醒了 {count} 个等待者，而只有一个能拿到锁（羊群效应）"
-                ))
-            }
+            2.. if is_new && P::PROMISES_ONE_WOKEN => Judgement::Broken(Text::new(
+                "Several waiters wake up, but only one can get the lock (herd effect)",
+                "一次释放唤醒了多个等待者，而只有一个能拿到锁（羊群效应）",
+            )),
             2.. if is_new => Judgement::Met,
             _ => Judgement::Unchanged,
         }

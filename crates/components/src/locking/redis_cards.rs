@@ -41,8 +41,9 @@ pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Sp
         let durable = grant(view, node, disk.keys()).map(|grant| moment.display_name(grant.hold.client));
         card = card.optional(Text::new("on disk", "已落盘"), durable);
     }
-    if server.is_some_and(Server::is_full) {
-        card.alert = Some(Text::new("Memory full", "内存已满"));
+    if server.is_some_and(Server::is_full) && card.band.is_none() {
+        let label = Text::new("memory full: refuses locks", "内存已满，拒绝加锁");
+        card.band = Some(Band::new(BandKind::Waiting, label, Text::same("OOM")));
     }
     card
 }

@@ -65,13 +65,15 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
         }
         (Holds::Identifier(_), None) => Text::new("session ID", "会话 ID"),
     });
-    let mut card = Card::new(Icon::Client)
+    let mut card = Card::new(Icon::Client);
+    if settings.routing == Routing::IpHash {
+        card = card
+            .optional(Text::same("IP"), browser.map(|browser| literal(std::net::Ipv4Addr::from(browser.address()))));
+    }
+    let card = card
         .optional(Text::new("added", "已放入"), told.map(|told| items(told.count())))
         .optional(Text::new("cookie", "Cookie"), content);
     let Some(browser) = browser else { return card };
-    if settings.routing == Routing::IpHash {
-        card = card.field(Text::same("IP"), literal(std::net::Ipv4Addr::from(browser.address())));
-    }
     if let Some(incident) = browser.incident() {
         let (label, alert) = describe(incident);
         return card.band(Some(Band::new(BandKind::Wrong, label, alert.clone()))).alert(Some(alert));
