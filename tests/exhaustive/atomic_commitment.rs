@@ -339,7 +339,10 @@ fn the_command_line_checks() {
     assert_eq!(report["properties"][0]["verdict"], "holds");
     let (code, out, _) = called(&["check", "1/3pc?participants=2", "--faults=crash=1", "--property=agreement"]);
     assert_eq!(code, UNEXPECTED);
-    assert!(out.contains("faults      crash=1") && out.contains("p1 has committed t1 and p2 has aborted it"), "{out}");
+    assert!(
+        out.contains("faults      crash=1") && out.contains("Stock committed order 1, but Payments aborted it"),
+        "{out}"
+    );
     let (code, out, _) = called(&["check", "2pc", "--partial-order"]);
     assert_eq!(code, FINE);
     assert!(out.contains("leave each other alone") && !out.contains("eventually"), "{out}");

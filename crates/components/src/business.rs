@@ -66,6 +66,8 @@ enum Effect {
 /// One database of the shop, in words.
 struct Kind {
     name: Text,
+    /// What its rows hold.
+    column: Text,
     unit: Text,
     effect: Effect,
     /// Why it refuses, when it does.
@@ -75,48 +77,56 @@ struct Kind {
 static KINDS: [Kind; DATABASES_MAX as usize] = [
     Kind {
         name: Text::new("Stock", "库存"),
+        column: Text::new("stock", "库存"),
         unit: Text::new("units", "件"),
         effect: Effect::TakesUnits,
         refusal: Text::new("the shelf is empty", "库存不足"),
     },
     Kind {
-        name: Text::new("Till", "收款"),
+        name: Text::new("Payments", "收款"),
+        column: Text::new("balance", "余额"),
         unit: Text::new("yuan", "元"),
         effect: Effect::ReceivesPrice,
         refusal: Text::new("the card is over its limit", "银行卡超出限额"),
     },
     Kind {
-        name: Text::new("Order book", "订单"),
+        name: Text::new("Orders", "订单"),
+        column: Text::new("orders", "订单数"),
         unit: Text::new("orders", "单"),
         effect: Effect::AddsOne,
         refusal: Text::new("the order book is closed", "订单库已停止接单"),
     },
     Kind {
         name: Text::new("Coupons", "优惠券"),
+        column: Text::new("coupons", "优惠券"),
         unit: Text::new("coupons", "张"),
         effect: Effect::TakesOne,
         refusal: Text::new("no coupon is left", "优惠券已用完"),
     },
     Kind {
         name: Text::new("Points", "积分"),
+        column: Text::new("points", "积分"),
         unit: Text::new("points", "分"),
         effect: Effect::AddsPoints,
         refusal: Text::new("the points account is frozen", "积分账户已冻结"),
     },
     Kind {
         name: Text::new("Shipping", "配送"),
+        column: Text::new("parcels", "包裹数"),
         unit: Text::new("parcels", "件包裹"),
         effect: Effect::AddsOne,
         refusal: Text::new("no van has room left", "运力已满"),
     },
     Kind {
         name: Text::new("Invoices", "发票"),
+        column: Text::new("invoices", "发票数"),
         unit: Text::new("invoices", "张"),
         effect: Effect::AddsOne,
         refusal: Text::new("the invoice quota is used up", "发票额度已用完"),
     },
     Kind {
         name: Text::new("Gift boxes", "礼盒"),
+        column: Text::new("boxes", "礼盒"),
         unit: Text::new("boxes", "个"),
         effect: Effect::TakesOne,
         refusal: Text::new("no gift box is left", "礼盒已用完"),
@@ -163,6 +173,22 @@ impl Business {
     /// What the numbers of the database of that number count: "units", "yuan".
     pub fn unit(number: u8) -> &'static Text {
         &Self::kind(number).unit
+    }
+
+    /// What the rows of the database of that number hold: "stock", "balance".
+    pub fn column(number: u8) -> &'static Text {
+        &Self::kind(number).column
+    }
+
+    /// Whether the database of that number counts money.
+    pub fn is_money(number: u8) -> bool {
+        Self::kind(number).effect == Effect::ReceivesPrice
+    }
+
+    /// A value in the database of that number: "19", "¥30".
+    pub fn amount(number: u8, value: i64) -> String {
+        let (sign, currency) = (if value < 0 { "-" } else { "" }, if Self::is_money(number) { "¥" } else { "" });
+        format!("{sign}{currency}{}", value.unsigned_abs())
     }
 
     /// Why the database of that number refuses, when it does.

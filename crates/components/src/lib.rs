@@ -22,6 +22,7 @@ pub mod load;
 pub mod locking;
 pub mod memcached;
 pub mod messaging;
+pub mod order_cards;
 pub mod orders;
 pub mod partition;
 pub mod ranges;

@@ -19,6 +19,17 @@ pub struct Orders<T> {
     pub waiting: SortedMap<Transaction, T>,
     /// The client has come back from a crash and knows nothing of its orders.
     lost_its_memory: bool,
+    /// For its card only.
+    #[serde(skip)]
+    tally: Tally,
+}
+
+/// How many of a client's orders have which result.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Tally {
+    pub committed: u32,
+    pub aborted: u32,
+    pub pending: u32,
 }
 
 impl<T> Orders<T> {
@@ -26,7 +37,7 @@ impl<T> Orders<T> {
     /// their numbers are taken.
     pub fn known_at(now: LocalTime, business: Business, at_once: u32) -> Orders<T> {
         let lost_its_memory = now > LocalTime::default();
-        Orders { business, at_once, next: 1, waiting: SortedMap::new(), lost_its_memory }
+        Orders { business, at_once, next: 1, waiting: SortedMap::new(), lost_its_memory, tally: Tally::default() }
     }
 
     /// The next order, if it is time to place one; `remembered` is what is kept of it until it is answered.
@@ -46,6 +57,21 @@ impl<T> Orders<T> {
         Some((transaction, order))
     }
 
+    /// Records an order's result. Says whether the client was still waiting for it.
+    pub fn answer(&mut self, transaction: Transaction, outcome: Outcome) -> bool {
+        let was_waiting = self.waiting.remove(&transaction).is_some();
+        match outcome {
+            Outcome::Commit => self.tally.committed += u32::from(was_waiting),
+            Outcome::Abort => self.tally.aborted += u32::from(was_waiting),
+        }
+        was_waiting
+    }
+
+    /// None after a crash.
+    pub fn tally(&self) -> Option<Tally> {
+        (!self.lost_its_memory).then(|| Tally { pending: self.waiting.len() as u32, ..self.tally })
+    }
+
     /// The client has the answers to every order below this one.
     pub fn answered_below(&self) -> Transaction {
         self.waiting.first().map_or(Transaction(self.next), |(first, _)| *first)
@@ -59,8 +85,8 @@ impl<T> Orders<T> {
 
     pub fn face(&self) -> Face {
         match self.unanswered() {
-            None => Face { word: Text::new("lost memory", "状态丢失"), mood: Mood::Idle },
-            Some(None) => Face { word: Text::new("answered", "已答复"), mood: Mood::Idle },
+            None => Face { word: Text::new("restarted", "已重启"), mood: Mood::Idle },
+            Some(None) => Face { word: Text::new("done", "完成"), mood: Mood::Idle },
             Some(Some(_)) => Face { word: Text::new("waiting", "等待中"), mood: Mood::Waiting },
         }
     }

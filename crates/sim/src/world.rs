@@ -275,6 +275,11 @@ impl World {
         &self.network
     }
 
+    /// The messages that have been sent and have neither arrived nor been lost.
+    pub fn in_flight(&self) -> impl Iterator<Item = &MessageName> {
+        self.flights.values().map(|flight| &flight.name)
+    }
+
     /// Everything that can happen next, in the order in which a timed run would do it.
     pub fn enabled(&self) -> Vec<Action> {
         let performs = (0..self.slots.len() as u8).map(NodeId).filter(|node| self.can_perform(*node));

@@ -6,6 +6,7 @@
 //!
 //! A protocol implements [`Probe`] and calls [`properties`].
 
+pub mod cards;
 pub mod monitors;
 mod observer;
 pub mod parameters;
@@ -47,14 +48,22 @@ where
     Participant: Role<Setup = (Client::Setup, u8)>,
 {
     let fsync = Distribution::Fixed(fsync);
-    let client = node::<Client>(NAMES[0], Text::new("Client", "客户端"), Position::Initiator, fsync, setup);
-    let title = Text::new("Coordinator", "协调者");
-    let coordinator = node::<Coordinator>(NAMES[1], title, Position::Decider, fsync, setup);
+    let client = node::<Client>(NAMES[0], title(CLIENT), Position::Initiator, fsync, setup);
+    let coordinator = node::<Coordinator>(NAMES[1], title(COORDINATOR), Position::Decider, fsync, setup);
     let participants = (1..=databases).map(|number| {
-        let (name, title) = (name(participant(number)), Business::title(number, "库"));
+        let (name, title) = (name(participant(number)), title(participant(number)));
         node::<Participant>(name, title, Position::Service(number), fsync, &(setup.clone(), number))
     });
     [client, coordinator].into_iter().chain(participants).collect()
+}
+
+/// The node's display name.
+pub fn title(node: NodeId) -> Text {
+    match participant_number(node) {
+        Some(number) => Business::title(number, "库"),
+        None if node == COORDINATOR => Text::new("Coordinator", "协调者"),
+        None => Text::new("Client", "客户端"),
+    }
 }
 
 /// The node's name.

@@ -1,7 +1,7 @@
 //! The monitors behind the properties: each a small memory and one function from what happened to a judgement.
 
 use super::observer::{Happening, Observer, What};
-use super::{COORDINATOR, Probe, name};
+use super::{COORDINATOR, Probe, title};
 use crate::business::Business;
 use crate::database::{Database, Standing, Transaction};
 use faultline_protocol::prelude::*;
@@ -86,16 +86,20 @@ impl<P: Probe> Watch<P> for Agreement {
 }
 
 fn disagreement(happening: &Happening, committed: NodeId, aborted: NodeId) -> Text {
-    let (transaction, here) = (happening.transaction, name(happening.node));
-    let (committed, aborted) = (name(committed), name(aborted));
+    let (transaction, here) = (happening.transaction, title(happening.node));
+    let (committed, aborted) = (title(committed), title(aborted));
     match happening.what {
         What::LostItsPromise => say!(
-            "{committed} committed {transaction}, but {here} lost its promise and has rolled it back",
-            "{committed} 已提交 {transaction}，而 {here} 丢了投票记录，已把它回滚"
+            "{committed} committed order {transaction:#}, but {here} lost its prepare record and rolled back",
+            "{}已提交订单 {transaction:#}，{}却丢了 prepare 记录，已经回滚",
+            committed.zh,
+            here.zh
         ),
         _ => say!(
-            "{committed} has committed {transaction} and {aborted} has aborted it",
-            "{committed} 提交了 {transaction}，{aborted} 却中止了它"
+            "{committed} committed order {transaction:#}, but {aborted} aborted it",
+            "{}提交了订单 {transaction:#}，{}却回滚了它",
+            committed.zh,
+            aborted.zh
         ),
     }
 }
@@ -113,10 +117,12 @@ impl<P: Probe> Watch<P> for AllVotedYes {
                     let voted = self.0.get(transaction).copied().unwrap_or_default();
                     let silent = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
                     if let Some(silent) = silent {
-                        let (here, silent) = (name(*node), name(silent));
+                        let (here, silent) = (title(*node), title(silent));
                         return Judgement::Broken(say!(
-                            "{here} commits {transaction} although {silent} never voted yes",
-                            "{silent} 从未投赞成票，{here} 却提交了 {transaction}"
+                            "{here} commits order {transaction:#}, although {silent} never voted yes",
+                            "{}从未投赞成票，{}却提交了订单 {transaction:#}",
+                            silent.zh,
+                            here.zh
                         ));
                     }
                 }
@@ -153,10 +159,11 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                     let promised = self.promised.get(transaction).is_some_and(|nodes| nodes.has(*node));
                     let may_refuse = P::site(view, *node).is_some() && !promised;
                     if !may_refuse && !self.reasons.contains(transaction) {
-                        let here = name(*node);
+                        let here = title(*node);
                         return Judgement::Broken(say!(
-                            "{here} aborts {transaction}, though nobody voted no and nothing failed",
-                            "没有人投反对票，也没有任何故障，{here} 却中止了 {transaction}"
+                            "{here} aborts order {transaction:#}, although nobody voted no and nothing failed",
+                            "没有反对票，也没有任何故障，{}却回滚了订单 {transaction:#}",
+                            here.zh
                         ));
                     }
                 }
@@ -174,18 +181,20 @@ impl<P: Probe> Watch<P> for Irrevocable {
     fn judge(&mut self, _view: &View, happenings: &[Happening]) -> Judgement {
         for happening in happenings {
             let Happening { node, transaction, what } = *happening;
-            let here = name(node);
+            let here = title(node);
             let decisions = self.0.entry(transaction).or_default();
             if what == What::Reopened {
                 return Judgement::Broken(say!(
-                    "{here} opens {transaction} again, which it had already decided",
-                    "{here} 已经决定过 {transaction}，却又重新打开它"
+                    "{here} reopens order {transaction:#}, which it had already decided",
+                    "{}已经决定过订单 {transaction:#}，却又重新打开它",
+                    here.zh
                 ));
             }
             if decisions.note(happening) && decisions.committed.has(node) && decisions.aborted.has(node) {
                 return Judgement::Broken(say!(
-                    "{here} has both committed and aborted {transaction}",
-                    "{here} 对 {transaction} 既提交过又中止过"
+                    "{here} has both committed and aborted order {transaction:#}",
+                    "{}对订单 {transaction:#} 既提交过又回滚过",
+                    here.zh
                 ));
             }
         }
@@ -219,19 +228,21 @@ impl<P: Probe> Watch<P> for Locks {
 
 /// What is wrong with the locks of a transaction, if anything is.
 fn wrong_lock(database: &Database, transaction: Transaction, node: NodeId) -> Option<Text> {
-    let here = name(node);
+    let here = title(node);
     if let Some(row) = database.stray_lock(transaction) {
         let row = row + 1;
         return Some(say!(
-            "{here} still holds row #{row} for {transaction}, which is decided",
-            "{transaction} 已有决定，{here} 仍为它锁着第 {row} 行"
+            "{here} still locks row {row} for order {transaction:#}, which is decided",
+            "订单 {transaction:#} 已有决定，{}仍锁着第 {row} 行",
+            here.zh
         ));
     }
     let undecided = matches!(database.standing(transaction)?, Standing::Prepared | Standing::Deciding(_));
     (undecided && !database.holds_all_it_wrote(transaction)).then(|| {
         say!(
-            "{here} has let go of rows that {transaction} wrote, before {transaction} is decided",
-            "{transaction} 还没有决定，{here} 就放开了它写过的行"
+            "{here} released its locks before order {transaction:#} was decided",
+            "订单 {transaction:#} 还没有决定，{}就释放了行锁",
+            here.zh
         )
     })
 }
@@ -253,10 +264,12 @@ impl<P: Probe> Watch<P> for Forgetting {
         };
         match view.nodes().find(undecided) {
             Some(node) if committed => {
-                let (here, there) = (name(view.step.node), name(node));
+                let (here, there) = (title(view.step.node), title(node));
                 Judgement::Broken(say!(
-                    "{here} forgets {transaction}, yet {there} has never carried it out",
-                    "{here} 忘掉了 {transaction}，而 {there} 从未执行过它"
+                    "{here} forgets order {transaction:#}, although {there} has not committed it",
+                    "{}还没有提交订单 {transaction:#}，{}就忘掉了它",
+                    there.zh,
+                    here.zh
                 ))
             }
             _ => Judgement::Unchanged,
@@ -287,19 +300,22 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
             return Judgement::Unchanged;
         }
         let Some((node, transaction)) = self.doubts.first() else { return Judgement::Met };
-        let (here, others) = (name(*node), self.doubts.len() - 1);
+        let (here, others) = (title(*node), self.doubts.len() - 1);
         Judgement::Pending(match others {
             0 => say!(
-                "{here} has promised {transaction} and may not decide it alone",
-                "{here} 对 {transaction} 投过赞成票，不能自行决定"
+                "{here} voted yes on order {transaction:#} and cannot decide alone",
+                "{}对订单 {transaction:#} 投过赞成票，不能自行决定",
+                here.zh
             ),
             1 => say!(
-                "{here} and one more have promised {transaction} and may not decide it alone",
-                "{here} 与另外一个数据库对 {transaction} 投过赞成票，不能自行决定"
+                "{here} and one other database voted yes on order {transaction:#} and cannot decide alone",
+                "{}与另外一个数据库对订单 {transaction:#} 投过赞成票，不能自行决定",
+                here.zh
             ),
             _ => say!(
-                "{here} and {others} more have promised {transaction} and may not decide it alone",
-                "{here} 与另外 {others} 个数据库对 {transaction} 投过赞成票，不能自行决定"
+                "{here} and {others} other databases voted yes on order {transaction:#} and cannot decide alone",
+                "{}与另外 {others} 个数据库对订单 {transaction:#} 投过赞成票，不能自行决定",
+                here.zh
             ),
         })
     }
@@ -313,8 +329,8 @@ impl<P: Probe> Watch<P> for Answered {
     fn judge(&mut self, view: &View, _happenings: &[Happening]) -> Judgement {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return Judgement::Unchanged };
-        self.0.judge(waiting, |order| {
-            say!("the client does not know what became of {order}", "客户端不知道 {order} 结果如何")
+        self.0.judge(waiting, |transaction| {
+            say!("the client has no result for order {transaction:#}", "客户端不知道订单 {transaction:#} 的结果")
         })
     }
 }

@@ -210,9 +210,9 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
         let halves = self.log.halves().next().is_some();
         let waiting = self.log.waiting().next().is_some();
         match (halves, waiting) {
-            (true, _) => Face { word: Text::new("has halves", "有半消息"), mood: Mood::Waiting },
-            (false, true) => Face { word: Text::new("delivers", "投递中"), mood: Mood::Busy },
-            (false, false) => Face { word: Text::new("empty", "空闲"), mood: Mood::Idle },
+            (true, _) => Face { word: Text::new("half pending", "有半消息"), mood: Mood::Waiting },
+            (false, true) => Face { word: Text::new("delivering", "投递中"), mood: Mood::Busy },
+            (false, false) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
         }
     }
 }

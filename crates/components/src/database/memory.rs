@@ -130,9 +130,13 @@ impl Database {
 
     /// What was decided here for the highest-numbered transaction that is not forgotten.
     pub fn last_outcome(&self, stored: &Stored) -> Option<Outcome> {
+        self.last_decided(stored).map(|(_, outcome)| outcome)
+    }
+
+    /// The highest-numbered transaction that is decided here and not forgotten.
+    pub fn last_decided(&self, stored: &Stored) -> Option<(Transaction, Outcome)> {
         let aborted = self.aborted.last().map(|transaction| (*transaction, Outcome::Abort));
-        let durable = stored.decided.last().map(|(transaction, outcome)| (*transaction, *outcome));
-        aborted.max(durable).map(|(_, outcome)| outcome)
+        aborted.max(stored.outcomes().next_back())
     }
 
     /// Whether the transaction has promised durably and is not decided.

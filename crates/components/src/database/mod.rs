@@ -40,9 +40,10 @@ impl About for Transaction {
 }
 
 impl fmt::Display for Transaction {
-    /// As sentences and labels have it: `t1`.
+    /// `t1`; with `{:#}` the number alone, for a sentence that says "order 1".
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "t{}", self.0)
+        let prefix = if formatter.alternate() { "" } else { "t" };
+        write!(formatter, "{prefix}{}", self.0)
     }
 }
 

@@ -56,6 +56,11 @@ impl Stored {
         self.decided.get(&transaction).copied()
     }
 
+    /// The durable outcomes that are not forgotten, oldest first.
+    pub fn outcomes(&self) -> impl DoubleEndedIterator<Item = (Transaction, Outcome)> + '_ {
+        self.decided.iter().map(|(transaction, outcome)| (*transaction, *outcome))
+    }
+
     /// Whether the transaction is over everywhere and no longer remembered.
     pub fn has_forgotten(&self, transaction: Transaction) -> bool {
         transaction < self.ended_below

@@ -120,6 +120,18 @@ impl About for Posting {
     }
 }
 
+/// A local transaction that correct guards would have prevented.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Anomaly {
+    Repeated(Operation),
+    /// It took effect after it had been undone.
+    Late(Operation),
+    /// It undid something that had never taken effect.
+    UndoneWithoutEffect,
+    LostUpdate,
+    BelowZero,
+}
+
 /// How many postings are kept for whoever watches: more than ever become durable at once.
 const RECENT_MAX: usize = 128;
 
@@ -134,6 +146,9 @@ pub struct Books {
     posted: u32,
     #[serde(skip)]
     recent: VecDeque<Posting>,
+    /// The latest anomaly, for the card only.
+    #[serde(skip)]
+    anomaly: Option<Anomaly>,
 }
 
 impl Books {
@@ -171,11 +186,44 @@ impl Books {
             let was = self.rows.insert(change.row, after).unwrap_or(before);
             self.net_change += after.there() - was.there();
         }
+        self.anomaly = self.anomaly_of(posting).or(self.anomaly);
         self.posted = self.posted.wrapping_add(1);
         if self.recent.len() == RECENT_MAX {
             self.recent.pop_front();
         }
         self.recent.push_back(*posting);
+    }
+
+    /// What is wrong with the next local transaction, as far as the recent ones show.
+    fn anomaly_of(&self, posting: &Posting) -> Option<Anomaly> {
+        let (Written { change, before, after }, operation) = (posting.written?, posting.operation);
+        let (mut is_repeated, mut is_undone, mut has_begun) = (false, false, false);
+        for earlier in self.recent.iter().filter(|earlier| earlier.transaction == posting.transaction) {
+            is_repeated |= earlier.written.is_some() && earlier.operation == operation;
+            is_undone |= earlier.operation.undoes();
+            has_begun |= earlier.written.is_some() && earlier.operation.begins();
+        }
+        if is_repeated {
+            Some(Anomaly::Repeated(operation))
+        } else if is_undone && operation.begins() {
+            Some(Anomaly::Late(operation))
+        } else if !has_begun && operation.undoes() && self.recent.len() < RECENT_MAX {
+            Some(Anomaly::UndoneWithoutEffect)
+        } else if after != before.after(operation, change.by) {
+            Some(Anomaly::LostUpdate)
+        } else {
+            (after.lowest() < 0).then_some(Anomaly::BelowZero)
+        }
+    }
+
+    /// The latest anomaly among the local transactions.
+    pub fn anomaly(&self) -> Option<Anomaly> {
+        self.anomaly
+    }
+
+    /// The last local transaction.
+    pub fn last(&self) -> Option<Posting> {
+        self.recent.back().copied()
     }
 
     /// Somebody who is no order uses up what is available in a row. For whether goods and money agree it is still there:
@@ -245,6 +293,24 @@ mod tests {
             let (before, compensated) = carry_out(number, &[Operation::Action, Operation::Compensate]);
             assert_eq!(before, compensated);
         }
+    }
+
+    #[test]
+    fn anomalies_are_recognised() {
+        use Operation::{Cancel, Confirm, Try};
+        let anomaly = |operations: &[Operation]| {
+            let (schema, mut books) = (SHOP.schema(1), Books::default());
+            for operation in operations {
+                books.read(&books.posting(&schema, Transaction(1), *operation, Change { row: 0, by: -1 }));
+            }
+            books.anomaly()
+        };
+        assert_eq!(anomaly(&[Try, Confirm]), None);
+        assert_eq!(anomaly(&[Try, Cancel]), None);
+        assert_eq!(anomaly(&[Try, Confirm, Confirm]), Some(Anomaly::Repeated(Confirm)));
+        assert_eq!(anomaly(&[Cancel]), Some(Anomaly::UndoneWithoutEffect));
+        assert_eq!(anomaly(&[Cancel, Try]), Some(Anomaly::Late(Try)));
+        assert_eq!(anomaly(&[Confirm]), Some(Anomaly::BelowZero));
     }
 
     #[test]

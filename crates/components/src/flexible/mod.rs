@@ -12,6 +12,7 @@
 
 pub mod barrier;
 pub mod books;
+pub mod cards;
 pub mod fence;
 mod ledger;
 mod monitors;
@@ -21,6 +22,7 @@ pub use books::{Books, Levels, Operation, Posting, Written};
 pub use ledger::{Account, Elsewhere, barrier_journal, panel};
 pub use monitors::Reader;
 
+use super::business::Business;
 use super::database::{Schema, Transaction};
 use faultline_protocol::prelude::*;
 use monitors::*;
@@ -29,11 +31,19 @@ use monitors::*;
 pub trait Probe: 'static {
     /// The durable books of a node that keeps some; its first two such nodes are the shelf and the till.
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books>;
-    /// What a node is called, for sentences.
-    fn name(view: &View, node: NodeId) -> &'static str;
+    #[deprecated(note = "sentences name a service with `service_name`")]
+    fn name(_view: &View, _node: NodeId) -> &'static str {
+        "?"
+    }
     /// For whoever places the orders, as far as it runs and remembers them: its first order without an answer, if there is
     /// one; none for other nodes.
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>>;
+}
+
+/// What sentences call a node that keeps books: "Stock", "Payments".
+pub fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
+    let number = view.nodes().filter(|other| *other <= node && P::books(view, *other).is_some()).count();
+    Business::name(number as u8)
 }
 
 /// The identifiers of the properties, as links and catalogue entries name them.

@@ -1,8 +1,8 @@
 //! The monitors behind the properties: each looks at the local transactions that became durable, and remembers a little.
 
-use super::Probe;
 use super::books::{Levels, Operation, Posting, Written};
 use super::ledger::imbalance_yuan;
+use super::{Probe, service_name};
 use crate::database::{RowNumber, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -87,21 +87,28 @@ impl Order {
         let clean = services().find(|node| self.at(*node) == Standing::CLEAN);
         match (odd, done, clean) {
             (Some(node), ..) if self.at(node).reserved > 0 => {
-                let here = P::name(view, node);
-                say!("{here} has set aside what {transaction} needs", "{here} 还为 {transaction} 预留着资源")
+                let here = service_name::<P>(view, node);
+                say!(
+                    "{here} still holds a reservation for order {transaction:#}",
+                    "{}服务还为订单 {transaction:#} 预留着资源",
+                    here.zh
+                )
             }
             (None, Some(done), Some(clean)) => {
-                let (done, clean) = (P::name(view, done), P::name(view, clean));
+                let (done, clean) = (service_name::<P>(view, done), service_name::<P>(view, clean));
                 say!(
-                    "{done} has done its part of {transaction} and {clean} has not",
-                    "{transaction} 在 {done} 已生效，在 {clean} 没有"
+                    "{done} has applied order {transaction:#}, but {clean} has not",
+                    "订单 {transaction:#} 在{}服务已生效，在{}服务没有",
+                    done.zh,
+                    clean.zh
                 )
             }
             _ => {
-                let here = odd.map_or("?", |node| P::name(view, node));
+                let here = service_name::<P>(view, odd.unwrap_or(view.step.node));
                 say!(
-                    "{here} has done its part of {transaction} more than once, or undone more than there was",
-                    "{here} 对 {transaction} 重复生效，或撤销得比做过的还多"
+                    "{here} applied order {transaction:#} more than once, or undid more than it had applied",
+                    "{}服务重复执行了订单 {transaction:#}，或撤销得比做过的还多",
+                    here.zh
                 )
             }
         }
@@ -147,10 +154,11 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
-                let (here, what) = (P::name(view, node), operation.word());
+                let (here, what) = (service_name::<P>(view, node), operation.word());
                 return Judgement::Broken(say!(
-                    "{what} of {transaction} has taken effect at {here} a second time",
-                    "{transaction} 的 {what} 在 {here} 重复生效"
+                    "{here} applied order {transaction:#} twice ({what})",
+                    "{}服务重复执行了订单 {transaction:#}（{what}）",
+                    here.zh
                 ));
             }
         }
@@ -169,10 +177,11 @@ impl<P: Probe> Watch<P> for NoLateEffect {
             if operation.undoes() {
                 self.0.insert((*transaction, node));
             } else if operation.begins() && written.is_some() && self.0.contains(&(*transaction, node)) {
-                let (here, what) = (P::name(view, node), operation.word());
+                let (here, what) = (service_name::<P>(view, node), operation.word());
                 return Judgement::Broken(say!(
-                    "{what} of {transaction} takes effect at {here} after it was undone there: nobody will undo it again",
-                    "{transaction} 在 {here} 已撤销，迟到的 {what} 却又生效：不会再有人来撤销它"
+                    "{here} applied a late {what} after order {transaction:#} was rolled back, and nothing will undo it",
+                    "订单 {transaction:#} 在{}服务已回滚，迟到的 {what} 却又生效，而且不会再被撤销",
+                    here.zh
                 ));
             }
         }
@@ -191,10 +200,11 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
             if operation.begins() {
                 self.0.insert((*transaction, node));
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
-                let (here, what) = (P::name(view, node), operation.word());
+                let (here, what) = (service_name::<P>(view, node), operation.word());
                 return Judgement::Broken(say!(
-                    "{what} of {transaction} changes rows of {here}, where nothing was ever done for it",
-                    "{here} 没有为 {transaction} 做过任何操作，{what} 却改了数据"
+                    "{here} rolled back order {transaction:#} ({what}), although it had never applied it",
+                    "{}服务从未执行订单 {transaction:#}，{what} 却改了数据",
+                    here.zh
                 ));
             }
         }
@@ -218,10 +228,12 @@ impl<P: Probe> Watch<P> for OneWay {
                 _ => continue,
             };
             if let (Some(one), Some(other)) = (self.confirmed.get(transaction), self.cancelled.get(transaction)) {
-                let (one, other) = (P::name(view, *one), P::name(view, *other));
+                let (one, other) = (service_name::<P>(view, *one), service_name::<P>(view, *other));
                 return Judgement::Broken(say!(
-                    "{transaction} is confirmed at {one} and cancelled at {other}",
-                    "{transaction} 在 {one} 已确认，在 {other} 却已取消"
+                    "{one} confirmed order {transaction:#}, but {other} cancelled it",
+                    "订单 {transaction:#} 在{}服务已确认，在{}服务却已取消",
+                    one.zh,
+                    other.zh
                 ));
             }
         }
@@ -237,15 +249,16 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
         for Posting { transaction, written, .. } in postings {
             let Some(Written { change, after, .. }) = written else { continue };
             if after.lowest() < 0 {
-                let (here, row, lowest) = (P::name(view, view.step.node), change.row + 1, after.lowest());
+                let (here, row, lowest) = (service_name::<P>(view, view.step.node), change.row + 1, after.lowest());
                 let (what, what_zh) = match after {
                     Levels { available: ..0, .. } => ("available", "可用量"),
                     Levels { frozen: ..0, .. } => ("frozen", "冻结量"),
                     _ => ("pending", "待入账量"),
                 };
                 return Judgement::Broken(say!(
-                    "row #{row} of {here} has {lowest} {what} after {transaction}",
-                    "{transaction} 之后，{here} 第 {row} 行的{what_zh}为 {lowest}"
+                    "after order {transaction:#}, row {row} of {here} has {lowest} {what}",
+                    "订单 {transaction:#} 之后，{}服务第 {row} 行的{what_zh}为 {lowest}",
+                    here.zh
                 ));
             }
         }
@@ -263,10 +276,11 @@ impl<P: Probe> Watch<P> for NoLostUpdate {
             let due = before.after(*operation, change.by);
             if due != *after {
                 let (here, row, lost) =
-                    (P::name(view, view.step.node), change.row + 1, due.available - after.available);
+                    (service_name::<P>(view, view.step.node), change.row + 1, due.available - after.available);
                 return Judgement::Broken(say!(
-                    "{transaction} writes row #{row} of {here} as it remembers it, and others' changes ({lost}) are lost",
-                    "{transaction} 把旧值写回 {here} 第 {row} 行，覆盖了别人的改动（{lost}）"
+                    "order {transaction:#} wrote a stale value back to row {row} of {here}, overwriting a change of {lost}",
+                    "订单 {transaction:#} 把旧值写回{}服务第 {row} 行，覆盖了其他订单的改动（{lost}）",
+                    here.zh
                 ));
             }
         }
@@ -298,11 +312,12 @@ impl<P: Probe> Watch<P> for NothingReserved {
         match self.rows.first() {
             None => Judgement::Met,
             Some(((node, row), Levels { frozen, pending, .. })) => {
-                let (here, row) = (P::name(view, *node), row + 1);
+                let (here, row) = (service_name::<P>(view, *node), row + 1);
                 let held = if *frozen != 0 { frozen } else { pending };
                 Judgement::Pending(say!(
-                    "row #{row} of {here} has {held} reserved for an order that is not finished",
-                    "{here} 第 {row} 行还有 {held} 为未完成的订单预留着"
+                    "row {row} of {here} still has {held} reserved for an unfinished order",
+                    "{}服务第 {row} 行还有 {held} 为未完成的订单预留着",
+                    here.zh
                 ))
             }
         }
@@ -344,8 +359,8 @@ impl<P: Probe> Watch<P> for Answered {
     fn judge(&mut self, view: &View, _postings: &[Posting]) -> Judgement {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return Judgement::Unchanged };
-        self.0.judge(waiting, |order| {
-            say!("nobody has told the initiator what became of {order}", "发起方还不知道 {order} 结果如何")
+        self.0.judge(waiting, |transaction| {
+            say!("the initiator has no result for order {transaction:#}", "发起方还不知道订单 {transaction:#} 的结果")
         })
     }
 }

@@ -4,7 +4,7 @@ use super::CLIENT;
 use crate::Carries;
 use crate::business::{Business, Order};
 use crate::database::Transaction;
-use crate::orders::Orders;
+use crate::orders::{Orders, Tally};
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
@@ -53,6 +53,11 @@ impl<M: Carries<Message>> Client<M> {
         self.orders.unanswered()
     }
 
+    /// See [`Orders::tally`].
+    pub fn tally(&self) -> Option<Tally> {
+        self.orders.tally()
+    }
+
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
         while let Some((transaction, _)) = self.orders.place(turn, |_| 0) {
             self.place(transaction, turn);
@@ -86,8 +91,8 @@ impl<M: Carries<Message>> Role for Client<M> {
     }
 
     fn receive(&mut self, _from: NodeId, message: &M, turn: &mut Turn<Self>) {
-        if let Some(Message::Result { transaction, .. }) = message.carried()
-            && self.orders.waiting.remove(transaction).is_some()
+        if let Some(Message::Result { transaction, outcome }) = message.carried()
+            && self.orders.answer(*transaction, *outcome)
         {
             turn.cancel(AnswerTimeout(*transaction));
             self.place_orders(turn);
@@ -99,9 +104,6 @@ impl<M: Carries<Message>> Role for Client<M> {
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        match self.unanswered() {
-            None => Face { word: Text::new("lost memory", "重启，订单已忘"), mood: Mood::Idle },
-            _ => self.orders.face(),
-        }
+        self.orders.face()
     }
 }

@@ -14,6 +14,7 @@
 //! protocol implements both [`Probe`]s and lists the properties. Sources: C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3; P. Helland, *Life beyond Distributed Transactions*, 2007.
 
+pub mod cards;
 pub mod client;
 pub mod consumer;
 mod monitors;

@@ -20,8 +20,8 @@ pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
         match both.and_then(|(receiver, sender)| receiver.difference(sender).next()).map(Transaction) {
             None => Judgement::Unchanged,
             Some(transaction) => Judgement::Broken(say!(
-                "the receiver has booked {transaction}, which the sender has not committed",
-                "{transaction} 在发送方并未提交，接收方却已执行",
+                "Payments charged for order {transaction:#}, which Stock has not committed",
+                "库存服务并未提交订单 {transaction:#}，收款服务却已收款"
             )),
         }
     })
@@ -112,9 +112,8 @@ pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
         match memory.judge::<P>(view) {
             None => Judgement::Unchanged,
             Some(transaction) => Judgement::Broken(say!(
-                "the sender has committed {transaction}, the receiver has not acted on it, and no node or disk has \
-                 the message any more",
-                "{transaction} 在发送方已提交，接收方还没执行，而消息已经丢失",
+                "Stock committed order {transaction:#}, but its message is lost before Payments has charged for it",
+                "库存服务已提交订单 {transaction:#}，收款服务还没收款，消息却已丢失"
             )),
         }
     })

@@ -22,6 +22,7 @@
 //! **Sources.** WeChat Pay, API v3, *Payment notification* (支付通知), and API v2, *Notes on callbacks* (回调通知注意事项).
 //! · Alipay, *Asynchronous notification* (异步通知).
 
+mod cards;
 pub mod message;
 mod narration;
 pub mod notifier;
@@ -43,6 +44,7 @@ use faultline_components::messaging::show::{self, Look, Place};
 use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use message::Message;
 use notifier::{Notices, Notifier, Status};
 use receiver::Receiver;
@@ -98,10 +100,10 @@ impl Definition for BestEffortNotification {
             at_once: settings.at_once,
             answer_timeout: settings.answer_timeout,
         };
-        let receiver = Text::new("Receiver: till", "接收方：收款");
+        let receiver = Text::new("Payments", "收款服务");
         let nodes = vec![
             node::<Client<Message>>("cl", Text::new("Client", "客户端"), Position::Initiator, fsync, &client),
-            node::<Sender>("a", Text::new("Sender: stock", "发送方：库存"), Position::Service(1), fsync, settings),
+            node::<Sender>("a", Text::new("Stock", "库存服务"), Position::Service(1), fsync, settings),
             node::<Broker>("mq", Text::new("Broker", "消息队列"), Position::Store, fsync, &settings.broker()),
             node::<Notifier>("n", Text::new("Notifier", "通知服务"), Position::Decider, fsync, settings),
             node::<Receiver>("b", receiver, Position::Service(2), fsync, settings),
@@ -111,6 +113,14 @@ impl Definition for BestEffortNotification {
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, moment, settings))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
@@ -191,10 +201,6 @@ impl flexible::Probe for BestEffortNotification {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
         let shelf = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         shelf().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))
-    }
-
-    fn name(_view: &View, node: NodeId) -> &'static str {
-        if node == SENDER_NODE { "a" } else { "b" }
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

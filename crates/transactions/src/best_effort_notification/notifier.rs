@@ -80,6 +80,11 @@ impl Notices {
         self.rows.values()
     }
 
+    /// The row of the latest order.
+    pub fn last_row(&self) -> Option<&Row> {
+        self.rows.last().map(|(_, row)| row)
+    }
+
     /// The orders of which the receiver has confirmed word, or which were given up.
     pub fn settled(&self) -> &Ranges {
         &self.settled

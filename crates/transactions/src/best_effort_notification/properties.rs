@@ -72,14 +72,14 @@ impl Keeps {
         match self.attempt(transaction, view.step.at, gaps) {
             None => Judgement::Unchanged,
             Some((attempts, _)) if attempts as usize > gaps.len() => Judgement::Broken(say!(
-                "{transaction} is notified again, although {attempts} attempts are all that the schedule has",
-                "{transaction} 已通知 {attempts} 次，次数用完后又通知了一次",
+                "order {transaction:#} is notified again, although the schedule allows only {attempts} attempts",
+                "订单 {transaction:#} 已通知 {attempts} 次，次数用完后又通知了一次"
             )),
             Some((attempts, early)) => {
                 let early = early.short();
                 Judgement::Broken(say!(
-                    "{transaction} is notified again {early} before its time, after {attempts} attempts",
-                    "{transaction} 的第 {attempts} 次通知之后，下一次提前了 {early}",
+                    "the retry after attempt {attempts} for order {transaction:#} comes {early} too early",
+                    "订单 {transaction:#} 的第 {attempts} 次通知之后，下一次提前了 {early}"
                 ))
             }
         }
@@ -94,8 +94,8 @@ fn told_or_given_up() -> Box<dyn Monitor> {
         }
         outstanding.judge(super::first_open(view), |transaction| {
             say!(
-                "the receiver has not confirmed {transaction}, and nobody has given it up",
-                "{transaction} 既没有得到接收方确认，也没有放弃的记录",
+                "the notification of order {transaction:#} is neither confirmed nor given up",
+                "订单 {transaction:#} 既没有得到接收方确认，也没有放弃的记录"
             )
         })
     })

@@ -148,8 +148,8 @@ impl Role for Receiver {
     fn face(&self, disk: &Tables<Inbox>) -> Face {
         match (self.desk.is_ahead_of(disk), disk.table.rows().next()) {
             (true, _) => Face { word: Text::new("working", "执行中"), mood: Mood::Busy },
-            (false, None) => Face { word: Text::new("knows nothing", "未收到通知"), mood: Mood::Idle },
-            (false, Some(_)) => Face { word: Text::new("informed", "已收到通知"), mood: Mood::Idle },
+            (false, None) => Face { word: Text::new("not notified", "未收到通知"), mood: Mood::Idle },
+            (false, Some(_)) => Face { word: Text::new("notified", "已收到通知"), mood: Mood::Idle },
         }
     }
 }

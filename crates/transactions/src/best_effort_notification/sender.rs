@@ -44,6 +44,10 @@ impl Orders {
         self.to_hand_over.iter().copied()
     }
 
+    pub fn has_rejections(&self) -> bool {
+        !self.rejected.is_empty()
+    }
+
     fn event(&self, transaction: Transaction) -> Option<Event> {
         self.committed.get(&transaction).map(|order| Event { transaction, order: *order })
     }
@@ -153,7 +157,7 @@ impl Role for Sender {
         if self.desk.is_ahead_of(disk) {
             Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
         } else if disk.table.to_hand_over().next().is_some() {
-            Face { word: Text::new("hands over", "提交消息"), mood: Mood::Holding }
+            Face { word: Text::new("publishing", "发布中"), mood: Mood::Holding }
         } else {
             Face { word: Text::new("idle", "空闲"), mood: Mood::Idle }
         }

@@ -23,6 +23,7 @@
 //! 2018, §3.3: transactional outbox, polling publisher, transaction log tailing. · Debezium documentation, *Outbox
 //! Event Router*.
 
+mod cards;
 pub mod message;
 mod narration;
 pub mod outbox;
@@ -44,6 +45,7 @@ use faultline_components::messaging::show::{self, Look, Place};
 use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use message::Message;
 use outbox::{Outbox, Status};
 use relay::Relay;
@@ -88,18 +90,18 @@ impl Definition for LocalMessageTable {
         };
         let mut nodes = vec![
             node::<Client<Message>>("cl", Text::new("Client", "客户端"), Position::Initiator, fsync, &client),
-            node::<Sender>("a", Text::new("Sender: stock", "发送方：库存"), Position::Service(1), fsync, settings),
+            node::<Sender>("a", Text::new("Stock", "库存服务"), Position::Service(1), fsync, settings),
             node::<Relay>("r1", Text::new("Relay", "中继"), Position::Decider, fsync, settings),
         ];
         if settings.relays > 1 {
-            let title = Text::new("Second relay", "第二个中继");
+            let title = Text::new("Relay", "中继");
             nodes.push(node::<Relay>("r2", title, Position::Service(3), fsync, settings));
         }
         if settings.broker_node().is_some() {
             let title = Text::new("Broker", "消息队列");
             nodes.push(node::<Broker>("mq", title, Position::Store, fsync, &settings.broker()));
         }
-        let title = Text::new("Receiver: till", "接收方：收款");
+        let title = Text::new("Payments", "收款服务");
         nodes.push(node::<Till>("b", title, Position::Service(2), fsync, &settings.receiver()));
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
@@ -110,6 +112,14 @@ impl Definition for LocalMessageTable {
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, &settings.business()))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
@@ -189,10 +199,6 @@ impl flexible::Probe for LocalMessageTable {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
         let shelf = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
         shelf().or_else(|| view.node::<Till>(node).map(|(_, disk)| &disk.books))
-    }
-
-    fn name(_view: &View, node: NodeId) -> &'static str {
-        if node == SENDER_NODE { "a" } else { "b" }
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

@@ -66,11 +66,10 @@ impl InOrder {
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
             } else if let Some(first) = self.done(row, transaction) {
-                let product = row + 1;
+                let (product, first) = (row + 1, first.0);
                 return Judgement::Broken(say!(
-                    "the receiver does {transaction} before {first}, which the sender committed first for product \
-                     #{product}",
-                    "商品 #{product} 的 {first} 在发送方先提交，接收方却先执行了 {transaction}",
+                    "Payments applied order {transaction:#} before order {first}, which Stock committed first for product {product}",
+                    "商品 {product} 的订单 {first} 先提交，收款服务却先执行了订单 {transaction:#}"
                 ));
             }
         }
@@ -87,10 +86,13 @@ fn outbox_empty() -> Box<dyn Monitor> {
         let row = view.node::<Sender>(SENDER_NODE).and_then(|(_, disk)| disk.table.rows().next());
         let first = row.map(|(_, row)| (row.event.transaction, row.status));
         outstanding.judge(first, |(transaction, status)| match status {
-            Status::New => say!("the row of {transaction} is still to be sent", "{transaction} 的消息还没有发出"),
+            Status::New => say!(
+                "the message of order {transaction:#} is still in the outbox",
+                "订单 {transaction:#} 的消息还没有发出"
+            ),
             Status::Sent => say!(
-                "the message of {transaction} is sent, and no callback has come",
-                "{transaction} 的消息已发出，还没有收到回执"
+                "the message of order {transaction:#} was sent, but no callback has arrived",
+                "订单 {transaction:#} 的消息已发出，还没有收到回执"
             ),
         })
     })

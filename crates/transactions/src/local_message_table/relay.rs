@@ -29,7 +29,12 @@ pub struct Relay {
 impl Relay {
     /// Whether it has an order's message in hand.
     pub fn has(&self, transaction: Transaction) -> bool {
-        self.in_hand.values().chain(self.marking.values()).any(|event| event.transaction == transaction)
+        self.orders().any(|order| order == transaction)
+    }
+
+    /// The orders whose messages it has yet to hand over.
+    pub fn orders(&self) -> impl Iterator<Item = Transaction> + '_ {
+        self.in_hand.values().chain(self.marking.values()).map(|event| event.transaction)
     }
 
     /// Whether it has nothing in hand.
@@ -170,8 +175,8 @@ impl Role for Relay {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.is_idle() {
-            true => Face { word: Text::new("watches", "等待中"), mood: Mood::Idle },
-            false => Face { word: Text::new("sends", "发送中"), mood: Mood::Busy },
+            true => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
+            false => Face { word: Text::new("sending", "发送中"), mood: Mood::Busy },
         }
     }
 }

@@ -14,9 +14,17 @@ pub struct Client {
     settings: Settings,
     pub orders: Orders<Order>,
     last: Option<Outcome>,
+    /// For its card only.
+    #[serde(skip)]
+    texted: Option<Transaction>,
 }
 
 impl Client {
+    /// The order that the last text message was about.
+    pub fn texted(&self) -> Option<Transaction> {
+        self.texted
+    }
+
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
         while let Some((transaction, _)) = self.orders.place(turn, |order| order) {
             self.ask(transaction, turn);
@@ -40,17 +48,20 @@ impl Role for Client {
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let orders = Orders::known_at(turn.now(), settings.business(), settings.at_once);
-        let mut client = Client { settings: *settings, orders, last: None };
+        let mut client = Client { settings: *settings, orders, last: None, texted: None };
         client.place_orders(turn);
         client
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
+        if let Message::Text { transaction } = *message {
+            self.texted = Some(transaction);
+        }
         if let Message::Result { transaction, outcome } = *message {
             if !self.settings.is_orchestrated() {
                 turn.send(from, Message::Noted { transaction, unwound: outcome == Outcome::Abort });
             }
-            if self.orders.waiting.remove(&transaction).is_some() {
+            if self.orders.answer(transaction, outcome) {
                 self.last = Some(outcome);
                 turn.cancel(Timer::Answer(transaction));
                 self.place_orders(turn);

@@ -25,6 +25,7 @@
 //! multidatabases using remote procedure calls and update propagations*, 1998 (countermeasures). · C. Richardson,
 //! *Microservices Patterns*, 2018, ch. 4 (pivot, choreography). · dtm: `dtmsvr/trans_type_saga.go`. · Seata: `saga`.
 
+mod cards;
 pub mod client;
 pub mod log;
 pub mod message;
@@ -43,6 +44,7 @@ use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_partic
 use faultline_components::business::{Business, ROWS_MAX};
 use faultline_components::flexible::{self, Account, Elsewhere, Site};
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use orchestrator::Orchestrator;
 use service::Service;
 use settings::Settings;
@@ -125,6 +127,14 @@ impl Definition for Saga {
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(moment, world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, settings))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -44,6 +44,15 @@ impl Orchestrator {
         }
     }
 
+    /// Whether the current call of a saga has been repeated.
+    pub fn is_retrying(&self, transaction: Transaction) -> bool {
+        self.repeated.contains_key(&transaction)
+    }
+
+    pub fn last_outcome(&self) -> Option<Outcome> {
+        self.last
+    }
+
     /// The step to be compensated when so many are: the last first.
     fn back(&self, from: u8, undone: u8) -> u8 {
         match self.settings.mistake {
@@ -262,7 +271,7 @@ impl Role for Orchestrator {
                 let word = faultline_text::say!("step {step}", "第 {step} 步");
                 Face { word, mood: Mood::Waiting }
             }
-            (Some(_), _) => Face { word: Text::new("turns back", "回退中"), mood: Mood::Decided(Outcome::Abort) },
+            (Some(_), _) => Face { word: Text::new("compensating", "补偿中"), mood: Mood::Decided(Outcome::Abort) },
             (None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
             (None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
         }

@@ -2,12 +2,11 @@
 
 use super::client::Client;
 use super::message::Message;
-use super::orchestrator::Orchestrator;
 use super::service::Service;
-use faultline_components::atomic_commitment::{COORDINATOR, NAMES};
+use faultline_components::atomic_commitment::NAMES;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::books::Operation;
-use faultline_components::flexible::{self, Books, Probe, Reader};
+use faultline_components::flexible::{self, Books, Probe, Reader, service_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
@@ -63,11 +62,6 @@ impl Probe for SagaProbe {
         view.node::<Service>(node).map(|(_, store)| &store.books)
     }
 
-    fn name(view: &View, node: NodeId) -> &'static str {
-        let orchestrated = view.node::<Orchestrator>(COORDINATOR).is_some();
-        name(node, orchestrated)
-    }
-
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {
         let (client, _) = view.node::<Client>(node)?;
         client?.orders.unanswered()
@@ -112,10 +106,13 @@ impl LastFirst {
                 _ => {
                     standing.remove(&step);
                     if let Some((_, later)) = standing.last().filter(|later| **later > step) {
-                        let (here, later) = (SagaProbe::name(view, node), SagaProbe::name(view, *later));
+                        let (here, later) =
+                            (service_name::<SagaProbe>(view, node), service_name::<SagaProbe>(view, *later));
                         return Judgement::Broken(say!(
-                            "{here} has compensated {transaction} while the later step of {later} still stands",
-                            "{here} 已补偿 {transaction}，而后面 {later} 的那一步还没有撤销"
+                            "{here} compensated order {transaction:#} before {later}, whose step came later",
+                            "{}服务已补偿订单 {transaction:#}，后面{}服务的那一步却还没有撤销",
+                            here.zh,
+                            later.zh
                         ));
                     }
                 }
@@ -144,10 +141,11 @@ impl NoWayBack {
                     }
                 }
                 _ if self.passed.contains(&transaction) => {
-                    let here = SagaProbe::name(view, node);
+                    let here = service_name::<SagaProbe>(view, node);
                     return Judgement::Broken(say!(
-                        "{here} compensates {transaction}, whose pivot is done and cannot be taken back",
-                        "{transaction} 的关键步骤已经完成、无法收回，{here} 却做了补偿"
+                        "{here} compensates order {transaction:#} after its pivot, which cannot be undone",
+                        "订单 {transaction:#} 的关键步骤已经完成、无法撤销，{}服务却做了补偿",
+                        here.zh
                     ));
                 }
                 _ => {}
@@ -179,9 +177,8 @@ impl ToldTheTruth {
             heard.into_iter().chain(taken_back).find(|it| self.told.contains(it) && self.taken_back.contains(it));
         match wrong {
             Some(transaction) => Judgement::Broken(say!(
-                "the customer’s phone says that {transaction} is on its way, and it is taken back: no step unsends a text \
-                 message",
-                "已短信告诉顾客 {transaction} 在路上，订单却被撤销：短信无法收回"
+                "the customer was told by SMS that order {transaction:#} is on its way, but it was rolled back",
+                "已短信告诉顾客订单 {transaction:#} 已发货，订单却被撤销：短信无法收回"
             )),
             None => Judgement::Unchanged,
         }

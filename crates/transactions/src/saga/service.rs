@@ -339,7 +339,7 @@ impl Role for Service {
             return Face { word: Text::new("writing", "写入中"), mood: Mood::Busy };
         }
         if disk.flags().next().is_some() {
-            return Face { word: Text::new("flagged", "已标记"), mood: Mood::Holding };
+            return Face { word: Text::new("locked", "已加锁"), mood: Mood::Holding };
         }
         match disk.last() {
             Some(Outcome::Commit) => {

@@ -294,7 +294,7 @@ impl Role for Branch {
     fn face(&self, disk: &Table) -> Face {
         let confirming = self.table.reserved().any(|transaction| self.failing.contains(&transaction));
         if confirming {
-            Face { word: Text::new("broken", "业务故障"), mood: Mood::Waiting }
+            Face { word: Text::new("failing", "业务故障"), mood: Mood::Waiting }
         } else if self.table.books.posted() != disk.books.posted() {
             Face { word: Text::new("writing", "写入中"), mood: Mood::Busy }
         } else if disk.reserved().next().is_some() {

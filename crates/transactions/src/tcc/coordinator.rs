@@ -57,6 +57,10 @@ impl Coordinator {
         self.rank
     }
 
+    pub fn last_decision(&self) -> Option<Outcome> {
+        self.last
+    }
+
     /// The second phase of an order, while it lasts.
     pub fn announcing(&self, transaction: Transaction) -> Option<&Announcing> {
         self.announcing.get(&transaction)
@@ -414,7 +418,7 @@ impl Role for Coordinator {
             (Some(Outcome::Abort), _) => {
                 Face { word: Text::new("cancelling", "取消中"), mood: Mood::Decided(Outcome::Abort) }
             }
-            _ if stands_by => Face { word: Text::new("stands by", "待命"), mood: Mood::Idle },
+            _ if stands_by => Face { word: Text::new("standby", "待命"), mood: Mood::Idle },
             _ if undecided => Face { word: Text::new("open", "进行中"), mood: Mood::Waiting },
             (None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
             (None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },

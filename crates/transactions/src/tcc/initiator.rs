@@ -9,7 +9,7 @@ use super::settings::Settings;
 use faultline_components::atomic_commitment::participants as branches;
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
-use faultline_components::orders::Orders;
+use faultline_components::orders::{Orders, Tally};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
@@ -47,6 +47,11 @@ impl Initiator {
     /// See [`Orders::unanswered`].
     pub fn unanswered(&self) -> Option<Option<Transaction>> {
         self.orders.unanswered()
+    }
+
+    /// See [`Orders::tally`].
+    pub fn tally(&self) -> Option<Tally> {
+        self.orders.tally()
     }
 
     pub fn stage(&self, transaction: Transaction) -> Option<&Stage> {
@@ -133,7 +138,7 @@ impl Initiator {
 
     /// What it wanted, or what the coordinator's time-out made of it.
     fn decided(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        if self.orders.waiting.remove(&transaction).is_some() {
+        if self.orders.answer(transaction, outcome) {
             turn.cancel(Timer::Call(transaction));
             self.last = Some(outcome);
             self.place_orders(turn);
@@ -195,10 +200,10 @@ impl Role for Initiator {
                 waiting(Text::new("registering", "注册分支"))
             }
             Some(Stage::Trying { .. }) => waiting(Text::new("trying", "Try 中")),
-            Some(Stage::Ending { wants: Outcome::Commit }) => waiting(Text::new("submitted", "已提交请求")),
-            Some(Stage::Ending { wants: Outcome::Abort }) => waiting(Text::new("gives up", "请求回滚")),
+            Some(Stage::Ending { wants: Outcome::Commit }) => waiting(Text::new("committing", "请求提交")),
+            Some(Stage::Ending { wants: Outcome::Abort }) => waiting(Text::new("aborting", "请求回滚")),
             None => match self.last {
-                Some(outcome) => Face { word: Text::new("answered", "已答复"), mood: Mood::Decided(outcome) },
+                Some(outcome) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
                 None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
             },
         }

@@ -26,6 +26,7 @@
 //! `DefaultValues`, `SpringFenceHandler`. · dtm: `dtmsvr`, `client/dtmcli/barrier.go`.
 
 pub mod branch;
+mod cards;
 pub mod coordinator;
 pub mod initiator;
 pub mod log;
@@ -47,7 +48,7 @@ use faultline_components::database::Transaction;
 use faultline_components::flexible::{self, Account, Books, Probe, Site};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::{self, Ending, Trace};
 use initiator::Initiator;
 use settings::{Guard, Settings};
 use table::Table;
@@ -113,7 +114,7 @@ impl Definition for TryConfirmCancel {
 
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
-        let title = Text::new("Coordinator", "事务协调者");
+        let title = Text::new("Coordinator", "协调者");
         let mut nodes = vec![
             node::<Initiator>(NAMES[0], Text::new("Initiator", "发起方"), Position::Initiator, fsync, settings),
             node::<Coordinator>(NAMES[1], title, Position::Decider, fsync, &(*settings, Rank::First)),
@@ -123,7 +124,7 @@ impl Definition for TryConfirmCancel {
             nodes.push(node::<Branch>(name, title, Position::Service(number), fsync, &(*settings, number)));
         }
         if settings.stand_by().is_some() {
-            let title = Text::new("Stand-by coordinator", "备用协调者");
+            let title = Text::new("Standby", "备用协调者");
             let setup = (*settings, Rank::StandBy);
             nodes.push(node::<Coordinator>(STAND_BY, title, Position::Decider, fsync, &setup));
         }
@@ -148,6 +149,14 @@ impl Definition for TryConfirmCancel {
             all.push(set_aside);
         }
         all
+    }
+
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, moment, &settings.business()))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
@@ -186,10 +195,6 @@ fn journals(settings: &Settings, table: &Table) -> Vec<Journal> {
 impl Probe for TryConfirmCancel {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
         view.node::<Branch>(node).map(|(_, table)| &table.books)
-    }
-
-    fn name(_view: &View, node: NodeId) -> &'static str {
-        name(node)
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

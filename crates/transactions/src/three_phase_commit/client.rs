@@ -38,8 +38,8 @@ impl Role for Client {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
-        if let Body::Result { .. } = message.body
-            && self.orders.waiting.remove(&message.transaction).is_some()
+        if let Body::Result { outcome } = message.body
+            && self.orders.answer(message.transaction, outcome)
         {
             turn.cancel(TimerKind::Answer.of(message.transaction));
             self.place_orders(turn);

@@ -19,7 +19,7 @@ pub struct Coordinator {
     pub runs: SortedMap<Transaction, Run>,
     pub(super) ended: Ended,
     /// How the last one ended, for its face.
-    last: Option<Outcome>,
+    pub(super) last: Option<Outcome>,
 }
 
 /// One transaction under way.
@@ -349,7 +349,7 @@ impl Role for Coordinator {
             Some(Phase::Voting { .. }) => word(Text::same("WAIT"), Mood::Busy),
             Some(Phase::PreCommitting { .. }) => word(Text::same("PRECOMMIT"), Mood::Busy),
             Some(Phase::Ending { .. }) => word(Text::new("collecting", "收集中"), Mood::Busy),
-            Some(Phase::Unsure { .. }) => word(Text::new("asks", "询问中"), Mood::Waiting),
+            Some(Phase::Unsure { .. }) => word(Text::new("asking", "询问中"), Mood::Waiting),
             Some(Phase::Decided { outcome, .. }) => word(LocalState::Decided(*outcome).name(), Mood::Decided(*outcome)),
         }
     }

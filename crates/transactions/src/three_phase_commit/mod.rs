@@ -33,6 +33,7 @@
 //! Sources: D. Skeen, "Nonblocking commit protocols", SIGMOD 1981; "A quorum-based commit protocol", 1982;
 //! P. Bernstein, V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, ch. 7.
 
+mod cards;
 mod client;
 mod coordinator;
 mod disk;
@@ -53,9 +54,9 @@ mod tests;
 
 use client::Client;
 use coordinator::Coordinator;
-use faultline_components::atomic_commitment::{nodes, participants};
-use faultline_components::business::Site;
+use faultline_components::atomic_commitment::nodes;
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use participant::Participant;
 use settings::Settings;
 
@@ -96,17 +97,15 @@ impl Definition for ThreePhaseCommit {
         narration::narrate(moment)
     }
 
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, &settings.business()))
+    }
+
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        let sites: Vec<Site> = participants(settings.participants)
-            .filter_map(|node| {
-                let (participant, disk) = look::<Participant>(&**world.nodes().get(node.index())?)?;
-                Some(Site {
-                    node,
-                    database: participant.map(|participant| &participant.database),
-                    stored: &disk.stored,
-                })
-            })
-            .collect();
-        vec![settings.business().ledger(&sites)]
+        vec![settings.business().ledger(&cards::sites(world, settings))]
     }
 }

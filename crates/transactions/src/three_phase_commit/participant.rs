@@ -44,6 +44,9 @@ pub struct Site {
     pub(super) announces: bool,
     /// What it does if it leads, or asks.
     pub termination: Option<Termination>,
+    /// For its card only: an attempt to end the transaction has failed.
+    #[serde(skip)]
+    pub(super) is_blocked: bool,
 }
 
 impl Site {
@@ -58,6 +61,7 @@ impl Site {
             told_to_commit: false,
             announces: false,
             termination: None,
+            is_blocked: false,
         }
     }
 

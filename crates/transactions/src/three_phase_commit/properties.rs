@@ -6,7 +6,7 @@ use super::message::{Body, CoordinatorRecord, Message, ParticipantRecord, Timer,
 use super::participant::Participant;
 use super::state::LocalState;
 use faultline_components::atomic_commitment::monitors::*;
-use faultline_components::atomic_commitment::{Probe, claim, name};
+use faultline_components::atomic_commitment::{Probe, claim, title};
 use faultline_components::database::{Database, Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -139,10 +139,12 @@ impl Lagging {
         }
         for transaction in committed {
             if let Some((other, state)) = Lagging::laggard(view, transaction) {
-                let (here, there, state) = (name(node), name(other), state.word());
+                let (here, there, state) = (title(node), title(other), state.word());
                 return Judgement::Broken(say!(
-                    "{here} has committed {transaction} while {there} is still in {state}",
-                    "{here} 已提交 {transaction}，而 {there} 还停在 {state}"
+                    "{here} committed order {transaction:#} while {there} is still in {state}",
+                    "{}已提交订单 {transaction:#}，而{}还停在 {state}",
+                    here.zh,
+                    there.zh
                 ));
             }
         }

@@ -178,6 +178,7 @@ impl Participant {
     /// Neither decision can be reached now. Where being back means taking part again, the time-out starts anew.
     fn put_off(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get_mut(&transaction) else { return };
+        site.is_blocked = true;
         let only_asked = site.termination.take().is_some_and(|termination| termination.only_asks());
         turn.cancel(TimerKind::Answers.of(transaction));
         if only_asked && self.settings.termination == TerminationMode::Quorum {

@@ -24,6 +24,7 @@
 //! `EndTransactionProcessor`, `BrokerConfig`. · dtm, documentation, *Two-phase messages*, and `barrier.go`
 //! (`QueryPrepared`).
 
+mod cards;
 pub mod message;
 mod narration;
 pub mod producer;
@@ -44,6 +45,7 @@ use faultline_components::messaging::show::{self, Look, Place};
 use faultline_components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use message::Message;
 use producer::Producer;
 use settings::{PRODUCER, Settings};
@@ -91,11 +93,10 @@ impl Definition for TransactionalMessage {
             node::<Producer>("a1", Text::new("Producer", "生产者"), Position::Decider, fsync, settings),
         ];
         if settings.producers > 1 {
-            let title = Text::new("Second producer", "第二个生产者");
+            let title = Text::new("Producer", "生产者");
             nodes.push(node::<Producer>("a2", title, Position::Service(3), fsync, settings));
         }
-        let (database, receiver) =
-            (Text::new("Producers' database", "生产者的数据库"), Text::new("Receiver: till", "接收方：收款"));
+        let (database, receiver) = (Text::new("Stock", "库存库"), Text::new("Payments", "收款服务"));
         nodes.extend([
             node::<Store>("db", database, Position::Service(1), fsync, settings),
             node::<Broker>("mq", Text::new("Broker", "消息队列"), Position::Store, fsync, &settings.broker()),
@@ -106,6 +107,14 @@ impl Definition for TransactionalMessage {
 
     fn narrate(moment: &Moment) -> Option<Text> {
         narration::narrate(moment)
+    }
+
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, &settings.business()))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
@@ -152,10 +161,6 @@ impl flexible::Probe for TransactionalMessage {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
         let shelf = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
         shelf().or_else(|| view.node::<Till>(node).map(|(_, disk)| &disk.books))
-    }
-
-    fn name(view: &View, node: NodeId) -> &'static str {
-        if view.node::<Store>(node).is_some() { "db" } else { "b" }
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

@@ -50,6 +50,11 @@ impl Producer {
         self.under_way.contains_key(&transaction)
     }
 
+    /// The orders that are under way here.
+    pub fn orders(&self) -> impl Iterator<Item = Transaction> + '_ {
+        self.under_way.keys().copied()
+    }
+
     fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if !self.under_way.contains_key(&transaction) {
             let fresh = UnderWay { order, sends: 0, halves: Vec::new(), executing: false };
@@ -196,7 +201,7 @@ impl Role for Producer {
         match (self.under_way.is_empty(), executing) {
             (true, _) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
             (false, false) => Face { word: Text::new("half sent", "已发半消息"), mood: Mood::Waiting },
-            (false, true) => Face { word: Text::new("runs transaction", "执行本地事务"), mood: Mood::Busy },
+            (false, true) => Face { word: Text::new("executing", "执行中"), mood: Mood::Busy },
         }
     }
 }

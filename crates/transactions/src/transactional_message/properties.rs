@@ -54,8 +54,8 @@ fn half_hidden() -> Box<dyn Monitor> {
             Some(Message::Broker(Brokered::Deliver { body, .. })) if !committed.contains(body.transaction.0) => {
                 let transaction = body.transaction;
                 Judgement::Broken(say!(
-                    "the consumer sees the message of {transaction}, which nobody has committed",
-                    "{transaction} 的消息还没有提交，消费者就看到了",
+                    "Payments received the message of order {transaction:#} before it was committed",
+                    "订单 {transaction:#} 的消息还没有提交，收款服务就收到了"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -78,10 +78,12 @@ fn settled() -> Box<dyn Monitor> {
         let first = broker.and_then(|(server, disk)| first_open(server.map_or(disk, Server::log)));
         outstanding.judge(first, |(transaction, is_half)| match is_half {
             true => say!(
-                "the half message of {transaction} is neither committed, rolled back nor parked",
-                "{transaction} 的半消息既没有提交或回滚，也没有搁置",
+                "the half message of order {transaction:#} is neither committed, rolled back nor parked",
+                "订单 {transaction:#} 的半消息既没有提交或回滚，也没有搁置"
             ),
-            false => say!("the message of {transaction} is not consumed", "{transaction} 的消息还没有被消费"),
+            false => {
+                say!("the message of order {transaction:#} is not consumed", "订单 {transaction:#} 的消息还没有被消费")
+            }
         })
     })
 }

@@ -36,6 +36,14 @@ pub struct Verdicts {
 }
 
 impl Verdicts {
+    pub fn has_rejections(&self) -> bool {
+        self.rejected.numbers().next().is_some()
+    }
+
+    pub fn tombstones(&self) -> impl Iterator<Item = Transaction> + '_ {
+        self.tombstones.numbers().map(Transaction)
+    }
+
     pub fn rules_out(&self, transaction: Transaction) -> bool {
         self.rejected.contains(transaction.0) || self.tombstones.contains(transaction.0)
     }
@@ -77,6 +85,11 @@ impl Store {
     /// Whether the transaction's local transaction is open.
     pub fn has_open(&self, transaction: Transaction) -> bool {
         self.open.contains_key(&transaction)
+    }
+
+    /// The open local transactions.
+    pub fn open(&self) -> impl Iterator<Item = Transaction> + '_ {
+        self.open.keys().copied()
     }
 
     /// How it ended, if it has.
@@ -191,7 +204,7 @@ impl Role for Store {
     fn face(&self, _disk: &Tables<Verdicts>) -> Face {
         match self.open.is_empty() {
             true => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
-            false => Face { word: Text::new("transaction open", "事务未提交"), mood: Mood::Busy },
+            false => Face { word: Text::new("uncommitted", "事务未提交"), mood: Mood::Busy },
         }
     }
 }

@@ -45,7 +45,7 @@ impl Role for Client {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Result { transaction, .. } if self.orders.waiting.remove(transaction).is_some() => {
+            Message::Result { transaction, outcome } if self.orders.answer(*transaction, *outcome) => {
                 turn.cancel(Timer::Answer(*transaction));
                 self.place_orders(turn);
             }

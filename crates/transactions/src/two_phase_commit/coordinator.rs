@@ -40,6 +40,15 @@ impl Coordinator {
         self.open.get(&transaction)
     }
 
+    /// The oldest transaction that is not over.
+    pub fn oldest(&self) -> Option<(Transaction, &Stage)> {
+        self.open.first().map(|(transaction, stage)| (*transaction, stage))
+    }
+
+    pub fn last_decision(&self) -> Option<Outcome> {
+        self.last
+    }
+
     /// Every transaction below this one is decided, and acknowledged by whoever has to.
     fn ended_below(&self) -> Transaction {
         self.open.first().map_or(self.answered_below, |(first, _)| self.answered_below.min(*first))
@@ -263,7 +272,7 @@ impl Role for Coordinator {
                 Face { word: Text::new("committing", "提交中"), mood: Mood::Decided(Outcome::Commit) }
             }
             (false, Some((Outcome::Abort, _)), _) => {
-                Face { word: Text::new("aborting", "中止中"), mood: Mood::Decided(Outcome::Abort) }
+                Face { word: Text::new("aborting", "回滚中"), mood: Mood::Decided(Outcome::Abort) }
             }
             (false, None, Some(outcome)) => Face { word: Text::new("done", "完成"), mood: Mood::Decided(outcome) },
             (false, None, None) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },

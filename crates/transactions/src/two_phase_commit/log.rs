@@ -46,6 +46,11 @@ impl Log {
         self.decided.get(&transaction).copied()
     }
 
+    /// The durable decision, as far as the log remembers it: an acknowledged abort is forgotten.
+    pub fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
+        self.decision(transaction).or(self.is_committed_everywhere(transaction).then_some(Outcome::Commit))
+    }
+
     /// Decisions that not everybody has acknowledged.
     pub fn unacknowledged(&self) -> impl Iterator<Item = (Transaction, Outcome)> + '_ {
         self.decided.iter().map(|(transaction, outcome)| (*transaction, *outcome))

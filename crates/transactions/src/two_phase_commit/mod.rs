@@ -29,6 +29,7 @@
 //! J. Gray, L. Lamport, *Consensus on Transaction Commit*, 2006 (message counts). · X/Open, *Distributed Transaction
 //! Processing: The XA Specification*, 1991 (heuristic decisions).
 
+mod cards;
 pub mod client;
 pub mod coordinator;
 pub mod log;
@@ -44,9 +45,9 @@ use client::Client;
 use coordinator::Coordinator;
 use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_participant};
 use faultline_components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
-use faultline_components::business::Site;
 use faultline_components::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
+use faultline_sim::trace;
 use message::{Message, Timer};
 use participant::Participant;
 use settings::Settings;
@@ -123,17 +124,16 @@ impl Definition for TwoPhaseCommit {
         narration::narrate(moment)
     }
 
+    fn cards(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
+        cards::cards(world, settings).unwrap_or_default()
+    }
+
+    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, &settings.business()))
+    }
+
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        let sites: Vec<Site> = world
-            .nodes()
-            .iter()
-            .zip(0..)
-            .filter_map(|(node, index)| {
-                let (participant, stored) = look::<Participant>(&**node)?;
-                Some(Site { node: NodeId(index), database: participant.map(Participant::database), stored })
-            })
-            .collect();
-        vec![settings.business().ledger(&sites)]
+        vec![settings.business().ledger(&cards::sites(world, settings))]
     }
 }
 

@@ -337,14 +337,14 @@ impl Role for Participant {
         } else if any(|standing| matches!(standing, Standing::Working | Standing::Prepared)) {
             Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
         } else if any(|standing| matches!(standing, Standing::Waiting(_))) {
-            Face { word: Text::new("waits for lock", "等锁"), mood: Mood::Waiting }
+            Face { word: Text::new("lock wait", "等锁"), mood: Mood::Waiting }
         } else {
             match self.database.last_outcome(disk) {
                 Some(Outcome::Commit) => {
                     Face { word: Text::new("committed", "已提交"), mood: Mood::Decided(Outcome::Commit) }
                 }
                 Some(Outcome::Abort) => {
-                    Face { word: Text::new("aborted", "已中止"), mood: Mood::Decided(Outcome::Abort) }
+                    Face { word: Text::new("aborted", "已回滚"), mood: Mood::Decided(Outcome::Abort) }
                 }
                 None => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
             }

@@ -1,0 +1,109 @@
+//! State cards and message labels.
+
+use super::message::{Message, Notice};
+use super::notifier::{Notices, Notifier, Status};
+use super::receiver::Receiver;
+use super::sender::Sender;
+use super::settings::{BROKER, NOTIFIER, RECEIVER_NODE, SENDER_NODE, Settings};
+use super::{Broker, in_hands};
+use faultline_components::broker::server::Server;
+use faultline_components::database::Transaction;
+use faultline_components::messaging::CLIENT;
+use faultline_components::messaging::cards::{
+    Committed, broker_card, broker_label, client_label, event_label, receiver_card, sender_card,
+};
+use faultline_components::messaging::client::Client;
+use faultline_components::messaging::consumer::Inbox;
+use faultline_components::messaging::show::Look;
+use faultline_components::messaging::tables::Tables;
+use faultline_components::order_cards::{flagged, joined, listed};
+use faultline_protocol::prelude::*;
+
+pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
+    let business = settings.business();
+    let (client, _) = world.node::<Client<Message>>(CLIENT)?;
+    let (_, stock) = world.node::<Sender>(SENDER_NODE)?;
+    let (server, log) = world.node::<Broker>(BROKER)?;
+    let (notifier, notices) = world.node::<Notifier>(NOTIFIER)?;
+    let (_, payments) = world.node::<Receiver>(RECEIVER_NODE)?;
+    // A receiver that reconciles will ask when it is back, so nothing is lost while it is down.
+    let in_hands = |transaction| settings.reconcile > Span::ZERO || in_hands(world, transaction);
+    let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
+    Some(vec![
+        business.client_card(client.and_then(Client::tally)),
+        sender_card(business, &stock.books, stock.table.to_hand_over().next(), stock.table.has_rejections())
+            .optional(Text::new("outbox", "消息表"), listed(&mut stock.table.to_hand_over())),
+        broker_card(business, server.map_or(log, Server::log), false),
+        notifier_card(settings, notifier, notices, payments),
+        receiver_card(business, payments, &committed, world),
+    ])
+}
+
+fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notices, payments: &Tables<Inbox>) -> Card {
+    let (table, gaps) = (notifier.map_or(disk, Notifier::table), settings.schedule.gaps());
+    let row = table.first_open().and_then(|open| table.row(open)).or(table.last_row());
+    let (attempts, limit) = (row.map_or(0, |row| row.attempts), gaps.len() + 1);
+    let is_due = row.is_some_and(|row| matches!(row.status, Status::Due(_)));
+    let gap = notifier.filter(|_| is_due).and_then(|notifier| notifier.next_after(attempts));
+    let card = Card::new(Icon::Server)
+        .optional(Text::new("attempts", "已通知"), row.map(|_| say!("{attempts} of {limit}", "{attempts}/{limit} 次")))
+        .optional(Text::new("interval", "重试间隔"), gap.map(|gap| literal(gap.short())));
+    let Some(row) = row else { return card };
+    let transaction = row.event.transaction;
+    let is_early = attempts > 1 && gap.zip(gaps.get(usize::from(attempts) - 2)).is_some_and(|(gap, due)| gap < *due);
+    let (kind, label, short) = match row.status {
+        Status::Due(_) if is_early => {
+            let detail = Text::new("retries faster than its schedule", "重试间隔短于规定");
+            return flagged(card, Text::new("Too early", "过早重试"), detail);
+        }
+        Status::Due(_) => (
+            BandKind::Waiting,
+            Text::new("notifying until confirmed", "通知中，等待确认"),
+            Text::new("notifying", "通知中"),
+        ),
+        Status::Confirmed => {
+            let label = say!("confirmed at attempt {attempts}", "第 {attempts} 次通知后记为成功");
+            (BandKind::Value, label, Text::new("confirmed", "已确认"))
+        }
+        Status::GivenUp => {
+            let label = say!("gave up after {attempts} attempts", "通知 {attempts} 次后放弃");
+            if !payments.has(transaction) {
+                return flagged(card, Text::new("Gave up", "已放弃"), label);
+            }
+            (BandKind::Value, label, Text::new("gave up", "已放弃"))
+        }
+    };
+    card.band(settings.business().band(kind, Some(transaction), label, short))
+}
+
+pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> MessageLabel {
+    let business = &settings.business();
+    let (name, content) = match message {
+        Message::Client(message) => return client_label(business, message),
+        Message::Broker(message) => return broker_label(business, message),
+        Message::Notice(Notice::Notify { event, .. }) => {
+            return event_label(business, Text::new("notify", "通知"), event);
+        }
+        Message::Notice(Notice::Query) => return MessageLabel::of(Text::new("reconcile", "对账")),
+        Message::Notice(Notice::Statement { events }) => {
+            let name = Text::new("statement", "账单");
+            let orders = listed(&mut events.iter().map(|event| event.transaction));
+            return MessageLabel::new(joined(&name, &orders.unwrap_or(Text::new("empty", "空"))), name);
+        }
+        Message::Notice(Notice::Success { .. }) => (Text::same("success"), None),
+        // A forged notification is an intervention, not a message.
+        Message::Notice(Notice::Failure { .. }) if is_forgery_refused(moment) => {
+            (Text::new("rejected", "拒绝"), Some(Text::new("bad signature", "验签失败")))
+        }
+        Message::Notice(Notice::Failure { .. }) if !settings.confirms() => {
+            (Text::new("wrong reply", "响应格式不符"), None)
+        }
+        Message::Notice(Notice::Failure { .. }) => (Text::new("failure", "失败"), None),
+    };
+    business.label(Transaction::of(message), name, content)
+}
+
+fn is_forgery_refused(moment: &Moment) -> bool {
+    matches!(moment.step().kind, StepKind::Strike(_))
+        && moment.runs::<Receiver>().is_some_and(|(receiver, _)| receiver.checks_signatures())
+}

@@ -1,0 +1,147 @@
+//! State cards and message labels.
+
+use super::branch::Branch;
+use super::coordinator::{Coordinator, Rank};
+use super::initiator::Initiator;
+use super::log::{Log, Record};
+use super::message::Message;
+use super::settings::{Guard, Settings};
+use super::table::Table;
+use faultline_components::atomic_commitment::{CLIENT, participant_number, participants};
+use faultline_components::business::Business;
+use faultline_components::database::Transaction;
+use faultline_components::flexible::Operation;
+use faultline_components::flexible::cards::ServiceBooks;
+use faultline_components::messaging::show::Look;
+use faultline_components::order_cards::{Progress, acks, applied, decision, flagged};
+use faultline_protocol::prelude::*;
+
+pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
+    let business = settings.business();
+    let (initiator, _) = world.node::<Initiator>(CLIENT)?;
+    let (coordinator, log) = world.node::<Coordinator>(settings.coordinator())?;
+    let mut cards = vec![
+        business.client_card(initiator.and_then(Initiator::tally)),
+        business.coordinator_card(progress(coordinator, log)),
+    ];
+    let branches: Vec<_> = participants(settings.branches()).filter_map(|node| world.node::<Branch>(node)).collect();
+    let is_confirmed = |transaction| {
+        let mut postings = branches.iter().filter_map(|(_, table)| table.books.last());
+        postings.any(|posting| (posting.transaction, posting.operation) == (transaction, Operation::Confirm))
+    };
+    let is_retried = |transaction| {
+        let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
+        announcing.is_some_and(|announcing| announcing.outcome == Outcome::Commit && announcing.repeated > 0)
+    };
+    let is_over = |transaction| coordinator.map_or(log, Coordinator::log).is_over(transaction);
+    for ((branch, table), number) in branches.iter().zip(1..) {
+        let card = branch_card(settings, number, table);
+        let cancelled = table.books.last().filter(|posting| posting.operation == Operation::Cancel);
+        let fails = |transaction| branch.is_some_and(|branch| branch.is_failing(transaction));
+        cards.push(if card.alert.is_some() {
+            card
+        } else if cancelled.is_some_and(|posting| is_confirmed(posting.transaction)) {
+            let detail = Text::new("cancelled, but confirmed elsewhere", "已取消，别处却已确认");
+            flagged(card, Text::new("Inconsistent", "不一致"), detail)
+        } else if table.reserved().any(|transaction| fails(transaction) && is_retried(transaction)) {
+            let detail = Text::new("Confirm fails: still reserved", "Confirm 失败，资源仍被预留");
+            flagged(card, Text::new("Stuck", "无法确认"), detail)
+        } else if settings.stand_by().is_none() && table.reserved().any(is_over) {
+            let detail = Text::new("still reserved after the order ended", "订单已结束，资源仍被预留");
+            flagged(card, Text::new("Leaked", "预留泄漏"), detail)
+        } else {
+            card
+        });
+    }
+    if let Some((stand_by, log)) = settings.stand_by().and_then(|node| world.node::<Coordinator>(node)) {
+        cards.push(business.coordinator_card(progress(stand_by, log)));
+    }
+    Some(cards)
+}
+
+fn second_phase(outcome: Outcome) -> Text {
+    Text::same(if outcome == Outcome::Commit { "Confirm" } else { "Cancel" })
+}
+
+fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
+    let log = coordinator.map_or(disk, Coordinator::log);
+    let Some((transaction, entry)) = log.all_open().next() else {
+        let outcome = coordinator.and_then(Coordinator::last_decision).or(log.outcome(Transaction(1)));
+        return Progress { decision: outcome.map(second_phase), ..Progress::default() };
+    };
+    let phase = match entry.decided {
+        Some(_) => Text::new("decision not on disk", "决定未落盘"),
+        None if coordinator.map(Coordinator::rank) == Some(Rank::StandBy) => {
+            Text::new("replica of the log", "保存日志副本")
+        }
+        None => Text::new("Try phase", "Try 阶段"),
+    };
+    let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
+    Progress {
+        transaction: Some(transaction),
+        decision: disk.outcome(transaction).map(second_phase),
+        phase: Some(phase),
+        awaited: announcing.map(|announcing| acks(announcing.left.len())),
+    }
+}
+
+fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
+    let service = ServiceBooks { business: settings.business(), number, books: &table.books };
+    let (last, reserved) = (table.books.last(), service.reserved());
+    let amount = Business::amount(number, reserved);
+    let band = match last {
+        _ if reserved > 0 => {
+            let label = say!("{amount} reserved", "已预留 {amount}");
+            service.business.band(BandKind::Held, None, label, Text::new("reserved", "已预留"))
+        }
+        Some(posting) if posting.operation == Operation::Confirm => {
+            service.band(BandKind::Value, Text::new("confirmed", "已确认"))
+        }
+        Some(posting) if posting.written.is_none() => {
+            service.band(BandKind::Value, Text::new("empty rollback", "空回滚"))
+        }
+        _ => service.band(BandKind::Value, Text::new("cancelled", "已取消")),
+    };
+    let value = if reserved < 0 { FieldValue::Wrong } else { FieldValue::Text };
+    let card = service.card(band).with(Text::new("reserved", "预留"), value(literal(amount)));
+    match settings.guard {
+        Guard::Seata => {
+            let status = table.fence(last.map_or(Transaction(1), |posting| posting.transaction));
+            card.optional(Text::new("fence", "事务控制表"), status.map(|status| Text::same(status.word())))
+        }
+        Guard::Dtm => card.optional(Text::new("barrier", "屏障表"), service.barrier_rows(&table.barrier)),
+        Guard::Reservations | Guard::None => card,
+    }
+}
+
+pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &Business) -> MessageLabel {
+    let transaction = Transaction::of(message);
+    let (name, content) = match *message {
+        Message::Begin { .. } => (Text::new("begin", "开启事务"), None),
+        Message::Register { branch, .. } => (Text::new("register", "注册分支"), Some(moment.display_name(branch))),
+        Message::Begun { .. } | Message::Registered { .. } | Message::Replicated { decided: None, .. } => {
+            (Text::same("OK"), None)
+        }
+        Message::Try { order, .. } => {
+            (Text::same("Try"), participant_number(to).map(|number| Business::request(number, order)))
+        }
+        Message::Tried { .. } => (Text::new("Try OK", "Try 成功"), None),
+        Message::Refused { .. } => (Text::new("Try failed", "Try 失败"), None),
+        Message::Submit { .. } => (decision(Outcome::Commit), None),
+        Message::GiveUp { .. } => (decision(Outcome::Abort), None),
+        Message::Confirm { .. } => (second_phase(Outcome::Commit), None),
+        Message::Cancel { .. } => (second_phase(Outcome::Abort), None),
+        Message::Confirmed { .. } => (Text::new("confirmed", "已确认"), None),
+        Message::Cancelled { .. } => (Text::new("cancelled", "已取消"), None),
+        Message::Failed { .. } => (Text::new("exception", "异常"), None),
+        Message::Result { outcome, .. } => (applied(outcome), None),
+        Message::Replicate { record: Record::Decided { outcome, .. } } => {
+            (Text::new("replicate", "复制"), Some(second_phase(outcome)))
+        }
+        Message::Replicate { .. } => (Text::new("replicate", "复制"), None),
+        Message::Replicated { decided: Some(outcome), .. } => {
+            (Text::new("decided", "已决定"), Some(second_phase(outcome)))
+        }
+    };
+    business.label(transaction, name, content)
+}

@@ -1,0 +1,106 @@
+//! State cards and message labels.
+
+use super::client::Client;
+use super::coordinator::{Coordinator, Phase};
+use super::disk::CoordinatorDisk;
+use super::message::{Body, Message};
+use super::participant::Participant;
+use super::settings::Settings;
+use faultline_components::atomic_commitment::cards::{Vote, database_card};
+use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number, participants};
+use faultline_components::business::{Business, Site};
+use faultline_components::database::Transaction;
+use faultline_components::messaging::show::Look;
+use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
+use faultline_protocol::prelude::*;
+
+/// The databases, in order.
+pub(super) fn sites<'a>(world: &'a World, settings: &Settings) -> Vec<Site<'a>> {
+    let site = |node| {
+        let (participant, disk) = world.node::<Participant>(node)?;
+        Some(Site { node, database: participant.map(|participant| &participant.database), stored: &disk.stored })
+    };
+    participants(settings.participants).filter_map(site).collect()
+}
+
+pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
+    let business = settings.business();
+    let (client, _) = world.node::<Client>(CLIENT)?;
+    let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
+    let sites = sites(world, settings);
+    let decided =
+        |transaction| log.runs.get(&transaction).and_then(|run| run.outcome).or(log.ended.outcome(transaction));
+    let (mut databases, mut has_forgotten) = (Vec::new(), false);
+    for (site, number) in sites.iter().zip(1..) {
+        let (participant, disk) = world.node::<Participant>(site.node)?;
+        let vote = disk.undecided().next().map(|(transaction, _)| {
+            let ended = coordinator.and_then(|coordinator| coordinator.ended.outcome(transaction));
+            has_forgotten |= ended == Some(Outcome::Commit);
+            let open = participant.and_then(|participant| participant.sites.get(&transaction));
+            Vote {
+                transaction,
+                state: disk.state(transaction).name(),
+                is_blocked: open.is_some_and(|open| open.is_blocked),
+            }
+        });
+        databases.push(database_card(&business, &sites, number, vote, &decided));
+    }
+    let mut card = business.coordinator_card(progress(&business, coordinator, log));
+    if has_forgotten {
+        let detail = Text::new("forgot an unfinished commit", "提交还没完成就忘掉了");
+        card = flagged(card, Text::new("Forgot", "过早遗忘"), detail);
+    }
+    let mut cards = vec![business.client_card(client.and_then(|client| client.orders.tally())), card];
+    cards.append(&mut databases);
+    Some(cards)
+}
+
+fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &CoordinatorDisk) -> Progress {
+    let Some((transaction, run)) = coordinator.and_then(|coordinator| coordinator.runs.first()) else {
+        let logged = log.runs.values().find_map(|run| run.outcome).or(log.ended.outcome(Transaction(1)));
+        let outcome = coordinator.and_then(|coordinator| coordinator.last).or(logged);
+        return Progress { decision: outcome.map(decision), ..Progress::default() };
+    };
+    let missing = |count| usize::from(business.databases).saturating_sub(count);
+    let (phase, awaited) = match &run.phase {
+        Phase::Voting { yes } => (Text::new("phase 1: canCommit", "阶段 1：canCommit"), votes(missing(yes.len()))),
+        Phase::PreCommitting { acknowledged } => {
+            (Text::new("phase 2: preCommit", "阶段 2：preCommit"), acks(missing(acknowledged.len())))
+        }
+        Phase::Ending { .. } | Phase::Unsure { .. } => {
+            (Text::new("termination protocol", "终止协议"), Text::new("states", "各方状态"))
+        }
+        Phase::Decided { missing, .. } => (Text::new("decision not on disk", "决定未落盘"), acks(missing.len())),
+    };
+    Progress {
+        transaction: Some(*transaction),
+        decision: log.runs.get(transaction).and_then(|run| run.outcome).map(decision),
+        phase: Some(phase),
+        awaited: Some(awaited),
+    }
+}
+
+pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> MessageLabel {
+    let (name, content) = match message.body {
+        Body::Order { order, .. } => return business.order_label(message.transaction, order),
+        Body::Inquire => (Text::new("decision?", "询问决定"), None),
+        Body::Result { outcome } => (applied(outcome), None),
+        Body::CanCommit { order, .. } => {
+            (Text::same("canCommit"), participant_number(to).map(|number| Business::request(number, order)))
+        }
+        Body::Yes => (Text::same("yes"), None),
+        Body::No => (Text::same("no"), None),
+        Body::PreCommit { .. } => (Text::same("preCommit"), None),
+        Body::PreAbort { .. } => (Text::same("preAbort"), None),
+        Body::Ack { .. } => (Text::same("ack"), None),
+        Body::Refuse { .. } => (Text::new("refused", "拒绝执行"), None),
+        Body::Commit => (Text::same("doCommit"), None),
+        Body::Abort => (Text::same("abort"), None),
+        Body::Done { outcome } => (Text::same("ack"), Some(applied(outcome))),
+        Body::StateRequest { .. } => (Text::new("state?", "询问状态"), None),
+        Body::State { report, .. } => {
+            (report.state.name(), report.restarted.then_some(Text::new("restarted", "重启过")))
+        }
+    };
+    business.label(message.transaction, name, content)
+}

@@ -1,0 +1,137 @@
+//! State cards and message labels.
+
+use super::client::Client;
+use super::coordinator::{Coordinator, Stage};
+use super::log::Log;
+use super::message::Message;
+use super::participant::Participant;
+use super::settings::Settings;
+use faultline_components::atomic_commitment::cards::{Vote, database_card};
+use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number, participants};
+use faultline_components::business::{Business, Site};
+use faultline_components::database::{Standing, Transaction};
+use faultline_components::messaging::show::Look;
+use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
+use faultline_protocol::prelude::*;
+use faultline_sim::trace::MessageName;
+
+/// The databases, in order.
+pub(super) fn sites<'a>(world: &'a World, settings: &Settings) -> Vec<Site<'a>> {
+    let site = |node| {
+        let (participant, stored) = world.node::<Participant>(node)?;
+        Some(Site { node, database: participant.map(Participant::database), stored })
+    };
+    participants(settings.participants).filter_map(site).collect()
+}
+
+pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
+    let business = settings.business();
+    let (client, _) = world.node::<Client>(CLIENT)?;
+    let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
+    let mut cards = vec![
+        business.client_card(client.and_then(|client| client.orders.tally())),
+        coordinator_card(&business, coordinator, log),
+    ];
+    let sites = sites(world, settings);
+    let decided = |transaction| log.outcome(transaction);
+    for (site, number) in sites.iter().zip(1..) {
+        let is_open = |open: &Transaction| site.database.is_none_or(|database| database.standing(*open).is_some());
+        let vote = site.stored.prepared().find(is_open).map(|transaction| Vote {
+            transaction,
+            state: Text::new("prepared", "已准备"),
+            is_blocked: is_blocked(world, settings, coordinator, site, transaction),
+        });
+        let card = database_card(&business, &sites, number, vote, &decided);
+        let mut commits = log.unacknowledged().filter(|(_, outcome)| *outcome == Outcome::Commit);
+        cards.push(match commits.next().is_some_and(|(transaction, _)| has_no_record(site, transaction)) {
+            true => {
+                let detail = Text::new("no record of the committed order", "订单已提交，这里却没有记录");
+                flagged(card, Text::new("No record", "没有记录"), detail)
+            }
+            false => card,
+        });
+    }
+    Some(cards)
+}
+
+fn has_no_record(Site { database, stored, .. }: &Site, transaction: Transaction) -> bool {
+    let is_durable = stored.is_prepared(transaction) || stored.outcome(transaction).is_some();
+    let is_in_memory = database.is_some_and(|database| {
+        database.standing(transaction).is_some() || database.outcome(stored, transaction).is_some()
+    });
+    !is_durable && !is_in_memory && !stored.has_forgotten(transaction)
+}
+
+/// Whether a running database is in doubt, and nothing will tell it the decision as things stand.
+fn is_blocked(
+    world: &World,
+    settings: &Settings,
+    coordinator: Option<&Coordinator>,
+    site: &Site,
+    transaction: Transaction,
+) -> bool {
+    let is_in_flight = |wanted: &dyn Fn(&MessageName) -> bool| {
+        world.in_flight().any(|name| name.subject == transaction.subject() && wanted(name))
+    };
+    site.database.and_then(|database| database.standing(transaction)) == Some(Standing::Prepared)
+        && match coordinator {
+            _ if world.network().is_cut(COORDINATOR, site.node) => true,
+            None => !is_in_flight(&|name| name.to == site.node),
+            Some(coordinator) => {
+                let is_abandoned = !settings.inquiry && coordinator.stage(transaction).is_none();
+                is_abandoned && !is_in_flight(&|name| name.from != CLIENT && name.to != CLIENT)
+            }
+        }
+}
+
+fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log: &Log) -> Card {
+    let Some((transaction, stage)) = coordinator.and_then(Coordinator::oldest) else {
+        let logged = log.unacknowledged().next().map(|(_, outcome)| outcome).or(log.outcome(Transaction(1)));
+        let outcome = coordinator.and_then(Coordinator::last_decision).or(logged);
+        return business.coordinator_card(Progress { decision: outcome.map(decision), ..Progress::default() });
+    };
+    let logged = log.decision(transaction);
+    let (phase, awaited) = match stage {
+        Stage::Collecting { yes, no } => {
+            let missing = usize::from(business.databases).saturating_sub(yes.len() + no.len());
+            (Text::new("collecting votes", "收集投票"), votes(missing))
+        }
+        Stage::Announcing { unacknowledged, .. } => {
+            (Text::new("decision not on disk", "决定未落盘"), acks(unacknowledged.len()))
+        }
+    };
+    let card = business.coordinator_card(Progress {
+        transaction: Some(transaction),
+        decision: logged.map(decision),
+        phase: Some(phase),
+        awaited: Some(awaited),
+    });
+    match (stage, logged) {
+        (Stage::Announcing { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
+            let detail = Text::new("logged commit, sends abort", "日志是提交，发出的却是回滚");
+            flagged(card, Text::new("Reversed", "决定被推翻"), detail)
+        }
+        _ => card,
+    }
+}
+
+pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> MessageLabel {
+    let transaction = Transaction::of(message);
+    let (name, content) = match *message {
+        Message::Order { order, .. } => return business.order_label(transaction, order),
+        Message::Recover => return MessageLabel::of(Text::same("xa_recover")),
+        Message::BeginCommit { .. } => (Text::new("begin commit", "发起提交"), Some(Text::same("yes"))),
+        Message::Prepare { order, .. } => {
+            (Text::same("prepare"), participant_number(to).map(|number| Business::request(number, order)))
+        }
+        Message::Yes { .. } => (Text::same("yes"), None),
+        Message::No { .. } => (Text::same("no"), None),
+        Message::Commit { .. } => (Text::same("commit"), None),
+        Message::Abort { .. } => (Text::same("abort"), None),
+        Message::Ack { .. } => (Text::same("ack"), None),
+        Message::Inquire { .. } => (Text::new("decision?", "询问决定"), None),
+        Message::Heuristic { .. } => (Text::new("heuristic", "启发式决定"), Some(Text::new("too late", "已无法更改"))),
+        Message::Result { outcome, .. } => (applied(outcome), None),
+    };
+    business.label(transaction, name, content)
+}
