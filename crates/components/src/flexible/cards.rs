@@ -66,11 +66,11 @@ impl ServiceBooks<'_> {
         flagged(card, alert, detail)
     }
 
-    /// The barrier's rows for the order of the last local transaction: "try, cancel".
+    /// The barrier's TCC rows for the order of the last local transaction: "try, cancel".
     pub fn barrier_rows(&self, barrier: &Barrier) -> Option<Text> {
-        use Operation::{Action, Cancel, Compensate, Confirm, Try};
+        use Operation::{Cancel, Confirm, Try};
         let transaction = self.books.last()?.transaction;
-        let present = [Try, Confirm, Cancel, Action, Compensate].into_iter();
+        let present = [Try, Confirm, Cancel].into_iter();
         let words: Vec<&str> = present
             .filter(|operation| barrier.reason(transaction, *operation).is_some())
             .map(Operation::word)

@@ -13,7 +13,7 @@ use faultline_components::database::{Standing, Transaction};
 use faultline_components::messaging::show::Look;
 use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
-use faultline_sim::trace::MessageName;
+use faultline_sim::name::MessageName;
 
 /// The databases, in order.
 pub(super) fn sites<'a>(world: &'a World, settings: &Settings) -> Vec<Site<'a>> {
