@@ -56,6 +56,20 @@ pub fn acks(count: usize) -> Text {
     say!("{count} ack{plural}", "{count} 个 ack")
 }
 
+/// A response whose reason matters more than its name: "ack: duplicate".
+pub fn qualified(label: MessageLabel, reason: Option<Text>) -> MessageLabel {
+    match reason {
+        Some(reason) => MessageLabel::new(joined(&label.long, &reason), reason),
+        None => label,
+    }
+}
+
+/// "no effect", if the node responds to a request without having written anything.
+pub fn without_effect(moment: &Moment) -> Option<Text> {
+    let is_skipped = matches!(moment.step().kind, StepKind::Deliver(_)) && moment.written().next().is_none();
+    is_skipped.then_some(Text::new("no effect", "未执行"))
+}
+
 /// Raises an alert, and says on the lifeline what is wrong.
 pub fn flagged(card: Card, alert: Text, detail: Text) -> Card {
     card.band(Some(Band::new(BandKind::Wrong, detail, alert.clone()))).alert(Some(alert))

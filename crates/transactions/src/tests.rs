@@ -131,3 +131,48 @@ pub fn any_fault(
         (node, micros()).prop_map(|(node, at)| format!("rate={node}@{at}us+300000")),
     ]
 }
+
+/// Every alert that a scenario raises, with its node, in order of appearance.
+fn alerts(link: &str) -> Vec<String> {
+    let (run, mut alerts) = (run(link), Vec::new());
+    for scene in run.scenes() {
+        assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{link}");
+        for (card, node) in scene.cards.iter().zip(&run.topology.nodes) {
+            let alert = card.alert.as_ref().map(|alert| format!("{}: {alert}", node.title));
+            alerts.extend(alert.filter(|alert| !alerts.contains(alert)));
+        }
+    }
+    alerts
+}
+
+#[test]
+fn cards_raise_no_alert_in_correct_runs() {
+    for link in [
+        "2pc-deadlock",
+        "3pc-termination-mends",
+        "tcc-late-try-fenced",
+        "saga-commutative-updates",
+        "outbox-relay-dies-unmarked",
+        "mq-transaction-commit-lost",
+        "notify-wrong-body",
+    ] {
+        assert_eq!(alerts(link), [""; 0], "{link}");
+    }
+}
+
+#[test]
+fn cards_raise_an_alert_at_the_offending_node() {
+    for (link, alert) in [
+        ("2pc-promise-lost", "Payments: No record"),
+        ("3pc-between-two-pre-commits", "Stock: Inconsistent"),
+        ("3pc-quorum-blocks-minority", "Stock: Blocked"),
+        ("tcc-suspension", "Stock: Late Try"),
+        ("tcc-mistake-act-outside", "Payments: Leaked"),
+        ("saga-lost-update", "Stock: Lost update"),
+        ("outbox-mistake-no-inbox", "Payments: Charged twice"),
+        ("mq-transaction-power-loss", "Payments: Message lost"),
+        ("notify-gives-up", "Notifier: Gave up"),
+    ] {
+        assert_eq!(alerts(link), [alert], "{link}");
+    }
+}

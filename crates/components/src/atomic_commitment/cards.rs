@@ -1,7 +1,7 @@
 //! The state card of a database that takes part in an atomic commit.
 
 use crate::business::{Business, Site};
-use crate::database::{Database, Standing, Transaction};
+use crate::database::{Database, Standing, Stored, Transaction};
 use crate::order_cards::{applied, flagged, joined, listed, order_name};
 use faultline_protocol::prelude::*;
 
@@ -47,8 +47,8 @@ pub fn database_card(
             let label = say!("locked by {holders}; {waiters} waiting", "{} 持锁，{} 等锁", holders.zh, waiters.zh);
             business.band(BandKind::Held, None, label, holders)
         }
-        (Some(vote), _) => vote_band(business, database, vote),
-        (None, _) => database.last_decided(stored).and_then(|(last, outcome)| {
+        (Some(vote), _) => vote_band(business, database, stored, vote),
+        (None, _) => latest_outcome(database, stored).and_then(|(last, outcome)| {
             let before = if business.orders == 1 && outcome == Outcome::Commit { initial } else { total };
             let label = joined(&applied(outcome), &Business::transition(number, before, total));
             business.band(BandKind::Value, Some(last), label, applied(outcome))
@@ -84,13 +84,20 @@ pub fn database_card(
     }
 }
 
-fn vote_band(business: &Business, database: &Database, vote: Vote) -> Option<Band> {
+/// The outcome of the transaction that changed last, which need not have the highest number.
+fn latest_outcome(database: &Database, stored: &Stored) -> Option<(Transaction, Outcome)> {
+    let touched = database.touched_since(database.touches().saturating_sub(1)).and_then(|mut touched| touched.next());
+    let latest = touched.and_then(|touched| Some((touched, database.outcome(stored, touched)?)));
+    latest.or_else(|| database.last_decided(stored))
+}
+
+fn vote_band(business: &Business, database: &Database, stored: &Stored, vote: Vote) -> Option<Band> {
     let Vote { transaction, state, is_blocked } = vote;
-    let (kind, detail) = match (is_blocked, database.holds(transaction)) {
+    let (kind, detail) = match (is_blocked, stored.is_prepared(transaction) && database.holds(transaction)) {
         (true, true) => (BandKind::Waiting, Text::new("in doubt, row locked", "结果未知，锁未释放")),
         (true, false) => (BandKind::Waiting, Text::new("in doubt", "结果未知")),
         (false, true) => (BandKind::Held, Text::new("row locked", "持有行锁")),
-        (false, false) => (BandKind::Waiting, Text::new("no lock", "未加锁")),
+        (false, false) => (BandKind::Waiting, Text::new("voted yes", "已投赞成票")),
     };
     if is_blocked {
         // Shown under load too: it lasts.

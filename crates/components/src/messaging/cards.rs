@@ -13,6 +13,9 @@ use crate::order_cards::{applied, flagged, listed};
 use crate::ranges::Ranges;
 use faultline_protocol::prelude::*;
 
+/// Kinds of message that are about an order but do not carry it any further by themselves.
+const RECEIPTS: [&str; 2] = ["consumed", "executed"];
+
 /// The card of the sender's database. `unsent` is an order whose message has yet to leave, and `has_refused` says that
 /// it has refused orders.
 pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction>, has_refused: bool) -> Card {
@@ -43,7 +46,8 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
     let card = service.card(service.band(BandKind::Value, Text::new("charged", "已收款")));
     let mut card = card.optional(Text::new("dedup table", "去重表"), seen);
     let is_in_flight = |order: Transaction| {
-        world.in_flight().any(|name| name.subject == order.subject() && name.from != CLIENT && name.to != CLIENT)
+        let mut carriers = world.in_flight().filter(|name| !RECEIPTS.contains(&name.kind));
+        carriers.any(|name| name.subject == order.subject() && name.from != CLIENT && name.to != CLIENT)
     };
     let unpaid = sender.orders.difference(&disk.done).next().map(Transaction);
     if disk.done.difference(sender.orders).next().is_some() {
@@ -108,6 +112,13 @@ pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Ca
         return card;
     };
     card.band(business.band(kind, Some(event.transaction), label, short))
+}
+
+/// "duplicate", if a receiver responds at once to a message that its table has seen.
+pub fn duplicate<R: Role<Durable = Tables<Inbox>>>(moment: &Moment, transaction: Transaction) -> Option<Text> {
+    let (_, disk) = moment.ran::<R>()?;
+    let is_duplicate = matches!(moment.step().kind, StepKind::Deliver(_)) && disk.table.has_seen(transaction);
+    is_duplicate.then_some(Text::new("duplicate", "重复消息"))
 }
 
 /// A message that carries an order to the receiver.

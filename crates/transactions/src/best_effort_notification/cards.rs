@@ -10,13 +10,13 @@ use faultline_components::broker::server::Server;
 use faultline_components::database::Transaction;
 use faultline_components::messaging::CLIENT;
 use faultline_components::messaging::cards::{
-    Committed, broker_card, broker_label, client_label, event_label, receiver_card, sender_card,
+    Committed, broker_card, broker_label, client_label, duplicate, event_label, receiver_card, sender_card,
 };
 use faultline_components::messaging::client::Client;
 use faultline_components::messaging::consumer::Inbox;
 use faultline_components::messaging::show::Look;
 use faultline_components::messaging::tables::Tables;
-use faultline_components::order_cards::{flagged, joined, listed};
+use faultline_components::order_cards::{flagged, joined, listed, qualified};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
@@ -90,7 +90,10 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             let orders = listed(&mut events.iter().map(|event| event.transaction));
             return MessageLabel::new(joined(&name, &orders.unwrap_or(Text::new("empty", "空"))), name);
         }
-        Message::Notice(Notice::Success { .. }) => (Text::same("success"), None),
+        Message::Notice(Notice::Success { transaction }) => {
+            let label = business.label(*transaction, Text::same("success"), None);
+            return qualified(label, duplicate::<Receiver>(moment, *transaction));
+        }
         // A forged notification is an intervention, not a message.
         Message::Notice(Notice::Failure { .. }) if is_forgery_refused(moment) => {
             (Text::new("rejected", "拒绝"), Some(Text::new("bad signature", "验签失败")))

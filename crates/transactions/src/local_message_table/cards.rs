@@ -12,14 +12,14 @@ use faultline_components::business::Business;
 use faultline_components::database::Transaction;
 use faultline_components::flexible::{Books, Posting};
 use faultline_components::messaging::cards::{
-    Committed, broker_card, broker_label, client_label, consumer_label, receiver_card, sender_card,
+    Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
 use faultline_components::messaging::client::Client;
 use faultline_components::messaging::consumer::Inbox;
 use faultline_components::messaging::show::Look;
 use faultline_components::messaging::tables::Tables;
 use faultline_components::messaging::{CLIENT, Event};
-use faultline_components::order_cards::{flagged, joined, listed};
+use faultline_components::order_cards::{flagged, joined, listed, qualified};
 use faultline_protocol::prelude::*;
 
 /// After this many failures in a row, a message counts as blocking those behind it.
@@ -100,11 +100,12 @@ fn overtaking(stock: &Books, payments: &Tables<Inbox>) -> Option<(Transaction, T
     None
 }
 
-pub(super) fn label(message: &Message, business: &Business) -> MessageLabel {
+pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
+    let received = |label| qualified(label, duplicate::<Till>(moment, Transaction::of(message)));
     match message {
         Message::Client(message) => client_label(business, message),
-        Message::Broker(message) => broker_label(business, message),
-        Message::Receiver(message) => consumer_label(business, message),
+        Message::Broker(message) => received(broker_label(business, message)),
+        Message::Receiver(message) => received(consumer_label(business, message)),
         Message::Table(Table::Poll) => MessageLabel::routine(Text::new("poll", "轮询")),
         Message::Table(Table::Capture) => {
             MessageLabel::new(Text::new("subscribe to the log", "订阅 binlog"), Text::new("subscribe", "订阅"))

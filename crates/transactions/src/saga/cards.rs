@@ -9,10 +9,10 @@ use super::settings::{Settings, TextMessage};
 use super::store::Store;
 use faultline_components::business::Business;
 use faultline_components::database::Transaction;
-use faultline_components::flexible::Operation;
+use faultline_components::flexible::books::{Anomaly, Operation};
 use faultline_components::flexible::cards::ServiceBooks;
 use faultline_components::messaging::show::Look;
-use faultline_components::order_cards::{applied, flagged, joined, listed};
+use faultline_components::order_cards::{applied, flagged, joined, listed, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Option<Vec<Card>> {
@@ -22,7 +22,9 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Opti
         services.iter().zip(1..).filter_map(move |((_, store), number)| {
             let posting =
                 store.books.last().filter(|posting| posting.written.is_some() && posting.operation == wanted)?;
-            Some((posting.transaction, settings.step(number)))
+            // A late action follows the compensations through no fault of theirs.
+            let is_late = store.books.anomaly() == Some(Anomaly::Late(wanted));
+            (!is_late).then_some((posting.transaction, settings.step(number)))
         })
     };
     let (client, _) = world.node::<Client>(settings.client())?;
@@ -142,7 +144,7 @@ fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
     card
 }
 
-pub(super) fn label(message: &Message, to: NodeId, settings: &Settings) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &Settings) -> MessageLabel {
     let (business, transaction) = (settings.business(), Transaction::of(message));
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
@@ -163,5 +165,6 @@ pub(super) fn label(message: &Message, to: NodeId, settings: &Settings) -> Messa
         Message::Unwound { .. } => (Text::new("roll back", "回滚"), None),
         Message::Text { .. } => (Text::new("SMS", "短信"), Some(Text::new("on its way", "已发货"))),
     };
-    business.label(transaction, name, content)
+    let is_response = matches!(message, Message::Done { .. } | Message::Compensated { .. });
+    qualified(business.label(transaction, name, content), without_effect(moment).filter(|_| is_response))
 }

@@ -133,8 +133,8 @@ impl Definition for Saga {
         cards::cards(moment, world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, settings))
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, moment, settings))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -5,7 +5,7 @@ use super::coordinator::{Coordinator, Rank};
 use super::initiator::Initiator;
 use super::log::{Log, Record};
 use super::message::Message;
-use super::settings::{Guard, Settings};
+use super::settings::{Guard, Mistake, Settings};
 use super::table::Table;
 use faultline_components::atomic_commitment::{CLIENT, participant_number, participants};
 use faultline_components::business::Business;
@@ -13,7 +13,7 @@ use faultline_components::database::Transaction;
 use faultline_components::flexible::Operation;
 use faultline_components::flexible::cards::ServiceBooks;
 use faultline_components::messaging::show::Look;
-use faultline_components::order_cards::{Progress, acks, applied, decision, flagged};
+use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, qualified, without_effect};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
@@ -33,7 +33,6 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
         announcing.is_some_and(|announcing| announcing.outcome == Outcome::Commit && announcing.repeated > 0)
     };
-    let is_over = |transaction| coordinator.map_or(log, Coordinator::log).is_over(transaction);
     for ((branch, table), number) in branches.iter().zip(1..) {
         let card = branch_card(settings, number, table);
         let cancelled = table.books.last().filter(|posting| posting.operation == Operation::Cancel);
@@ -46,8 +45,8 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         } else if table.reserved().any(|transaction| fails(transaction) && is_retried(transaction)) {
             let detail = Text::new("Confirm fails: still reserved", "Confirm 失败，资源仍被预留");
             flagged(card, Text::new("Stuck", "无法确认"), detail)
-        } else if settings.stand_by().is_none() && table.reserved().any(is_over) {
-            let detail = Text::new("still reserved after the order ended", "订单已结束，资源仍被预留");
+        } else if table.reserved().next().is_none() && table.books.touched().any(|(_, levels)| !levels.is_at_rest()) {
+            let detail = Text::new("reserved, but never released", "预留的资源不会再释放");
             flagged(card, Text::new("Leaked", "预留泄漏"), detail)
         } else {
             card
@@ -69,17 +68,18 @@ fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
         let outcome = coordinator.and_then(Coordinator::last_decision).or(log.outcome(Transaction(1)));
         return Progress { decision: outcome.map(second_phase), ..Progress::default() };
     };
+    let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
+    let is_tentative = announcing.is_none() && coordinator.is_some_and(|first| first.awaits_stand_by(transaction));
     let phase = match entry.decided {
-        Some(_) => Text::new("decision not on disk", "决定未落盘"),
+        Some(_) => Text::new("logging the decision", "正在写入决定"),
         None if coordinator.map(Coordinator::rank) == Some(Rank::StandBy) => {
             Text::new("replica of the log", "保存日志副本")
         }
         None => Text::new("Try phase", "Try 阶段"),
     };
-    let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
     Progress {
         transaction: Some(transaction),
-        decision: disk.outcome(transaction).map(second_phase),
+        decision: disk.outcome(transaction).filter(|_| !is_tentative).map(second_phase),
         phase: Some(phase),
         awaited: announcing.map(|announcing| acks(announcing.left.len())),
     }
@@ -114,7 +114,7 @@ fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
     }
 }
 
-pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &Business) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &Settings) -> MessageLabel {
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Begin { .. } => (Text::new("begin", "开启事务"), None),
@@ -143,5 +143,15 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &B
             (Text::new("decided", "已决定"), Some(second_phase(outcome)))
         }
     };
-    business.label(transaction, name, content)
+    let reason = match message {
+        // That response leaves before the write.
+        Message::Tried { .. } if settings.mistake == Mistake::ReplyBeforeFsync => None,
+        Message::Tried { .. } | Message::Confirmed { .. } | Message::Cancelled { .. } => without_effect(moment),
+        Message::Refused { .. } => {
+            let row = moment.ran::<Branch>().and_then(|(branch, _)| branch.table().fence(transaction));
+            row.map(|_| Text::new("fenced", "已被拦截"))
+        }
+        _ => None,
+    };
+    qualified(settings.business().label(transaction, name, content), reason)
 }

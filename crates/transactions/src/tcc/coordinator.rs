@@ -61,6 +61,11 @@ impl Coordinator {
         self.last
     }
 
+    /// Whether its decision has yet to be acknowledged by the standby.
+    pub fn awaits_stand_by(&self, transaction: Transaction) -> bool {
+        self.unreplicated.contains_key(&(transaction, DECIDED))
+    }
+
     /// The second phase of an order, while it lasts.
     pub fn announcing(&self, transaction: Transaction) -> Option<&Announcing> {
         self.announcing.get(&transaction)

@@ -156,7 +156,7 @@ impl Definition for TryConfirmCancel {
     }
 
     fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, moment, &settings.business()))
+        Some(cards::label(message.payload.get()?, message.name.to, moment, settings))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

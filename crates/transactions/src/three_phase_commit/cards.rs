@@ -70,7 +70,7 @@ fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &Coordi
         Phase::Ending { .. } | Phase::Unsure { .. } => {
             (Text::new("termination protocol", "终止协议"), Text::new("states", "各方状态"))
         }
-        Phase::Decided { missing, .. } => (Text::new("decision not on disk", "决定未落盘"), acks(missing.len())),
+        Phase::Decided { missing, .. } => (Text::new("logging the decision", "正在写入决定"), acks(missing.len())),
     };
     Progress {
         transaction: Some(*transaction),

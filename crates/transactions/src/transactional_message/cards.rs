@@ -9,13 +9,13 @@ use faultline_components::broker::server::Server;
 use faultline_components::business::Business;
 use faultline_components::database::Transaction;
 use faultline_components::messaging::cards::{
-    Committed, broker_card, broker_label, client_label, consumer_label, receiver_card, sender_card,
+    Committed, broker_card, broker_label, client_label, consumer_label, duplicate, receiver_card, sender_card,
 };
 use faultline_components::messaging::client::Client;
 use faultline_components::messaging::show::Look;
 use faultline_components::messaging::tables::Tables;
 use faultline_components::messaging::{CLIENT, SENDER};
-use faultline_components::order_cards::{applied, flagged, listed};
+use faultline_components::order_cards::{applied, flagged, listed, qualified};
 use faultline_protocol::prelude::*;
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
@@ -64,11 +64,12 @@ fn database_card(business: Business, store: Option<&Store>, disk: &Tables<Verdic
     card.band(band).optional(applied(Outcome::Commit), committed)
 }
 
-pub(super) fn label(message: &Message, business: &Business) -> MessageLabel {
+pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
+    let received = |label| qualified(label, duplicate::<Till>(moment, Transaction::of(message)));
     let (name, content) = match message {
         Message::Client(message) => return client_label(business, message),
-        Message::Broker(message) => return broker_label(business, message),
-        Message::Receiver(message) => return consumer_label(business, message),
+        Message::Broker(message) => return received(broker_label(business, message)),
+        Message::Receiver(message) => return received(consumer_label(business, message)),
         Message::Database(Database::Execute { order, .. }) => {
             (Text::new("local txn", "本地事务"), Some(Business::request(SENDER, *order)))
         }

@@ -113,8 +113,8 @@ impl Definition for TransactionalMessage {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, &settings.business()))
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, moment, &settings.business()))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {

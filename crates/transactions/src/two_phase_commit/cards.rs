@@ -28,11 +28,17 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let business = settings.business();
     let (client, _) = world.node::<Client>(CLIENT)?;
     let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
-    let mut cards = vec![
-        business.client_card(client.and_then(|client| client.orders.tally())),
-        coordinator_card(&business, coordinator, log),
-    ];
     let sites = sites(world, settings);
+    let mut card = coordinator_card(&business, coordinator, log);
+    let is_unknown = |transaction| {
+        log.outcome(transaction).is_none() && coordinator.and_then(|running| running.stage(transaction)).is_none()
+    };
+    let mut latest = sites.iter().filter_map(|site| site.stored.outcomes().next_back());
+    if latest.any(|(transaction, outcome)| outcome == Outcome::Commit && is_unknown(transaction)) {
+        let detail = Text::new("no record of the commit", "没有这次提交的记录");
+        card = flagged(card, Text::new("No record", "没有记录"), detail);
+    }
+    let mut cards = vec![business.client_card(client.and_then(|client| client.orders.tally())), card];
     let decided = |transaction| log.outcome(transaction);
     for (site, number) in sites.iter().zip(1..) {
         let is_open = |open: &Transaction| site.database.is_none_or(|database| database.standing(*open).is_some());
@@ -97,7 +103,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
             (Text::new("collecting votes", "收集投票"), votes(missing))
         }
         Stage::Announcing { unacknowledged, .. } => {
-            (Text::new("decision not on disk", "决定未落盘"), acks(unacknowledged.len()))
+            (Text::new("logging the decision", "正在写入决定"), acks(unacknowledged.len()))
         }
     };
     let card = business.coordinator_card(Progress {
@@ -115,7 +121,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     }
 }
 
-pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> MessageLabel {
+pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &Business) -> MessageLabel {
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
@@ -127,7 +133,12 @@ pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> Messa
         Message::Yes { .. } => (Text::same("yes"), None),
         Message::No { .. } => (Text::same("no"), None),
         Message::Commit { .. } => (Text::same("commit"), None),
-        Message::Abort { .. } => (Text::same("abort"), None),
+        Message::Abort { .. } => {
+            let is_presumed = moment.runs::<Coordinator>().is_some_and(|(coordinator, log)| {
+                coordinator.stage(transaction).is_none() && log.decision(transaction).is_none()
+            });
+            (Text::same("abort"), is_presumed.then_some(Text::new("no record", "没有记录")))
+        }
         Message::Ack { .. } => (Text::same("ack"), None),
         Message::Inquire { .. } => (Text::new("decision?", "询问决定"), None),
         Message::Heuristic { .. } => (Text::new("heuristic", "启发式决定"), Some(Text::new("too late", "已无法更改"))),

@@ -128,8 +128,8 @@ impl Definition for TwoPhaseCommit {
         cards::cards(world, settings).unwrap_or_default()
     }
 
-    fn label(message: &trace::Message, _moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, message.name.to, &settings.business()))
+    fn label(message: &trace::Message, moment: &Moment, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, message.name.to, moment, &settings.business()))
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
