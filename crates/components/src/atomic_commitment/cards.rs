@@ -45,10 +45,10 @@ pub fn database_card(
     let band = match (vote, holders.zip(waiters)) {
         (_, Some((holders, waiters))) if !is_blocked => {
             let label = say!("locked by {holders}; {waiters} waiting", "{} 持锁，{} 等锁", holders.zh, waiters.zh);
-            business.band(BandKind::Held, None, label, holders)
+            business.band(BandKind::Held, None, label, say!("{waiters} waiting", "{} 等锁", waiters.zh))
         }
         (Some(vote), _) => vote_band(business, database, stored, vote),
-        (None, _) => latest_outcome(database, stored).and_then(|(last, outcome)| {
+        (None, _) => database.latest_decided(stored).and_then(|(last, outcome)| {
             let before = if business.orders == 1 && outcome == Outcome::Commit { initial } else { total };
             let label = joined(&applied(outcome), &Business::transition(number, before, total));
             business.band(BandKind::Value, Some(last), label, applied(outcome))
@@ -82,13 +82,6 @@ pub fn database_card(
     } else {
         card
     }
-}
-
-/// The outcome of the transaction that changed last, which need not have the highest number.
-fn latest_outcome(database: &Database, stored: &Stored) -> Option<(Transaction, Outcome)> {
-    let touched = database.touched_since(database.touches().saturating_sub(1)).and_then(|mut touched| touched.next());
-    let latest = touched.and_then(|touched| Some((touched, database.outcome(stored, touched)?)));
-    latest.or_else(|| database.last_decided(stored))
 }
 
 fn vote_band(business: &Business, database: &Database, stored: &Stored, vote: Vote) -> Option<Band> {

@@ -61,7 +61,7 @@ pub enum Timer {
     #[word("retry-due" = "retry due", "下次重投", "消费失败的消息到了重投时间。")]
     RetryDue(Offset),
     /// Time to go through the half messages without an end.
-    #[word("check-halves" = "check of halves", "扫描半消息", "定时扫描状态未定的半消息。")]
+    #[word("check-halves" = "half-message scan", "扫描半消息", "定时扫描状态未定的半消息。")]
     CheckHalves,
     /// Time to write the broker's log to disk.
     #[word("flush", "刷盘", "定时把日志写入磁盘。")]

@@ -129,6 +129,7 @@ impl Database {
     }
 
     /// What was decided here for the highest-numbered transaction that is not forgotten.
+    #[deprecated(note = "use `last_decided`")]
     pub fn last_outcome(&self, stored: &Stored) -> Option<Outcome> {
         self.last_decided(stored).map(|(_, outcome)| outcome)
     }
@@ -137,6 +138,13 @@ impl Database {
     pub fn last_decided(&self, stored: &Stored) -> Option<(Transaction, Outcome)> {
         let aborted = self.aborted.last().map(|transaction| (*transaction, Outcome::Abort));
         aborted.max(stored.outcomes().next_back())
+    }
+
+    /// The transaction that changed last, if it is decided; otherwise the highest-numbered one that is. For display.
+    pub fn latest_decided(&self, stored: &Stored) -> Option<(Transaction, Outcome)> {
+        let touched = self.touched_since(self.touches().saturating_sub(1)).and_then(|mut touched| touched.next());
+        let latest = touched.and_then(|touched| Some((touched, self.outcome(stored, touched)?)));
+        latest.or_else(|| self.last_decided(stored))
     }
 
     /// Whether the transaction has promised durably and is not decided.

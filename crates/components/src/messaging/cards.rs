@@ -16,13 +16,13 @@ use faultline_protocol::prelude::*;
 /// Kinds of message that are about an order but do not carry it any further by themselves.
 const RECEIPTS: [&str; 2] = ["consumed", "executed"];
 
-/// The card of the sender's database. `unsent` is an order whose message has yet to leave, and `has_refused` says that
+/// The card of the sender's database. `unsent` is an order whose message it still keeps, and `has_refused` says that
 /// it has refused orders.
 pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction>, has_refused: bool) -> Card {
     let service = ServiceBooks { business, number: SENDER, books };
     let band = if unsent.is_some() {
-        let label = Text::new("committed, message not sent yet", "已提交，消息待发送");
-        business.band(BandKind::Held, unsent, label, Text::new("unsent", "待发送"))
+        let label = Text::new("committed, message pending", "已提交，消息待处理");
+        business.band(BandKind::Held, unsent, label, Text::new("pending", "待处理"))
     } else if has_refused {
         let label = Text::new("aborted: out of stock", "已回滚：库存不足");
         Some(Band::new(BandKind::Value, label, applied(Outcome::Abort)))

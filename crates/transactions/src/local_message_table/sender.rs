@@ -271,7 +271,7 @@ impl Role for Sender {
         if !self.open.is_empty() || self.desk.is_ahead_of(disk) {
             Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
         } else if any(Status::New) || !self.unsent.is_empty() {
-            Face { word: Text::new("unsent", "待发送"), mood: Mood::Holding }
+            Face { word: Text::new("pending", "待处理"), mood: Mood::Holding }
         } else if any(Status::Sent) {
             Face { word: Text::new("unconfirmed", "待确认"), mood: Mood::Waiting }
         } else {

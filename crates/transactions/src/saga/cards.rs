@@ -100,7 +100,7 @@ fn orchestrator_card(moment: &Moment, settings: &Settings, orchestrator: Option<
     let transaction = oldest.map(|(transaction, _)| transaction);
     let state = oldest.map(|(_, course)| course).or_else(last).map(|course| match course {
         Course::Forward(_) => (BandKind::Waiting, Text::new("running", "执行中")),
-        Course::Back { .. } => (BandKind::Held, Text::new("compensating", "补偿中")),
+        Course::Back { .. } => (BandKind::Waiting, Text::new("compensating", "补偿中")),
         Course::Over(outcome) => (BandKind::Value, applied(outcome)),
     });
     let step = orchestrator.zip(transaction).and_then(|(orchestrator, transaction)| orchestrator.step(transaction));

@@ -68,14 +68,14 @@ static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: "mend",
-        name: Text::new("Somebody mends the business", "补偿恢复正常"),
+        name: Text::new("The service is fixed", "补偿恢复正常"),
         help: Text::new("The service can compensate this order again.", "该服务又能补偿这个订单了。"),
         applies: is_participant,
         arguments: TRANSACTION,
     },
     Intervention {
         key: "spend",
-        name: Text::new("Somebody spends what orders have brought", "订单带来的钱被花掉"),
+        name: Text::new("The money is spent", "订单带来的钱被花掉"),
         help: Text::new(
             "All that orders have added to this row is used up, as by a payment to a supplier. Flagged rows are left alone.",
             "该行中订单增加的部分全部被用掉，例如付给供应商。有标记的行不会被动用。",

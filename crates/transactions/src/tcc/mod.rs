@@ -84,7 +84,7 @@ static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: "mend",
-        name: Text::new("Somebody mends the business", "confirm 恢复正常"),
+        name: Text::new("The service is fixed", "confirm 恢复正常"),
         help: Text::new("The service can confirm this order again.", "该服务又能确认这个订单了。"),
         applies: is_participant,
         arguments: TRANSACTION,

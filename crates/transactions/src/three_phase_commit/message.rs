@@ -176,10 +176,10 @@ pub struct Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum TimerKind {
     /// The coordinator has waited long enough for votes.
-    #[word("votes", "投票超时", "协调者等待投票超时。")]
+    #[word("votes" = "vote timeout", "投票超时", "协调者等待投票超时。")]
     Votes,
     /// The coordinator has waited long enough for acknowledgements of preCommit.
-    #[word("acks", "应答超时", "协调者等待 preCommit 的应答超时。")]
+    #[word("acks" = "ack timeout", "应答超时", "协调者等待 preCommit 的应答超时。")]
     Acks,
     /// The coordinator repeats its decision to whoever has not acknowledged it.
     #[word("retry", "重发", "协调者向尚未应答者重发决定。")]
@@ -187,13 +187,13 @@ pub enum TimerKind {
     /// A participant has heard nothing for too long.
     ///
     /// Neither from the coordinator nor from whoever leads.
-    #[word("patience", "参与者超时", "参与者太久没有收到消息。")]
+    #[word("patience" = "participant timeout", "参与者超时", "参与者太久没有收到消息。")]
     Patience,
     /// Whoever leads or asks has waited long enough for answers.
-    #[word("answers", "收集超时", "接任的协调者或询问者等待答复超时。")]
+    #[word("answers" = "response timeout", "收集超时", "接任的协调者或询问者等待答复超时。")]
     Answers,
     /// What could not be settled is tried once more.
-    #[word("again", "再试", "上次未能了结，再试一次。")]
+    #[word("again" = "next attempt", "再试", "上次未能了结，再试一次。")]
     Again,
     /// The client asks what became of its order.
     #[word("answer" = "answer time-out", "答复超时", "客户端询问订单结果。")]

@@ -289,7 +289,7 @@ impl Role for Participant {
     }
 
     fn face(&self, disk: &ParticipantDisk) -> Face {
-        let last = || self.database.last_outcome(&disk.stored).map(LocalState::Decided);
+        let last = || self.database.latest_decided(&disk.stored).map(|(_, outcome)| LocalState::Decided(outcome));
         let state = self.sites.values().next_back().map(|site| site.state).or_else(last);
         let Some(state) = state else { return Face { word: Text::new("idle", "空闲"), mood: Mood::Idle } };
         let mood = match state {

@@ -339,7 +339,7 @@ impl Role for Participant {
         } else if any(|standing| matches!(standing, Standing::Waiting(_))) {
             Face { word: Text::new("lock wait", "等锁"), mood: Mood::Waiting }
         } else {
-            match self.database.last_outcome(disk) {
+            match self.database.latest_decided(disk).map(|(_, outcome)| outcome) {
                 Some(Outcome::Commit) => {
                     Face { word: Text::new("committed", "已提交"), mood: Mood::Decided(Outcome::Commit) }
                 }
