@@ -22,6 +22,18 @@ fn known() -> Catalogue {
     Catalogue(&ALL)
 }
 
+#[test]
+fn png_and_gif_exports_are_pictures_that_lead_back_to_their_run() {
+    for (format, signature) in [("png", &b"\x89PNG"[..]), ("gif", b"GIF8")] {
+        let arguments = ["export", "1/2pc-all-yes?play=-1ms", "--as", format].map(str::to_owned);
+        let (mut file, mut err) = (Vec::new(), Vec::new());
+        assert_eq!(command::main(known(), &arguments, &mut file, &mut err), FINE, "{}", String::from_utf8_lossy(&err));
+        assert!(file.starts_with(signature) && file.len() > 5_000, "{format}: {} bytes", file.len());
+        let link = faultline::export::carrier::read(&file, known()).expect("the file carries its link");
+        assert_eq!(link.entry.map(|entry| entry.id), Some("2pc-all-yes"));
+    }
+}
+
 /// Exit code, standard output, standard error.
 fn called(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();

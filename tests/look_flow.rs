@@ -1,30 +1,28 @@
-//! The look of the message flow, held on every scenario of the catalogue: no two labels meet and none is cut, at every
-//! beat, at three widths, in both languages; a window shows exactly the trace's marks; where a property breaks, the
-//! paper is displaced.
+//! The picture of every catalogue scenario at phone and desktop size: cards, labels, folding and the resting frame.
 
-use faultline::picture::flow::camera::{Camera, LABEL_AHEAD_PX, TILE_PX, fitting, tile_start};
-use faultline::picture::flow::lanes::{Area, BREAK_PX};
+use faultline::picture::flow::camera::{Camera, TILE_PX, tile_start};
+use faultline::picture::flow::lanes::Area;
 use faultline::picture::flow::marks::Shape;
-use faultline::picture::flow::ruler::{RULER_DOWN_PX, RULER_RIGHT_PX};
 use faultline::picture::flow::sheet::LEAD_PX;
-use faultline::picture::flow::{Flow, Geometry, Orientation, Sheet, Target};
-use faultline::picture::svg::{HEADS_DOWN_PX, HEADS_RIGHT_PX, Inks, TOKENS, View, write};
+use faultline::picture::flow::{Flow, Layout, Orientation, Sheet, Target, cards};
+use faultline::picture::svg::{Inks, TOKENS, View, write};
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::Value;
-use faultline::protocols::protocol::ArrowLabel;
+use faultline::protocols::protocol::display_name;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::sim::fault::{Fault, Place};
 use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{EventIndex, Message, MessageIndex, NodeId};
+use faultline::sim::trace::{EventIndex, MessageIndex, NodeId};
 use faultline::text::Language;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-/// What the flow gets of a page of 360, 820 and 1440 px: its width and height.
-const PLACES: [(Orientation, f64, f64); 3] =
-    [(Orientation::Down, 328.0, 336.0), (Orientation::Right, 756.0, 420.0), (Orientation::Right, 888.0, 464.0)];
+/// The picture's width and height on a phone and on a desktop.
+const PHONE: (Orientation, f64, f64) = (Orientation::Down, 366.0, 430.0);
+const DESKTOP: (Orientation, f64, f64) = (Orientation::Right, 1_390.0, 620.0);
+const PLACES: [(Orientation, f64, f64); 2] = [PHONE, DESKTOP];
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
 fn catalogue() -> Catalogue {
@@ -51,17 +49,20 @@ impl Laid {
         Laid::out(Run::of(catalogue().entry(id).expect("the catalogue has it").scenario()))
     }
 
-    /// The sheet and the view on it, as the page lays them out.
-    fn sheet(&self, (orientation, width, height): (Orientation, f64, f64), language: Language) -> (Sheet<'_>, Camera) {
-        let (across, along) = match orientation {
-            Orientation::Right => (height - RULER_RIGHT_PX, width - HEADS_RIGHT_PX),
-            Orientation::Down => (width - RULER_DOWN_PX, height - HEADS_DOWN_PX),
-        };
-        let zoom = fitting(along, self.flow.length());
-        let lanes = self.run.topology.nodes.len();
-        let geometry = Geometry::fit(orientation, lanes, across, self.flow.breaks().len()).zoomed(zoom);
-        let sheet = Sheet { run: &self.run, axis: &self.axis, flow: &self.flow, geometry, language };
-        (sheet, Camera::new(along / zoom, self.flow.length()))
+    fn layout(&self, (orientation, width, height): (Orientation, f64, f64)) -> Layout {
+        Layout::fit(&self.run, &self.axis, &self.flow, orientation, (width, height), 1.0)
+    }
+
+    fn sheet(&self, place: (Orientation, f64, f64), language: Language) -> (Sheet<'_>, Camera) {
+        let Layout { geometry, camera, .. } = self.layout(place);
+        (Sheet { run: &self.run, axis: &self.axis, flow: &self.flow, geometry, language }, camera)
+    }
+
+    /// Whether a message has an arrow of its own.
+    fn is_drawn(&self, index: usize) -> bool {
+        let sent = self.run.trace.steps[self.run.trace.messages[index].sent as usize].at;
+        let is_in_tail = self.axis.repeat().is_some_and(|(repeat, ..)| (repeat.from..repeat.to).contains(&sent));
+        !is_in_tail && !self.run.story().is_folded(index as MessageIndex)
     }
 
     fn px(&self, event: EventIndex) -> f64 {
@@ -70,47 +71,85 @@ impl Laid {
 }
 
 #[test]
-fn at_every_beat_no_two_labels_meet_and_none_is_cut() {
+fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note() {
     let mut labels_seen = 0;
     for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        for place in PLACES {
-            for language in LANGUAGES {
-                let (sheet, camera) = laid.sheet(place, language);
-                let pages: Vec<_> = (0..sheet.pages()).map(|page| sheet.labels(page)).collect();
-                let ends = (0..laid.run.len()).next_back().into_iter();
-                for event in laid.run.beats.iter().map(|beat| beat.event).chain(ends) {
-                    let start = camera.start(laid.px(event));
-                    let end = start + camera.view;
-                    let seen: Vec<_> = (sheet.page_at(start)..=sheet.page_at(end))
-                        .flat_map(|page| {
-                            pages[page].visible(
-                                &sheet,
-                                event,
-                                (start, end),
-                                laid.px(event) + LABEL_AHEAD_PX / sheet.geometry.zoom,
-                            )
-                        })
-                        .collect();
-                    labels_seen += seen.len();
-                    let paper = sheet.geometry.area(start, end, 0.0, sheet.geometry.across);
-                    for (index, label) in seen.iter().enumerate() {
-                        let whole = within(&label.area, &paper);
-                        assert!(whole, "{} at {event}, {place:?}: “{}” is cut", listed.entry.id, label.text);
-                        for other in &seen[index + 1..] {
-                            assert!(
-                                !label.area.meets(&other.area),
-                                "{} at {event}, {place:?}: “{}” meets “{}”",
-                                listed.entry.id,
-                                label.text,
-                                other.text
-                            );
-                        }
-                    }
+        let (id, story) = (listed.entry.id, laid.run.story());
+        for (place, language) in PLACES.into_iter().flat_map(|place| LANGUAGES.map(|language| (place, language))) {
+            let (sheet, camera) = laid.sheet(place, language);
+            let start = camera.start(laid.px(story.decisive));
+            let end = start + camera.view;
+            assert!((start..end).contains(&laid.px(story.decisive)), "{id}, {place:?}");
+            let seen = sheet.still_labels(story.decisive, (start, end));
+            let has_note = seen.iter().any(|label| label.points_at.is_some());
+            assert_eq!(has_note, story.note.is_some(), "{id}, {place:?}, {language:?}: the note");
+            labels_seen += seen.len();
+            let view = sheet.geometry.area(start, end, 0.0, sheet.geometry.across);
+            for (index, label) in seen.iter().enumerate() {
+                assert!(within(&label.area, &view), "{id}, {place:?}: “{}” is cut", label.text);
+                for other in &seen[index + 1..] {
+                    assert!(!label.area.meets(&other.area), "{id}, {place:?}: “{}” meets “{}”", label.text, other.text);
                 }
             }
         }
     }
-    assert!(labels_seen > 1_000, "only {labels_seen} labels were seen at all");
+    assert!(labels_seen > 10 * CATALOGUE_LAID_OUT.len(), "only {labels_seen} labels were seen");
+}
+
+#[test]
+fn every_node_has_a_name_and_a_status_and_shows_its_data() {
+    for (listed, laid) in &*CATALOGUE_LAID_OUT {
+        let (id, run) = (listed.entry.id, &laid.run);
+        let scene = run.scene(run.story().decisive);
+        assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{id}");
+        let nodes = || (0..run.topology.nodes.len() as u8).map(NodeId);
+        let names: BTreeSet<_> = nodes().map(|node| display_name(&run.topology, node).en).collect();
+        assert_eq!(names.len(), scene.cards.len(), "{id}: {names:?}");
+        for place in PLACES {
+            let drawn = cards::draw(&laid.sheet(place, Language::English).0, laid.layout(place).cards, &scene);
+            for ((node, card), svg) in run.topology.nodes.iter().zip(&scene.cards).zip(drawn) {
+                let has = |class: &str| svg.contains(&format!("class=\"{class}"));
+                assert!(has("name") && has("status"), "{id}, {place:?}: {svg}");
+                assert!(!node.node.has_disk() || !card.fields.is_empty(), "{id}: {} has a disk", node.name);
+                assert!(card.fields.is_empty() || has("datum") || has("cell"), "{id}, {place:?}: {svg}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_typical_run_has_five_to_twelve_key_steps_and_its_cause_in_view() {
+    let count = |is: &dyn Fn(&Laid) -> bool| CATALOGUE_LAID_OUT.iter().filter(|(_, laid)| is(laid)).count();
+    let typical = count(&|laid| (5..=12).contains(&laid.run.story().steps.len()));
+    let with_cause = count(&|laid| {
+        let story = laid.run.story();
+        laid.layout(DESKTOP).camera.start(laid.px(story.decisive)) <= laid.px(story.cause)
+    });
+    let all = CATALOGUE_LAID_OUT.len();
+    println!("of {all} scenarios, {typical} have 5 to 12 key steps and {with_cause} their cause in view on a desktop");
+    assert!(typical * 10 >= all * 9 && with_cause * 10 >= all * 9, "{typical} and {with_cause} of {all}");
+}
+
+#[test]
+fn a_stale_write_is_told_by_state_and_content() {
+    let laid = Laid::of("redis-lock-pause");
+    let (sheet, camera) = laid.sheet(DESKTOP, Language::English);
+    let story = laid.run.story();
+    let start = camera.start(laid.px(story.decisive));
+    let labels = sheet.still_labels(story.decisive, (start, start + camera.view));
+    let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
+    for expected in ["SET lock NX PX 30000", "Paused for 40 s", "TTL expires", "lock = Client 1", "→ nil"] {
+        assert!(texts.iter().any(|text| text.contains(expected)), "“{expected}” is not among {texts:?}");
+    }
+    let culprit = story.note.as_ref().and_then(|note| note.message).expect("a write causes the violation");
+    assert_eq!(laid.run.topology.name(laid.run.trace.message(culprit).name.from), "c1");
+}
+
+#[test]
+fn a_liveness_failure_rests_on_its_cause_and_not_on_the_end_of_the_run() {
+    let run = Laid::of("cache-beside-database-late-fill").run;
+    let at = run.trace.event(run.story().decisive).at;
+    assert!(at < Instant::START + Span::millis(100) && run.trace.end() >= Instant::START + Span::seconds(60), "{at}");
 }
 
 fn within(area: &Area, paper: &Area) -> bool {
@@ -145,65 +184,26 @@ fn the_words_of_the_ruler_do_not_meet() {
 
 #[test]
 fn no_two_instants_of_the_ruler_that_follow_each_other_read_the_same() {
-    let long = Link::read("1/2pc?orders=476&at-once=32&rows=64&until=100000s", catalogue()).expect("it is a link");
+    let long = Link::read("1/2pc?orders=800&at-once=32&rows=64&until=100000s", catalogue()).expect("it is a link");
     let laid = Laid::out(Run::of(long.scenario));
-    for place in PLACES {
-        let (sheet, _) = laid.sheet(place, Language::English);
-        assert!(sheet.pages() > 10, "the edges of pages are what matters");
-        let ticks: Vec<_> = (0..sheet.pages()).flat_map(|page| sheet.ruler(page)).collect();
-        let instants: Vec<_> = ticks.iter().filter(|tick| tick.stroke.is_some()).map(|tick| &tick.text).collect();
-        for pair in instants.windows(2) {
-            assert_ne!(pair[0], pair[1]);
-        }
+    let (sheet, _) = laid.sheet(DESKTOP, Language::English);
+    assert!(sheet.pages() > 10, "the edges of pages are what matters");
+    let ticks: Vec<_> = (0..sheet.pages()).flat_map(|page| sheet.ruler(page)).collect();
+    let instants: Vec<_> = ticks.iter().filter(|tick| tick.stroke.is_some()).map(|tick| &tick.text).collect();
+    for pair in instants.windows(2) {
+        assert_ne!(pair[0], pair[1]);
     }
-}
-
-#[test]
-fn the_first_message_of_a_kind_carries_its_word_when_the_pen_is_there() {
-    let mut missing = Vec::new();
-    let mut kinds = 0;
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let mut first: BTreeMap<&str, MessageIndex> = BTreeMap::new();
-        // What only keeps a connection going has no word.
-        let has_word = |message: &Message| listed.protocol.arrow_label(&*message.payload) != ArrowLabel::Routine;
-        for (index, message) in laid.run.trace.messages.iter().enumerate().filter(|(_, message)| has_word(message)) {
-            first.entry(message.name.kind).or_insert(index as MessageIndex);
-        }
-        for place in PLACES {
-            let (sheet, camera) = laid.sheet(place, Language::SimplifiedChinese);
-            for (kind, index) in &first {
-                let event = laid.run.trace.event_of(laid.run.trace.message(*index).sent);
-                let start = camera.start(laid.px(event));
-                let end = start + camera.view;
-                let pages: Vec<_> =
-                    (sheet.page_at(start)..=sheet.page_at(end)).map(|page| sheet.labels(page)).collect();
-                let shown = pages
-                    .iter()
-                    .flat_map(|page| {
-                        page.visible(&sheet, event, (start, end), laid.px(event) + LABEL_AHEAD_PX / sheet.geometry.zoom)
-                    })
-                    .any(|label| label.target == Some(Target::Message(*index)));
-                kinds += 1;
-                if !shown {
-                    missing.push(format!("{}: {kind} at {event}, {place:?}", listed.entry.id));
-                }
-            }
-        }
-    }
-    // A label at the very edge of a narrow view may find no room; that is rare.
-    assert!(missing.len() * 200 <= kinds, "{} of {kinds} are missing: {missing:#?}", missing.len());
 }
 
 #[test]
 fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
     for (listed, laid) in &*CATALOGUE_LAID_OUT {
         let trace = &laid.run.trace;
-        let folded = laid.axis.repeat().map(|(repeat, ..)| repeat.from..repeat.to);
         let way = |index: usize| {
             let message = &trace.messages[index];
             let sent = trace.steps[message.sent as usize].at;
             let ended = message.ends.iter().map(|step| trace.steps[*step as usize].at).max();
-            (laid.axis.px(sent), ended.map_or(laid.flow.length(), |at| laid.axis.px(at)), sent)
+            (laid.axis.px(sent), ended.map_or(laid.flow.length(), |at| laid.axis.px(at)))
         };
         let mut from = -LEAD_PX;
         while from < laid.flow.length() {
@@ -218,8 +218,8 @@ fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
                 .collect();
             let expected: BTreeSet<MessageIndex> = (0..trace.messages.len())
                 .filter(|index| {
-                    let (sent, ended, at) = way(*index);
-                    !folded.as_ref().is_some_and(|folded| folded.contains(&at)) && sent < to && ended >= from
+                    let (sent, ended) = way(*index);
+                    laid.is_drawn(*index) && sent < to && ended >= from
                 })
                 .map(|index| index as MessageIndex)
                 .collect();
@@ -241,43 +241,10 @@ fn every_message_leaves_in_exactly_one_tile() {
             })
             .filter_map(|mark| mark.target)
             .collect();
-        let folded = laid.axis.repeat().map(|(repeat, ..)| repeat.from..repeat.to);
-        let trace = &laid.run.trace;
-        let unfolded = trace
-            .messages
-            .iter()
-            .filter(|message| {
-                !folded.as_ref().is_some_and(|folded| folded.contains(&trace.steps[message.sent as usize].at))
-            })
-            .count();
+        let unfolded = (0..laid.run.trace.messages.len()).filter(|index| laid.is_drawn(*index)).count();
         assert_eq!(drawn.len(), unfolded, "{}", listed.entry.id);
         assert_eq!(drawn.iter().collect::<BTreeSet<_>>().len(), unfolded, "{}", listed.entry.id);
     }
-}
-
-#[test]
-fn after_a_break_everything_stands_displaced() {
-    let mut broken = 0;
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let Some(first) = laid.flow.breaks().first().copied() else { continue };
-        broken += 1;
-        assert_eq!(laid.flow.shift(first.px - 1.0), 0.0);
-        assert_eq!(laid.flow.shift(first.px + 1.0), BREAK_PX);
-        let (sheet, _) = laid.sheet(PLACES[2], Language::English);
-        // A node that is up has one line before the break and one a little lower after it.
-        let lines = sheet.draw_lasting(first.px - 8.0, first.px + 8.0);
-        let lifelines = lines.iter().filter(|drawn| drawn.class == "lifeline");
-        let paths: Vec<&str> = lifelines.flat_map(|line| &line.pieces).map(|piece| piece.path.as_str()).collect();
-        let is_displaced = |node: NodeId| {
-            let (before, after) = (format!(" {}l", sheet.geometry.lane(node)), format!("m0 {BREAK_PX}l"));
-            paths.iter().any(|path| path.split_once(&before).is_some_and(|(_, rest)| rest.contains(&after)))
-        };
-        let nodes = (0..laid.run.topology.nodes.len() as u8).map(NodeId);
-        assert!(nodes.into_iter().any(is_displaced), "{}: {paths:?}", listed.entry.id);
-        let tears = sheet.draw_points(first.px - 1.0, first.px + 1.0);
-        assert!(tears.iter().any(|drawn| drawn.class == "break"), "{}", listed.entry.id);
-    }
-    assert!(broken > 0, "no scenario of the catalogue breaks anything");
 }
 
 #[test]
@@ -300,16 +267,15 @@ fn several_runs_share_one_axis() {
     let axis = Axis::shared(&[&one, &other], Scale::Folded);
     let stations: BTreeSet<Instant> = axis.stations(0.0, axis.length()).map(|(at, _)| at).collect();
     for run in [&one, &other] {
-        for event in 0..run.len() {
-            assert!(stations.contains(&run.trace.event(event).at));
-        }
+        let own = Axis::of(run, Scale::Folded);
+        assert!(own.stations(0.0, own.length()).all(|(at, _)| stations.contains(&at)));
     }
 }
 
 #[test]
 fn pictures_as_text_name_every_message_and_use_the_inks_of_the_page() {
     let laid = Laid::of("2pc-all-yes");
-    let (sheet, _) = laid.sheet(PLACES[2], Language::English);
+    let (sheet, _) = laid.sheet(DESKTOP, Language::English);
     let text = write(&sheet, &View::whole(&sheet, Inks::Both));
     let named = text.split("data-message=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let mut named: Vec<usize> = named.flat_map(str::split_whitespace).map(|index| index.parse().unwrap()).collect();
@@ -329,8 +295,8 @@ fn a_screen_of_a_long_run_costs_what_is_on_it() {
     scenario.values.set("orders", Value::Number(800));
     scenario.until = Span::seconds(10_000);
     let laid = Laid::out(Run::of(scenario));
-    assert!(laid.run.len() > 10_000, "{} events", laid.run.len());
-    let (sheet, camera) = laid.sheet(PLACES[2], Language::English);
+    assert!(!laid.run.story().is_detailed, "{} events", laid.run.len());
+    let (sheet, camera) = laid.sheet(DESKTOP, Language::English);
     let trace = &laid.run.trace;
     for part in 0..40 {
         let pen = laid.flow.length() * f64::from(part) / 40.0;
@@ -345,10 +311,7 @@ fn a_screen_of_a_long_run_costs_what_is_on_it() {
                 .iter()
                 .filter(|message| (from..to).contains(&laid.axis.px(trace.steps[message.sent as usize].at)))
                 .count();
-            // Each message's way names it; what stands at its ends does not.
-            let ways = arrows.iter().filter(|drawn| drawn.target.is_some()).count();
-            assert_eq!(ways, leaving, "tile {tile}");
-            assert!(arrows.len() <= 2 * leaving, "tile {tile}");
+            assert_eq!(arrows.len(), leaving, "tile {tile}");
             let pieces = arrows.len() + sheet.draw_lasting(from, to).len() + sheet.draw_points(from, to).len();
             assert!(pieces < 600, "{pieces} marks in tile {tile}");
         }

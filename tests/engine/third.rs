@@ -62,9 +62,9 @@ fn its_pictures_show_every_message_and_every_event() {
             let marks = flow.marks(&run, &axis, 0.0, axis.length());
             let messages: BTreeSet<Option<Target>> =
                 marks.iter().filter(|mark| matches!(mark.shape, Shape::Arrow(_))).map(|mark| mark.target).collect();
-            // A tail that only repeats itself is drawn once.
-            let folded = axis.repeat().is_some();
-            assert!(folded || messages.len() == run.trace.messages.len(), "{}", run.scenario.seed);
+            let is_drawn = |index: &u32| scale == Scale::True || !run.story().is_folded(*index);
+            let drawn = (0..run.trace.messages.len() as u32).filter(is_drawn).count();
+            assert_eq!(messages.len(), drawn, "{}", run.scenario.seed);
             assert!(marks.iter().all(|mark| mark.from.is_finite() && mark.from <= mark.to));
             // The paper breaks for the property that answers for the run.
             let is_broken = run.asked().is_some_and(|judged| judged.verdict.word() == "violated");

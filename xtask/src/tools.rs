@@ -68,7 +68,12 @@ impl Program {
 /// Compiles programs with [`Profile::Dev`] in one invocation, so that they share their dependencies.
 pub fn compile(programs: &[Program]) -> Outcome {
     let selection = programs.iter().flat_map(|program| ["--package", program.name(), "--bin", program.name()]);
-    run(Profile::Dev.cargo("build").args(selection))
+    let mut build = Profile::Dev.cargo("build");
+    // The development server exports no PNG or GIF.
+    if programs.iter().any(|program| matches!(program, Program::Faultline)) {
+        build.args(["--no-default-features", "--features", "faultline/command"]);
+    }
+    run(build.args(selection))
 }
 
 /// Where tools that the machine lacks are installed.

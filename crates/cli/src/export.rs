@@ -1,4 +1,4 @@
-//! `faultline export`: a run in another form, for posts, documents and other tools.
+//! `faultline export`: a run in another format, for posts, documents and other tools.
 
 use super::options::{self, Parsed};
 use super::{FINE, Failure, help};
@@ -6,25 +6,71 @@ use clap::{ArgMatches, Command};
 use faultline_export::{Export, Form};
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_text::Text;
 use std::io::Write;
 
+#[derive(Clone, Copy)]
+enum Format {
+    Text(Form),
+    Png,
+    Gif,
+}
+
 pub(super) fn command() -> Command {
-    let formats = options::one_of(Form::ALL.iter().map(|form| (form.word(), *form)));
+    let texts = Form::ALL.iter().map(|form| (form.word(), Format::Text(*form)));
+    let formats = options::one_of(texts.chain([("png", Format::Png), ("gif", Format::Gif)]));
     Command::new("export")
-        .about("Export a run as a picture, a sequence diagram, a log or a table")
+        .about("Export a run as a picture, an animation, a sequence diagram, a log or a table")
         .arg(options::scenario())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .after_help(help::notes(
-            "Writes to standard output. The link's `play=` selects the time range and its `lang=` the language.",
+            "Writes to standard output; redirect PNG and GIF to a file. Pictures reach from the cause to the decisive \
+             event, unless the link's `play=` selects a time range. Its `lang=` selects the language.",
             &[("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid")],
         ))
 }
 
 pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let form = *arguments.value::<Form>("as");
     let run = Run::of(link.scenario.clone());
-    let sentence = |sentence: faultline_text::Text| Failure::Input(sentence.en.to_string());
-    let written = Export::of(&run, link).and_then(|export| export.write(form)).map_err(sentence)?;
-    out.write_all(written.as_bytes())?;
+    let export = Export::of(&run, link).map_err(failure)?;
+    let file = match *arguments.value::<Format>("as") {
+        Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
+        Format::Png => png(&export)?,
+        Format::Gif => gif(&export)?,
+    };
+    out.write_all(&file)?;
     Ok(FINE)
+}
+
+fn failure(sentence: Text) -> Failure {
+    Failure::Input(sentence.en.into_owned())
+}
+
+/// The SVG picture at twice its size, with its link inside.
+fn png(export: &Export) -> Result<Vec<u8>, Failure> {
+    let (width, height, pixels) = render(export, &export.write(Form::Picture).map_err(failure)?, 2.0)?;
+    let file = faultline_export::carrier::write(width, height, &pixels, &export.address);
+    file.ok_or_else(|| Failure::Input("The picture is too large for a PNG: choose a shorter range with `play=`".into()))
+}
+
+fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
+    let film = faultline_export::film::Film::of(export).map_err(failure)?;
+    let (width, height, pixels) = render(export, film.sheet(), 1.0)?;
+    let mut cut = film.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
+    while !cut.go_on().map_err(failure)? {}
+    cut.finish().map_err(failure)
+}
+
+/// The width, the height and the RGBA pixels of a picture.
+#[cfg(feature = "raster")]
+fn render(export: &Export, svg: &str, scale: f32) -> Result<(u32, u32, Vec<u8>), Failure> {
+    let fonts = faultline_raster::Fonts::of_this_machine();
+    let missing = || Failure::Input("No Chinese font is installed: install Noto Sans CJK SC, or export SVG".into());
+    let pixmap = fonts.of(export.language).ok_or_else(missing)?.render(svg, scale).map_err(Failure::Input)?;
+    Ok((pixmap.width(), pixmap.height(), pixmap.take()))
+}
+
+#[cfg(not(feature = "raster"))]
+fn render(_: &Export, _: &str, _: f32) -> Result<(u32, u32, Vec<u8>), Failure> {
+    Err(Failure::Input("This build cannot write PNG or GIF: build it with the default features".into()))
 }

@@ -100,11 +100,6 @@ impl Film {
         &self.sheet
     }
 
-    /// The width and the height of that picture.
-    pub fn size(&self) -> (u32, u32) {
-        (self.width, self.height)
-    }
-
     /// How many frames it has.
     pub fn frames(&self) -> u32 {
         self.moments.len() as u32

@@ -122,10 +122,8 @@ pub fn write(sheet: &Sheet, view: &View) -> String {
         layers.playhead.clear();
     }
     let (language, font) = match sheet.language {
-        Language::English => ("en", "system-ui, Arial, sans-serif"),
-        Language::SimplifiedChinese => {
-            ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', Arial, sans-serif")
-        }
+        Language::English => ("en", "system-ui, sans-serif"),
+        Language::SimplifiedChinese => ("zh-Hans", "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif"),
     };
     let Extras { style, over, beneath: (beneath, beneath_px) } = &view.extras;
     let (width, flow_px) = layout.size();

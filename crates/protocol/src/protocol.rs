@@ -230,10 +230,12 @@ impl Moment<'_> {
 pub fn display_name(topology: &Topology, node: NodeId) -> Text {
     let Some(own) = topology.nodes.get(node.index()) else { return Text::same("?") };
     let (en, zh) = (&own.title.en, without_gloss(&own.title.zh));
-    if topology.nodes.iter().filter(|other| other.title == own.title).count() == 1 {
+    let namesakes = || topology.nodes.iter().filter(|other| other.title == own.title);
+    if namesakes().count() == 1 {
         return say!("{en}", "{zh}");
     }
     let suffix = match own.name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic()) {
+        "" if namesakes().any(|other| other.name.ends_with('2')) => "1".to_owned(),
         "" => own.name.to_ascii_uppercase(),
         number => number.to_owned(),
     };

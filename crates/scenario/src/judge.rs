@@ -133,5 +133,5 @@ impl Watcher for Judge {
 
 fn by_the_end(why: &Text, end: Instant) -> Text {
     let (en, zh) = (&why.en, &why.zh);
-    say!("{en} (not by {end}, when the run's window closes)", "{zh}（到 {end} 观察窗口结束时仍是如此）")
+    say!("{en} (still so when the run ends at {end})", "{zh}（到 {end} 运行结束时仍是如此）")
 }

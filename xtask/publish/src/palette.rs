@@ -3,21 +3,26 @@
 
 use crate::compress;
 use faultline_picture::svg::TOKENS;
+use faultline_raster::Pixmap;
 use png::{BitDepth, ColorType, Encoder, EncodingError, chunk};
-use resvg::tiny_skia::Pixmap;
 
 /// The palette: theme colours, each with its opacities over the background in percent. The greys come first;
 /// each further one would add about 8% to every card.
-pub const RAMPS: [(&str, &[u32]); 9] = [
+pub const RAMPS: [(&str, &[u32]); 14] = [
+    ("surface", &[100]),
     ("ground", &[100]),
     ("rule", &[50]),
     ("muted", &[100]),
     ("ink", &[100]),
-    ("request", &[50, 100]),
-    ("decision", &[50, 100]),
-    ("hold", &[50, 100]),
-    ("wait", &[50, 100]),
-    ("violation", &[50, 100]),
+    ("request", &[100]),
+    ("request-tint", &[100]),
+    ("decision", &[100]),
+    ("hold", &[100]),
+    ("wait", &[100]),
+    ("wait-tint", &[100]),
+    ("violation", &[100]),
+    ("violation-tint", &[100]),
+    ("flash", &[100]),
 ];
 
 /// The lookup table ignores this many low bits of each channel.
@@ -71,7 +76,7 @@ impl Palette {
 
 /// A colour over the background, at an opacity in percent.
 fn blend(ink: [u8; 3], opacity: u32) -> [u8; 3] {
-    let ground = token("ground");
+    let ground = token("surface");
     [0, 1, 2].map(|at| ((u32::from(ink[at]) * opacity + u32::from(ground[at]) * (100 - opacity)) / 100) as u8)
 }
 
@@ -91,14 +96,14 @@ fn token(name: &str) -> [u8; 3] {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use faultline_raster::IntSize;
     use png::{Decoder, Transformations};
-    use resvg::tiny_skia::IntSize;
     use std::io::Cursor;
 
     #[test]
     fn the_edges_of_grey_marks_stay_grey() {
         let palette = Palette::new();
-        let greys = 4;
+        let greys = 5;
         for ink in ["rule", "loss", "muted", "ink"].map(token) {
             for opacity in 0..=100 {
                 let index = palette.index(&blend(ink, opacity));

@@ -88,15 +88,18 @@ impl Sheet<'_> {
     pub fn band_labels(&self, at: EventIndex, (from, to): (f64, f64), mut taken: Vec<Area>) -> Vec<Label> {
         let geometry = self.geometry;
         let mut labels = Vec::new();
+        // A mark at the start of a band stays visible; one in its middle may be covered.
+        let points = self.flow.points(self.run, self.axis, from, to);
         // The latest first: where room is short, they matter most.
         for (span, start, end) in self.flow.spans(self.run, self.axis, from, to).into_iter().rev() {
             let (start, end) = (start.max(from), end.min(to).min(self.end()));
             let (class, lane) = (label_class(span.band.kind), geometry.lane(span.node));
             let (room, corner) = (geometry.along_px(end - start), geometry.point(start, lane));
+            let inset = if points.iter().any(|point| (point.from - start).abs() < 3.0) { 7.0 } else { 1.5 };
             let texts = [&span.band.label, &span.band.short].map(|text| text.in_language(self.language));
             let place = |text: &&str| {
                 let (width, height) = (label_width(text, class), LABEL_HEIGHT_PX);
-                let offsets = (0..24).map(|step| 1.5 + 12.0 * f64::from(step));
+                let offsets = (0..24).map(|step| inset + 12.0 * f64::from(step));
                 let areas = offsets.filter_map(|by| match geometry.orientation {
                     Orientation::Right => (by + width + 2.0 <= room).then_some(Area {
                         x: corner.x + by,

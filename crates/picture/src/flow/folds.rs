@@ -67,7 +67,7 @@ pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
             folds.push(fold(&all, vec![say!("{count} messages", "{count} 条消息")], (from, to)));
             continue;
         }
-        groups.retain(|group| group.count > 1 || !group.is_routine);
+        groups.retain(|group| group.count > 1);
         groups.truncate(MARKS_MAX);
         let width = (to - from) / groups.len().max(1) as f64;
         for (index, group) in groups.iter().enumerate() {

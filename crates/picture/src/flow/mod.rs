@@ -134,7 +134,7 @@ impl Flow {
     /// How many pixels of a picture lie ahead of the playhead: enough for the note, if there is one.
     pub fn trail(&self, orientation: Orientation) -> f64 {
         match (orientation, self.has_note) {
-            (Orientation::Right, true) => 168.0,
+            (Orientation::Right, true) => note::NARROW_PX + 32.0,
             (Orientation::Right, false) => 128.0,
             (Orientation::Down, true) => 30.0 + note::height(note::LINES_DOWN_MAX),
             (Orientation::Down, false) => 48.0,

@@ -8,8 +8,11 @@ use crate::letters::{self, BOLD, wrapped};
 use crate::path::Path;
 use crate::svg;
 use faultline_scenario::story::Note;
+use faultline_text::Text;
 
-const WIDTH_PX_MAX: f64 = 340.0;
+/// A note is wide enough to lie between two lanes, or narrow enough to stand ahead of the playhead.
+const WIDE_PX: f64 = 360.0;
+pub(super) const NARROW_PX: f64 = 188.0;
 const LINE_PX: f64 = 16.5;
 const PADDING_PX: (f64, f64) = (10.0, 6.0);
 const BODY_PX: f64 = 12.0;
@@ -23,16 +26,26 @@ pub(super) fn height(lines: usize) -> f64 {
 /// What a note may say: everything if there is room, and its heading alone.
 pub(super) fn texts(sheet: &Sheet, note: &Note) -> Vec<String> {
     let geometry = sheet.geometry;
-    let (width, lines_max) = match geometry.orientation {
-        Orientation::Right => (WIDTH_PX_MAX, (geometry.across * 0.3 / LINE_PX) as usize),
-        Orientation::Down => (geometry.across.min(420.0) - 8.0, LINES_DOWN_MAX),
+    let forms = match geometry.orientation {
+        Orientation::Right => [(WIDE_PX, 0.3), (NARROW_PX, 0.8)]
+            .map(|(width, share)| (width, (geometry.across * share / LINE_PX) as usize))
+            .to_vec(),
+        Orientation::Down => vec![(geometry.across.min(420.0) - 8.0, LINES_DOWN_MAX)],
     };
-    let room = width - 2.0 * PADDING_PX.0;
-    let heading = wrapped(note.heading.in_language(sheet.language), room / BOLD, letters::LABEL_PX);
-    let body = wrapped(note.text.in_language(sheet.language), room, BODY_PX);
-    let whole =
-        (heading.len() + body.len() <= lines_max).then(|| format!("{}\n\n{}", heading.join("\n"), body.join("\n")));
-    whole.into_iter().chain([heading.join("\n")]).collect()
+    let wrap = |text: &Text, width: f64, size: f64| {
+        wrapped(text.in_language(sheet.language), width - 2.0 * PADDING_PX.0, size)
+    };
+    let heading = |width: f64| wrap(note.heading, width, letters::LABEL_PX * BOLD);
+    let whole = forms.iter().filter_map(|&(width, lines_max)| {
+        let (heading, body) = (heading(width), wrap(&note.text, width, BODY_PX));
+        (heading.len() + body.len() <= lines_max).then(|| format!("{}\n\n{}", heading.join("\n"), body.join("\n")))
+    });
+    whole.chain([heading(forms[0].0).join("\n")]).collect()
+}
+
+/// Whether a note's text has more than its heading.
+pub(super) fn is_whole(text: &str) -> bool {
+    text.contains("\n\n")
 }
 
 /// Each line with whether it belongs to the heading.

@@ -130,8 +130,8 @@ struct Room {
 /// What meets a stretch of the page.
 #[derive(Default)]
 struct Bucket {
-    arrows: Vec<Standing<(Point, Point)>>,
-    /// Each with what it costs to cover it.
+    /// Each arrow and mark with what it costs to cover it.
+    arrows: Vec<Standing<((Point, Point), f64)>>,
     marks: Vec<Standing<(Area, f64)>>,
     labels: Vec<Area>,
 }
@@ -170,10 +170,18 @@ impl Room {
         let resting = sheet.axis.px(sheet.run.trace.event(sheet.run.story().decisive).at);
         match &mark.shape {
             Shape::Arrow(arrow) => {
+                let is_culprit = sheet.run.story().note.as_ref().is_some_and(|it| it.message == Some(arrow.message));
+                let weight = if is_culprit {
+                    10.0
+                } else if arrow.sent < resting {
+                    1.0
+                } else {
+                    0.15
+                };
                 for leg in &arrow.legs {
                     let (start, end) = sheet.segment(arrow, leg);
                     let buckets = self.buckets_of(arrow.sent, leg.at);
-                    let line = Standing { shape: (start, end), first_bucket: *buckets.start() };
+                    let line = Standing { shape: ((start, end), weight * OVER_ARROW), first_bucket: *buckets.start() };
                     for bucket in &mut self.buckets[buckets] {
                         bucket.arrows.push(line);
                     }
@@ -185,11 +193,14 @@ impl Room {
             Shape::Band { node, .. } | Shape::Bar { node, .. } => {
                 let (lane, reach) = (geometry.lane(*node), geometry.band_reach());
                 let cost = match geometry.orientation {
-                    Orientation::Right if mark.from <= resting && geometry.lane_gap >= 42.0 => OVER_BAND_RIGHT,
+                    Orientation::Right if mark.from > resting => OVER_ARROW,
+                    Orientation::Right if geometry.lane_gap >= 42.0 => OVER_BAND_RIGHT,
                     Orientation::Right => OVER_MARK,
                     Orientation::Down => OVER_BAND_DOWN,
                 };
-                self.add_area(sheet, geometry.area(mark.from, mark.to, lane - reach, lane + reach), cost);
+                // Beyond the playhead, only the room for the band's own label counts.
+                let to = mark.to.min(resting.max(mark.from + 110.0 / geometry.zoom));
+                self.add_area(sheet, geometry.area(mark.from, to, lane - reach, lane + reach), cost);
             }
             Shape::Timer { node }
             | Shape::Down { node }
@@ -229,20 +240,20 @@ impl Room {
         let is_vital = wanted.priority <= Priority::Fault;
         let (mut limit, mut best) = (if is_vital { f64::INFINITY } else { COST_MAX }, None);
         for (rank, text) in wanted.texts.iter().enumerate() {
+            // A note loses its explanation only if that does not fit at all.
+            if is_note && !note::is_whole(text) && best.is_some() {
+                break;
+            }
             let (width, height) =
                 if is_note { note::size(text) } else { (label_width(text, wanted.class), LABEL_HEIGHT_PX) };
             for (area, distance) in places(sheet, wanted, width, height) {
-                let least = distance + SHORTER * rank as f64;
+                let least = distance + if is_note { 1.0 } else { SHORTER } * rank as f64;
                 if least < limit && self.is_free(sheet, &area, among_labels) {
                     let cost = least + self.cost(sheet, &area, limit - least);
                     if cost < limit {
                         (limit, best) = (cost, Some((text, area)));
                     }
                 }
-            }
-            // A note is only shortened if it does not fit at all.
-            if is_note && best.is_some() {
-                break;
             }
         }
         let ((text, area), &Wanted { event, target, class, .. }) = (best?, wanted);
@@ -283,8 +294,8 @@ impl Room {
             let marks =
                 bucket.marks.iter().filter(|one| one.shape.0.meets(area) && one.first_bucket.max(first) == index);
             let arrows =
-                bucket.arrows.iter().filter(|one| crosses(one.shape, area) && one.first_bucket.max(first) == index);
-            for over in marks.map(|one| one.shape.1).chain(arrows.map(|_| OVER_ARROW)) {
+                bucket.arrows.iter().filter(|one| crosses(one.shape.0, area) && one.first_bucket.max(first) == index);
+            for over in marks.map(|one| one.shape.1).chain(arrows.map(|one| one.shape.1)) {
                 if cost >= limit {
                     return cost;
                 }

@@ -69,7 +69,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
         }
         Spot::Note if is_down => add(x, y + 26.0 + height / 2.0, 0.0),
         Spot::Note => {
-            let right = x + sheet.trail() - 14.0;
+            let right = x + sheet.trail() - 13.0;
             let rows = ((geometry.across - height - 4.0) / 8.0).max(0.0) as u32;
             for column in 0..8 {
                 for row in 0..=rows {
@@ -77,7 +77,7 @@ pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) ->
                     let (dx, dy) = (x - x.clamp(left, left + width), y - y.clamp(top, top + height));
                     let distance = dx.hypot(dy);
                     if distance >= 15.0 {
-                        add(left + half, top + height / 2.0, distance * 0.07 + f64::from(column) * 0.3);
+                        add(left + half, top + height / 2.0, distance * 0.05 + f64::from(column) * 0.3);
                     }
                 }
             }

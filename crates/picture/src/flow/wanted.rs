@@ -10,7 +10,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex, Loss, StepKind};
-use faultline_text::{Text, say, without_gloss};
+use faultline_text::{Language, Text, say, without_gloss};
 
 /// Labels are placed in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,8 +121,10 @@ impl Gathering<'_> {
                 let StepKind::Fire(timer) = trace.event(event).kind else { return };
                 let word = term(run.scenario.protocol, trace.local(timer).name.kind, self.sheet.language);
                 let word = faultline_protocol::card::literal(without_gloss(&word));
-                let is_new = || !self.wanted.iter().any(|other| other.texts[0] == word.en);
-                if story.is_detailed && (story.is_step(event) || is_new()) {
+                // A timer that only paces the workload is no news; one that gives up waiting is.
+                let label = term(run.scenario.protocol, trace.local(timer).name.kind, Language::English);
+                let is_timeout = label.contains("timeout") || label.contains("time-out");
+                if story.is_detailed && is_timeout && !self.wanted.iter().any(|other| other.texts[0] == word.en) {
                     self.add(event, here(*node), Spot::Point, &word, ("label event", Priority::Timer));
                 }
             }

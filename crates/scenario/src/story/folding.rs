@@ -2,13 +2,15 @@
 
 use super::Story;
 use super::key_steps::fault_events;
-use super::observation::{Observation, hash};
+use super::observation::{Observation, hash, sort_of};
 use crate::run::Run;
 use faultline_sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use faultline_sim::trace::{EventIndex, Message, StepKind};
 
 /// A message that occurs this often with the same content and fate is a repeat from its second occurrence on.
 const REPEATS_MIN: u32 = 4;
+/// The same for messages that differ only in their numbers, such as the requests of a workload.
+const WORKLOAD_MIN: u32 = 10;
 /// How many sending instants fit into a frame before the decisive event, and how many more are drawn after it.
 const SENDS_MAX: usize = 30;
 const SENDS_AFTER_MAX: usize = 16;
@@ -30,7 +32,8 @@ pub(super) fn folded(run: &Run, observation: &Observation, story: &Story) -> Vec
     let sent = |index: usize| trace.event_of(trace.messages[index].sent);
     let mut optional: Vec<usize> =
         (0..folded.len()).filter(|index| importance[*index] == Importance::Informative).collect();
-    sort_by_key(&mut optional, |index| sent(*index).abs_diff(story.decisive).min(sent(*index).abs_diff(story.cause)));
+    let distance = |index: usize| story.steps.iter().map(|step| step.abs_diff(sent(index))).min();
+    sort_by_key(&mut optional, |index| distance(*index));
 
     // Messages that leave within one latency of each other share their stretch of the axis.
     let latency = run.topology.base_latency.as_micros().max(1);
@@ -62,12 +65,17 @@ fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Import
     let mut occurrences = Vec::new();
     for (message, arrow) in trace.messages.iter().zip(arrows) {
         let route = u32::from_le_bytes([message.name.from.0, message.name.to.0, u8::from(is_lost(message)), 0]);
-        let signature = hash(route, &mut arrow.label.long.en.bytes());
-        let count = counts.entry(signature).or_insert(0);
-        *count += 1;
-        occurrences.push((signature, *count));
+        let label = &arrow.label.long.en;
+        occurrences.push([hash(route, &mut label.bytes()), sort_of(!route, label)].map(|signature| {
+            let count = counts.entry(signature).or_insert(0);
+            *count += 1;
+            (signature, *count)
+        }));
     }
-    let is_new = |(signature, nth): &(u32, u32)| *nth == 1 || counts.get(signature) < Some(&REPEATS_MIN);
+    let is_new = |occurrence: &[(u32, u32); 2]| {
+        let mut both = occurrence.iter().zip([REPEATS_MIN, WORKLOAD_MIN]);
+        both.all(|((signature, nth), least)| *nth == 1 || counts.get(signature) < Some(&least))
+    };
     let own = occurrences.iter().zip(arrows).map(|(occurrence, arrow)| is_new(occurrence) && !arrow.label.is_routine);
     let mut seeds: Vec<Importance> =
         own.map(|is_new| if is_new { Importance::Informative } else { Importance::Repeat }).collect();
@@ -84,7 +92,7 @@ fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Import
             }
         }
     };
-    for change in &observation.changes {
+    for change in observation.changes.iter().filter(|change| !change.is_routine) {
         raise(change.event, Importance::Informative);
     }
     for event in story.steps.iter().copied().chain(fault_events(run)) {

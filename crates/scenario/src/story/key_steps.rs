@@ -15,7 +15,8 @@ const SCORE_MIN: u32 = 170;
 const FAULT: u32 = 2_000;
 const VIOLATION: u32 = 1_000;
 
-/// The events at which injected faults take effect or end. A message fault takes effect where the message ends.
+/// The events at which injected faults take effect or end. A message fault takes effect where the message ends, and a
+/// delay also where it is sent.
 pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
     let trace = &run.trace;
     let mut events = Vec::new();
@@ -23,7 +24,11 @@ pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
         match fault {
             Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
                 let sent = trace.messages.iter().find(|sent| sent.name == *message);
-                events.extend(sent.map(|sent| trace.event_of(sent.ends.last().copied().unwrap_or(sent.sent))));
+                let Some(sent) = sent else { continue };
+                if matches!(fault, Fault::Delay { .. }) {
+                    events.push(trace.event_of(sent.sent));
+                }
+                events.push(trace.event_of(sent.ends.last().copied().unwrap_or(sent.sent)));
             }
             Fault::First { .. } => {}
             _ => events.extend(steps.iter().map(|step| trace.event_of(*step))),
@@ -45,9 +50,14 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
     }
     let Some(observation) = observation else { return run.beats.last().map_or(last, |beat| beat.event) };
     let news = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
-    // A liveness failure is established long after its cause: the state that went wrong and stayed so.
+    // A liveness failure is established long after its cause, which is where the state went wrong.
     match failure {
-        Some((_, at)) => observation.alert_at(at).map_or(news.min(at), |alert| alert.from),
+        Some((_, at)) => observation.last_alert(at).map_or(news.min(at), |alert| alert.from),
+        // Without a fault there is no incident, and the result is the final state.
+        None if run.scenario.faults.is_empty() => {
+            let last_change = observation.changes.iter().rfind(|change| change.fields != 0);
+            last_change.map_or(news, |change| change.event.max(news))
+        }
         None => news,
     }
 }

@@ -89,6 +89,8 @@ pub struct Change {
     pub node: NodeId,
     /// One bit for each field that changed.
     pub fields: u32,
+    /// Whether it only advances a counter.
+    pub is_routine: bool,
 }
 
 impl Story {
@@ -148,11 +150,14 @@ impl Story {
 
 fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> Option<Note> {
     let asked = run.asked()?;
-    let (is_violation, text) = match &asked.verdict {
+    let (is_violation, mut text) = match &asked.verdict {
         Verdict::Violated { why, .. } => (true, why.clone()),
         Verdict::NotYet { why } => (false, why.clone()),
         Verdict::Holds | Verdict::NotSeen => return None,
     };
+    if let Some(initial) = text.en.to_mut().get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
     let acting = run.trace.event(decisive).node;
     let alerted = observation.and_then(|observation| observation.alert_at(decisive)).map(|alert| alert.node);
     let node = alerted.unwrap_or(acting);

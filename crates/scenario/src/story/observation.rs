@@ -6,7 +6,7 @@ use crate::run::Run;
 use faultline_protocol::Moment;
 use faultline_protocol::card::{Band, Card, FieldValue, MessageLabel};
 use faultline_sim::show::Face;
-use faultline_sim::sorted::SortedMap;
+use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, without_gloss};
@@ -17,6 +17,9 @@ const BAND: u32 = 360;
 const STATUS: u32 = 240;
 const FIELD: u32 = 180;
 const MESSAGE: u32 = 60;
+
+/// A field that changes more often than this is a counter.
+const COUNTER_CHANGES: u32 = 12;
 
 /// An alert on a node's card, from one event until another.
 #[derive(Clone, Copy)]
@@ -48,6 +51,8 @@ pub(super) struct Observation {
 struct Tracked {
     card: Card,
     face: Option<Face>,
+    /// Hashes of the statuses that it has had.
+    statuses: SortedSet<u32>,
     /// Indices into the observation's bands and alerts.
     band: Option<usize>,
     alert: Option<usize>,
@@ -97,13 +102,21 @@ impl Observation {
         self.alerts.iter().rev().find(|alert| (alert.from..=alert.to).contains(&event)).copied()
     }
 
-    fn score(&mut self, event: EventIndex, worth: u32, sort: u32) {
+    /// The last alert raised by an event, preferring one that still stands.
+    pub fn last_alert(&self, until: EventIndex) -> Option<Alert> {
+        self.alert_at(until).or_else(|| self.alerts.iter().rev().find(|alert| alert.from <= until).copied())
+    }
+
+    /// Credits an event with a change, and returns how often that sort of change has now occurred.
+    fn score(&mut self, event: EventIndex, worth: u32, sort: u32) -> u32 {
         let count = self.seen.entry(sort ^ worth).or_insert(0);
         *count += 1;
-        if *count == 1 {
+        // Every run ends with nodes that are done.
+        if *count == 1 && worth != STATUS {
             self.last_novelty = event;
         }
         self.scores[event as usize] += worth / *count;
+        *count
     }
 
     fn messages(&mut self, run: &Run, moment: &Moment, node: &mut Tracked) {
@@ -143,7 +156,6 @@ impl Observation {
         }
         // The state in which a node first starts is no news.
         let is_news = !(moment.step().kind == StepKind::Start && at == Instant::START);
-        let score = self.scores[event as usize];
         let mut is_changed = self.set_band(tracked, node, card.band.clone(), event, at);
         if let Some(band) = card.band.as_ref().filter(|_| is_changed && is_news) {
             self.score(event, BAND, sort_of(band.kind as u32, &band.label.en));
@@ -156,12 +168,15 @@ impl Observation {
                 tracked.alert = Some(self.alerts.len());
                 self.alerts.push(Alert { node, from: event, to: EventIndex::MAX });
                 self.score(event, ALERT, sort_of(0, &alert.en));
+                is_changed = true;
             }
         }
         if node == moment.step().node {
             let face = moment.after[node.index()].face();
             if let Some(now) = face.as_ref().filter(|_| is_news && face != tracked.face) {
                 self.score(event, STATUS, sort_of(0, &now.word.en));
+                // A node that polls goes through the same statuses again and again.
+                is_changed |= tracked.statuses.insert(sort_of(0, &now.word.en));
             }
             tracked.face = face;
         }
@@ -171,12 +186,11 @@ impl Observation {
             let is_renewal = matches!((&now.value, &before.value), (FieldValue::Lease(_), FieldValue::Lease(_)));
             if now != before && is_news && !is_renewal {
                 fields |= 1 << index;
-                self.score(event, FIELD, sort_of(card.icon as u32, &now.label.en));
+                is_changed |= self.score(event, FIELD, sort_of(card.icon as u32, &now.label.en)) <= COUNTER_CHANGES;
             }
         }
-        is_changed |= fields != 0 || self.scores[event as usize] > score;
-        if is_changed && is_news {
-            self.changes.push(Change { event, node, fields });
+        if (is_changed || fields != 0) && is_news {
+            self.changes.push(Change { event, node, fields, is_routine: !is_changed });
         }
         tracked.card = card;
     }

@@ -10,6 +10,7 @@ use faultline_text::{Language, Text};
 /// The widths of a log's cells: with their text, and with their term only.
 const CELL_PX: f64 = 33.0;
 const NARROW_CELL_PX: f64 = 15.0;
+const INDEX_PX: f64 = 24.0;
 
 /// A field's value as text, for menus and screen readers.
 pub fn value_text(value: &FieldValue, now: Instant) -> Text {
@@ -97,7 +98,7 @@ impl Fields<'_> {
     }
 
     /// The cells of a log. All cards show the same indices, so that their logs line up.
-    fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), area: Area, is_changed: bool) {
+    fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), mut area: Area, is_changed: bool) {
         let ends = self.scene.cards.iter().flat_map(|card| &card.fields).filter_map(|field| match &field.value {
             FieldValue::Log { first, cells } => Some(first + cells.len() as u32),
             _ => None,
@@ -105,7 +106,13 @@ impl Fields<'_> {
         let end = ends.max().unwrap_or(first);
         let is_narrow = area.width < 3.0 * CELL_PX;
         let pitch = if is_narrow { NARROW_CELL_PX } else { CELL_PX };
-        let start = end.saturating_sub((area.width / pitch) as u32).max(1);
+        let mut start = end.saturating_sub((area.width / pitch) as u32).max(1);
+        // A log that does not show its beginning says at which index it starts.
+        if start > 1 && !is_narrow {
+            start = end.saturating_sub(((area.width - INDEX_PX) / pitch) as u32);
+            Style::ID.write(text, (area.x, area.y + 13.0), &format!("#{start}"), INDEX_PX - 3.0);
+            area.x += INDEX_PX;
+        }
         if is_changed {
             let width = f64::from(end - start) * pitch + 2.0;
             svg::rect(
