@@ -33,29 +33,6 @@ fn suggested_protocols_exist() {
 }
 
 #[test]
-fn a_setting_that_does_not_apply_changes_nothing() {
-    let mut checked = 0;
-    for listed in KNOWN.entries() {
-        let (protocol, scenario) = (listed.protocol, listed.scenario());
-        let mut changed = scenario.clone();
-        for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key)) {
-            let others = match parameter.kind {
-                ParameterKind::Number { minimum, maximum, .. } => vec![Value::Number(minimum), Value::Number(maximum)],
-                ParameterKind::Time { minimum, maximum, .. } => vec![Value::Time(minimum), Value::Time(maximum)],
-                ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
-            };
-            let other = others.into_iter().find(|other| Some(*other) != scenario.values.get(parameter.key));
-            changed.set(parameter.key, other.expect("a parameter has two values"));
-        }
-        if changed != scenario {
-            checked += 1;
-            assert_eq!(Run::of(changed).digest, Run::of(scenario).digest, "{}", listed.entry.id);
-        }
-    }
-    assert!(checked > 0);
-}
-
-#[test]
 fn every_golden_trace_has_a_scenario() {
     for file in fs::read_dir(traces::golden_folder()).unwrap() {
         let path = file.unwrap().path();
@@ -82,4 +59,36 @@ fn a_disk_is_spoken_of_only_where_there_is_one() {
         }
     }
     assert!(without > 0);
+}
+
+mod full {
+    use super::*;
+
+    #[test]
+    fn a_setting_that_does_not_apply_changes_nothing() {
+        let (mut checked, mut wrong) = (0, Vec::new());
+        for listed in KNOWN.entries() {
+            let (protocol, scenario) = (listed.protocol, listed.scenario());
+            let mut changed = scenario.clone();
+            for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key))
+            {
+                let others = match parameter.kind {
+                    ParameterKind::Number { minimum, maximum, .. } => {
+                        vec![Value::Number(minimum), Value::Number(maximum)]
+                    }
+                    ParameterKind::Time { minimum, maximum, .. } => vec![Value::Time(minimum), Value::Time(maximum)],
+                    ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
+                };
+                let other = others.into_iter().find(|other| Some(*other) != scenario.values.get(parameter.key));
+                changed.set(parameter.key, other.expect("a parameter has two values"));
+            }
+            if changed != scenario {
+                checked += 1;
+                if Run::of(changed.clone()).digest != Run::of(scenario).digest {
+                    wrong.push(format!("{}: {}", listed.entry.id, Link::of(changed)));
+                }
+            }
+        }
+        assert!(checked > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 }

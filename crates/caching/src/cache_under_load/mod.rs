@@ -99,6 +99,10 @@ impl Definition for CacheUnderLoad {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(Span::millis(1));
         let clients = (*settings, Arc::new(Zipf::new(settings.keys, ZIPF_EXPONENT)));

@@ -337,4 +337,15 @@ impl Settings {
             "限流时，每个实例至少要分到一个数据库并发",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "popularity" => self.keys > 1,
+            "ids" | "empty-ttl" => self.absent > 0,
+            "lock-ttl" => self.way.locks(),
+            "beta" => self.way == Way::EarlyRefresh,
+            _ => true,
+        }
+    }
 }

@@ -218,4 +218,13 @@ impl Settings {
         (self.first.max(self.slow_disk).max(self.members_at_start) > servers)
             .then(|| say!("There are {servers} servers only.", "只有 {servers} 台服务器。"))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "interval" => self.commands > 1 || self.queries > 0,
+            "lease" => self.reads == Reads::Lease,
+            _ => true,
+        }
+    }
 }

@@ -80,6 +80,10 @@ impl Definition for Paxos {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = |number| disk(settings.fsync, settings.slow_disk == number);
         let proposer = |(id, name)| {

@@ -189,4 +189,14 @@ impl Settings {
             )
         })
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "back-off" => self.retry != Retry::AtOnce,
+            "p2-starts" => self.proposers >= 2,
+            "p3-starts" => self.proposers >= 3,
+            _ => true,
+        }
+    }
 }

@@ -124,6 +124,10 @@ impl Definition for Raft {
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let client = |name, position, reads| {
             let setup = settings.client(name, reads);

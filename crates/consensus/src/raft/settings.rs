@@ -359,4 +359,14 @@ impl Settings {
             )
         })
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "interval" => self.commands > 1 || self.queries > 0,
+            "reads-at" => self.queries > 0,
+            "lease" => self.reads == Reads::Lease,
+            _ => true,
+        }
+    }
 }

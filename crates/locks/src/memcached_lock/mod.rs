@@ -83,6 +83,10 @@ impl Definition for MemcachedLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let setup = Setup { items_max: ITEMS_MAX, evictable: LOCK.into() };
         let server = |(place, name)| {

@@ -166,4 +166,15 @@ impl Settings {
             Release::Cas | Release::Always => Command::Cas { key, value: hold.token(), expires: -1, unique },
         }
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "lease" | "lease-end" => !self.never_expires,
+            "tick" => !self.never_expires && self.heeds_lease,
+            "after-token" => self.fencing,
+            "failures" | "ejected" => self.servers > 1,
+            _ => true,
+        }
+    }
 }

@@ -126,6 +126,10 @@ impl Definition for RedisLock {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let clients: Vec<NodeId> = (0..settings.clients).map(NodeId).collect();
         let server = |name, title, place, master| {

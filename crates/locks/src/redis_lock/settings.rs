@@ -230,4 +230,12 @@ impl Settings {
             "fencing token 由加锁脚本发出，因此需要 acquire=one-command",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "wait" | "read-only" => self.replica,
+            _ => true,
+        }
+    }
 }

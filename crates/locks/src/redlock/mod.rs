@@ -74,6 +74,10 @@ impl Definition for RedLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let clients: Vec<NodeId> = (0..settings.clients).map(NodeId).collect();
         let (persistence, restart_delay) = (settings.persistence, settings.restart_delay());

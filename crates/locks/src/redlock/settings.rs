@@ -198,4 +198,13 @@ impl Settings {
         let until = sent.after(self.lease - self.drift());
         (now < until).then_some(until)
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "drift" => self.checks_validity,
+            "after-token" => self.fencing,
+            _ => true,
+        }
+    }
 }

@@ -78,6 +78,10 @@ impl Definition for LeaderFollower {
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let mut nodes = Vec::new();

@@ -206,4 +206,16 @@ impl Settings {
         let late = if falls_back && self.wait_limit > self.beat() { self.wait_limit } else { Span::ZERO };
         self.has_monitor() && time.as_micros() <= (plans::length(self) + late + self.patience + self.beat()).as_micros()
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "read-wait" => self.reads == Reads::Wait,
+            "unconfirmed" => self.way != Way::Asynchronous,
+            "wait-limit" => self.way != Way::Asynchronous && self.degrades,
+            "failover-after" => self.has_monitor(),
+            "requests" | "writes" => matches!(self.clients, Clients::Load | Clients::Crowd),
+            _ => true,
+        }
+    }
 }

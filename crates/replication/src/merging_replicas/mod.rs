@@ -69,6 +69,10 @@ impl Definition for MergingReplicas {
         properties::concerns(property, settings.object())
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let (title, fsync) = (settings.object().title(), Distribution::Fixed(settings.fsync));
         let replica = |(number, name)| node::<Replica>(name, title.clone(), Position::Service(number), fsync, settings);

@@ -125,6 +125,11 @@ impl Settings {
         };
         Some(Text::new(en, zh))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        key != "interval" || self.spread != Spread::Operations
+    }
 }
 
 /// An identity that no replica has had, in the place of the random one that a real replica would draw; none when they run out.

@@ -80,6 +80,10 @@ impl Definition for PartitionedRegister {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let client = |name, position, plan| {

@@ -192,4 +192,13 @@ impl Settings {
             )),
         }
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "lease" => self.way == Way::Lease,
+            "requests" => self.clients == Clients::Load,
+            _ => true,
+        }
+    }
 }

@@ -89,6 +89,10 @@ impl Definition for QuorumStore {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         // Measured delays are drawn by the servers, and have the disk's time in them.
         let (latency, fsync) = match settings.delays {

@@ -221,4 +221,15 @@ impl Settings {
     pub(super) fn has_short_history(&self) -> bool {
         self.requests <= SHORT_HISTORY_MAX || !matches!(self.clients, Clients::Staleness | Clients::Load)
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "wait" => self.clients != Clients::Load,
+            "requests" => matches!(self.clients, Clients::Staleness | Clients::Load),
+            "latency" | "fsync" => self.delays == Delays::Plain,
+            "latency-model" => self.delays == Delays::Plain || self.distance > Span::ZERO,
+            _ => true,
+        }
+    }
 }

@@ -85,6 +85,10 @@ impl Definition for OrderedRequests {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let front = match settings.ownership() {

@@ -257,4 +257,13 @@ impl Settings {
         (self.heartbeat >= self.session)
             .then_some(Text::new("heartbeat must be shorter than session", "heartbeat 必须短于 session"))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "partitions" | "prefetch" | "fan-out" => self.ownership().is_some(),
+            "idempotence" | "session" | "heartbeat" => self.way == Way::Partitions,
+            _ => true,
+        }
+    }
 }

@@ -87,6 +87,10 @@ impl Definition for PeakShaving {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let (fsync, title) = (Distribution::Fixed(FSYNC), Text::new);
         let mut nodes = vec![

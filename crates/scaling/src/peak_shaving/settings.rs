@@ -222,4 +222,14 @@ impl Settings {
             )
         })
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "limit" => self.places().is_some(),
+            "policy" => self.way != Way::Direct,
+            "replica" => self.way == Way::InAdvance,
+            _ => true,
+        }
+    }
 }

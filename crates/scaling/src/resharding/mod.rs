@@ -87,6 +87,10 @@ impl Definition for Resharding {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let (layout, fsync) = (Arc::new(Layout::of(*settings)), Distribution::Fixed(settings.fsync));
         let application = || Text::new("App", "应用");

@@ -283,4 +283,20 @@ impl Settings {
         };
         Some(Text::new(en, zh))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "placement" => self.way != Way::Slots,
+            "begins" | "limit" => self.writers() > 0,
+            "requests" => self.work == Work::Steady,
+            "batch" | "speed" | "lag" | "switch-timeout" => self.added > 0,
+            "on-ask" => self.added > 0 && self.way == Way::Slots,
+            "page" => self.work == Work::Page,
+            "tables" => self.work == Work::Count,
+            "table-by" => self.work == Work::Count && self.tables > 1,
+            "ids" => self.work == Work::Insert,
+            _ => true,
+        }
+    }
 }

@@ -86,6 +86,10 @@ impl Definition for SearchIndex {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let rows = Products::initial(settings).rows();

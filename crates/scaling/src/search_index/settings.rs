@@ -194,4 +194,12 @@ impl Settings {
             "translog=async 只模拟了 replicas=0 的情形",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "lag" | "workers" => self.way.has_follower(),
+            _ => true,
+        }
+    }
 }

@@ -76,6 +76,10 @@ impl Definition for ServiceChain {
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         // Nobody has a disk.
         let fsync = Distribution::Fixed(Span::ZERO);

@@ -234,6 +234,18 @@ impl Settings {
     fn layers_from(&self, node: NodeId) -> u8 {
         if Some(node) == self.side_service() { 1 } else { self.store().0.saturating_sub(node.0) }
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "retries" | "back-off" => self.tries > 1 || self.mistake == Mistake::NoLimit,
+            "budget" => self.retries == Retries::Budget,
+            "timeouts" => self.depth > 1 || self.side_service().is_some(),
+            "jitter" => self.back_off > Span::ZERO,
+            "pools" => self.second_path != SecondPath::None,
+            _ => true,
+        }
+    }
 }
 
 impl Settings {

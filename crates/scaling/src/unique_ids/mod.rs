@@ -85,6 +85,10 @@ impl Definition for UniqueIds {
         }
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let database = |name, position, counter| {
             node::<Database>(name, Text::new("Database", "数据库"), position, FSYNC, &counter)

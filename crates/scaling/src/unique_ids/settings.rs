@@ -173,4 +173,16 @@ impl Settings {
     pub fn fills_shards(&self) -> bool {
         self.requests >= JUDGED_FROM_MEAN * self.shards
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "generators" => self.way != Way::Sequence,
+            "last-time" | "per-millisecond" => self.way.reads_clock(),
+            "start-check" => self.way == Way::Leaf,
+            "segment" => self.way == Way::Segments,
+            "increment" => self.way == Way::Steps,
+            _ => true,
+        }
+    }
 }

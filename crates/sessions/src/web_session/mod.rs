@@ -168,6 +168,10 @@ impl Definition for WebSession {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let mut nodes: Vec<NodeSpec> = Vec::new();

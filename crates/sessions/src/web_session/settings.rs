@@ -382,6 +382,18 @@ impl Settings {
             "本地缓存只能与 keeping=store-container 一起使用：请设 local-copy=off，或修改 keeping",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "replication" => self.replicates(),
+            "revocation" | "item-bytes" => self.keeping == Keeping::Token,
+            "tabs-write" => self.tabs > 1,
+            "store-wait" | "append-only" => self.has_store(),
+            "fsync" => self.has_store() || self.keeping == Keeping::Token,
+            _ => true,
+        }
+    }
 }
 
 /// Whose request a number is: a user from 1.

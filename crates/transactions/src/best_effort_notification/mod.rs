@@ -92,6 +92,10 @@ impl Definition for BestEffortNotification {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let client = client::Setup {

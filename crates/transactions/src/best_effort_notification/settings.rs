@@ -157,4 +157,13 @@ impl Settings {
             "reconcile 必须是 0s（不对账）或至少 10ms",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" => self.orders > 1,
+            "answers" => !self.schedule.looks_at_the_status_only(),
+            _ => true,
+        }
+    }
 }

@@ -266,4 +266,15 @@ impl Settings {
             "不用消息表的发送方需要 transport=broker",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" => self.orders > 1,
+            "row-locks" => self.relays > 1,
+            "callback" | "redeliver" => self.transport == Transport::Broker,
+            "rescan" => self.calls_back(),
+            _ => true,
+        }
+    }
 }

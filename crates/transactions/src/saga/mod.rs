@@ -105,6 +105,10 @@ impl Definition for Saga {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let name = |id| properties::name(id, settings.is_orchestrated());

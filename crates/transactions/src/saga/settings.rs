@@ -265,4 +265,13 @@ impl Settings {
         }
         flexible::too_few(self.business())
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" => self.orders > 1,
+            "saga-timeout" | "back-off" => self.is_orchestrated(),
+            _ => true,
+        }
+    }
 }

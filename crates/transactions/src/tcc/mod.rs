@@ -112,6 +112,10 @@ impl Definition for TryConfirmCancel {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let title = Text::new("Coordinator", "协调者");

@@ -158,4 +158,13 @@ impl Settings {
     pub fn pause_before_repeat(&self, repeated: u8) -> Span {
         flexible::pause(self.retry, self.doubling, repeated)
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" => self.orders > 1,
+            "take-over" => self.has_stand_by,
+            _ => true,
+        }
+    }
 }

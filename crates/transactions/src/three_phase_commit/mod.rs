@@ -84,6 +84,10 @@ impl Definition for ThreePhaseCommit {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let nodes = nodes::<Client, Coordinator, Participant>(settings, settings.participants, settings.fsync);
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)

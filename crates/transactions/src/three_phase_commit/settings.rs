@@ -235,4 +235,16 @@ impl Settings {
             )
         })
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" => self.orders > 1,
+            "refuse-in" => self.refuse.0.is_some(),
+            "participant-timeout" => self.mistake != Mistake::ImpatientParticipants,
+            "stagger" => self.terminates() && self.mistake != Mistake::ImpatientParticipants,
+            "commit-quorum" | "abort-quorum" => self.quorums().is_some() && self.mistake != Mistake::SmallQuorums,
+            _ => true,
+        }
+    }
 }

@@ -79,6 +79,10 @@ impl Definition for TransactionalMessage {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let other = NodeId(PRODUCER.0 + settings.producers - 1);

@@ -256,4 +256,9 @@ impl Settings {
             "check-back=tombstone 已规定查不到时如何回答，不能与这方面的错误同时选用",
         ))
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        key != "at-once" || self.orders > 1
+    }
 }

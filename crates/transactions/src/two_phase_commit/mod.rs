@@ -111,6 +111,10 @@ impl Definition for TwoPhaseCommit {
         settings.conflict()
     }
 
+    fn applies(settings: &Settings, key: &str) -> bool {
+        settings.applies(key)
+    }
+
     fn topology(settings: &Settings) -> Topology {
         let nodes = nodes::<Client, Coordinator, Participant>(settings, settings.participants, settings.fsync);
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)

@@ -135,4 +135,15 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         shared::too_few(self.business())
     }
+
+    /// Whether the parameter can affect a run, given the others.
+    pub(super) fn applies(&self, key: &str) -> bool {
+        match key {
+            "at-once" | "lock-wait" => self.orders > 1,
+            "inquiry-retry" => {
+                self.inquiry || matches!(self.mistake, Mistake::PreparedTimeoutAbort | Mistake::PreparedTimeoutCommit)
+            }
+            _ => true,
+        }
+    }
 }
