@@ -167,7 +167,7 @@ test("a million requests go on in the worker, say how far they are, and are stop
     assert.match(await page.locator("[data-figure=per-second] dd").innerText(), /^[\d,]+$/);
     const pressed = Date.now();
     await page.locator("#explore-stop").click();
-    assert.match(await answered(page), /^Stopped after [\d,]+ of 1,000,000 requests$/);
+    assert.match(await answered(page), /^Incomplete: stopped after [\d,]+ of 1,000,000 requests$/);
     assert.ok(Date.now() - pressed < 2_000, "it was not stopped at once");
     const stopped = await settled(page);
     await page.waitForTimeout(500);

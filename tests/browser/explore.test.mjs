@@ -46,7 +46,7 @@ test("a search is stopped at once, and another can follow", async () => {
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .figures").waitFor();
     await page.locator("#explore-stop").click();
-    assert.match(await answered(page), /^Stopped after/);
+    assert.match(await answered(page), /^Incomplete: stopped after/);
     await page.locator("#explore-number").selectOption({ label: "1 fault" });
     for (const kind of ["restart", "delay", "twice", "cut", "pause"]) await page.locator(`input[value=${kind}]`).uncheck();
     await page.locator("#explore-start").click();
@@ -69,7 +69,7 @@ test("that a run is broken already is said while what else breaks is looked for"
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .outcome.broken", { hasText: "Your run breaks" }).waitFor({ timeout: 10_000 });
     await page.locator("#explore-stop").click();
-    assert.match(await answered(page), /^Your run breaks .* without a further fault\. Stopped after/);
+    assert.match(await answered(page), /^Your run breaks .* without a further fault\. Incomplete: stopped after/);
   });
 });
 

@@ -51,7 +51,7 @@ test("every order: a bound that is used up is named, and a search can be stopped
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .figures").waitFor();
     await page.locator("#explore-stop").click();
-    assert.match(await answered(page), /^Stopped after [\d,]+ states/);
+    assert.match(await answered(page), /^Incomplete: stopped after [\d,]+ states/);
     await page.locator("#explore-states").selectOption({ label: "10,000 states" });
     await page.locator("#explore-start").click();
     await page.waitForFunction(() => /used up its states/.test(document.querySelector("#explore-answer .outcome")?.textContent ?? ""));

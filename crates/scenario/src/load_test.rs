@@ -152,7 +152,10 @@ impl LoadReport {
     /// Where it stood when it was stopped.
     pub fn stopped(&self) -> Text {
         let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
-        say!("Stopped after {settled} of {requests} requests", "已停止，{requests} 个请求中完成了 {settled} 个")
+        say!(
+            "Incomplete: stopped after {settled} of {requests} requests",
+            "压测未完成：已停止，{requests} 个请求中完成了 {settled} 个"
+        )
     }
 }
 

@@ -162,14 +162,14 @@ impl Account {
             false => ("nothing else", "没有发现其他问题"),
         };
         match self.covered {
-            None => say!("Stopped after {counted}", "已停止，共运行 {runs} 次"),
+            None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
             Some(0) => say!(
-                "Stopped after {counted}; {nothing} broke so far, and of the runs with a fault not all were tried",
-                "已停止，共运行 {runs} 次；目前{nothing_zh}，但单个故障的情形尚未全部试过"
+                "Incomplete: stopped after {counted}; {nothing} broke so far, and of the runs with a fault not all were tried",
+                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，但单个故障的情形尚未全部试过"
             ),
             Some(covered) => say!(
-                "Stopped after {counted}; {nothing} broke so far, and every run with {covered} of these faults or fewer was tried",
-                "已停止，共运行 {runs} 次；目前{nothing_zh}，{covered} 个故障以内的情形都已试过"
+                "Incomplete: stopped after {counted}; {nothing} broke so far, and every run with {covered} of these faults or fewer was tried",
+                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，{covered} 个故障以内的情形都已试过"
             ),
         }
     }

@@ -123,7 +123,9 @@ impl Inquiry {
                 say!("{already}{stopped}", "{}{}", already.zh, stopped.zh)
             }
             (Course::Stopped, Some(answer)) => stopped(answer),
-            (Course::Stopped, None) => Text::new("Stopped before the first run", "尚未开始运行就已停止"),
+            (Course::Stopped, None) => {
+                Text::new("Incomplete: stopped before the first run", "搜索未完成：尚未开始运行就已停止")
+            }
             (Course::Answered | Course::Lost, _) => LOST,
         })
     }
@@ -210,15 +212,21 @@ fn stopped(answer: &Answer) -> Text {
         Answer::Checked(account) => {
             let (states, depth) = (grouped(account.states), account.depth);
             say!(
-                "Stopped after {states} states, on level {depth}; nothing broke so far",
-                "已停止，共 {states} 个状态，到第 {depth} 层；目前没有发现问题"
+                "Incomplete: stopped after {states} states, on level {depth}; nothing broke so far",
+                "搜索未完成：已停止，共 {states} 个状态，到第 {depth} 层；目前没有发现问题"
             )
         }
         Answer::Searched(report) => report.cancelled(),
         Answer::Swept(grid) => grid.summary(),
-        Answer::Sampled(survey) => survey.sentence(),
+        Answer::Sampled(survey) => {
+            let so_far = survey.sentence();
+            say!("Incomplete: {so_far}", "抽样未完成：{}", so_far.zh)
+        }
         Answer::LoadTested(report) => report.stopped(),
-        Answer::Reached(_) => Text::new("Stopped: of some beats it is not known", "已停止：部分关键步尚未算出"),
+        Answer::Reached(_) => Text::new(
+            "Incomplete: stopped before every key step was searched",
+            "搜索未完成：已停止，部分关键步尚未搜索",
+        ),
         Answer::Table(_) | Answer::Studied(_) => Text::NONE,
     }
 }
