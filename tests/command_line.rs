@@ -96,6 +96,8 @@ fn what_is_described_can_be_said_in_a_link() {
     assert_eq!(list("interventions")[0]["nodes"], serde_json::json!(["s"]));
     let (code, out, _) = called(&["describe", "lease"]);
     assert!(code == FINE && out.contains("wall (breaks one-believer)"), "{out}");
+    let (_, out, _) = called(&["describe", "2pc"]);
+    assert!(out.contains("The disk stalls (c, p1, p2, p3)") && out.contains("resume-disk"), "{out}");
     let (code, _, err) = called(&["describe", "leese"]);
     assert!(code == BAD_INPUT && err.contains("2pc") && err.contains("lease"), "{err}");
 }

@@ -5,7 +5,7 @@ use super::{FINE, Failure, help};
 use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
-use faultline_protocol::{Argument, Intervention, Parameter, ParameterKind, Protocol, Values};
+use faultline_protocol::{Argument, Intervention, Parameter, ParameterKind, Protocol, Values, disk};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::FAULTS;
 use faultline_scenario::run::Run;
@@ -91,6 +91,12 @@ impl Description {
         self.protocol.terms().iter().find(|term| term.kind == kind).map_or(NONE, |term| &term.gloss)
     }
 
+    /// The protocol's own interventions, and the disk's if a node has one.
+    fn interventions(&self) -> impl Iterator<Item = &'static Intervention> {
+        let of_disk = disk::INTERVENTIONS.iter().filter(|intervention| !self.places(intervention).is_empty());
+        self.protocol.interventions().iter().chain(of_disk)
+    }
+
     /// Where an intervention makes sense.
     fn places(&self, intervention: &Intervention) -> Vec<&'static str> {
         let nodes = (0..self.topology.nodes.len() as u8).map(NodeId);
@@ -122,10 +128,10 @@ impl Description {
         for (_, example) in FAULTS.iter().filter(|(key, _)| *key != "do") {
             writeln!(out, "  {example}")?;
         }
-        if !protocol.interventions().is_empty() {
+        if self.interventions().next().is_some() {
             writeln!(out, "\nInterventions: do=<node>@<instant>:<intervention>")?;
         }
-        for intervention in protocol.interventions() {
+        for intervention in self.interventions() {
             let Intervention { key, name, arguments, .. } = intervention;
             let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
             let key = once((*key).to_owned()).chain(arguments).collect::<String>();
@@ -143,7 +149,7 @@ impl Description {
         let properties = protocol.properties().iter().map(|Property { id, kind, title, source, .. }| {
             json!({ "id": id, "kind": kind.word(), "title": text(title), "source": source })
         });
-        let interventions = protocol.interventions().iter().map(|intervention| {
+        let interventions = self.interventions().map(|intervention| {
             let Intervention { key, name, help, arguments, .. } = intervention;
             let arguments = arguments.iter().map(|argument| {
                 let Argument { key, name, minimum, maximum, .. } = argument;

@@ -6,7 +6,7 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 
-/// No protocol declares these, so only the default search injects them.
+/// No protocol declares these. Of the searches, only the default one injects them.
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: STALL,

@@ -1,7 +1,7 @@
 //! Moves faults to another topology of the same protocol. Node IDs are positions in a list, so they shift when a parameter
 //! adds or removes nodes; names stay.
 
-use faultline_protocol::Protocol;
+use faultline_protocol::{Protocol, disk};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::name::{LocalName, MessageName, Moment};
 use faultline_sim::schedule::Scheduled;
@@ -21,22 +21,19 @@ impl NodeMap<'_> {
     pub fn fault(&self, fault: &Fault) -> Option<Fault> {
         let mut fault = fault.clone();
         match &mut fault {
-            Fault::Crash { node, place }
-            | Fault::PowerLoss { node, place, .. }
-            | Fault::Restart { node, place }
-            | Fault::Pause { node, place, .. }
-            | Fault::ClockJump { node, place, .. }
-            | Fault::ClockRate { node, place, .. }
-            | Fault::Intervention { node, place, .. } => (*node, *place) = (self.node(*node)?, self.place(*place)?),
             Fault::Partition { groups, one_way, .. } => *groups = self.sides(groups, *one_way)?,
             Fault::Drop { message } | Fault::Duplicate { message, .. } | Fault::Delay { message, .. } => {
                 *message = self.message(*message)?;
             }
             Fault::SlowLink { from, to, .. } => (*from, *to) = (self.node(*from)?, self.node(*to)?),
             Fault::First { action, .. } => *action = self.action(action)?,
+            at_node => {
+                let (node, place) = at_node.target_mut()?;
+                (*node, *place) = (self.node(*node)?, self.place(*place)?);
+            }
         }
         if let Fault::Intervention { node, key, .. } = &fault {
-            self.protocol.interventions().iter().find(|known| known.key == *key && (known.applies)(*node, self.to))?;
+            disk::intervention(self.protocol.interventions(), key).filter(|known| (known.applies)(*node, self.to))?;
         }
         Some(fault)
     }
@@ -139,6 +136,12 @@ mod tests {
             assert_eq!(faults_after(link, "instances", instances), "crash=db@2ms&drop=s1:charge.1:db");
         }
         assert_eq!(faults_after("1/idempotent-request?crash=s2@2ms", "instances", 1), "");
+    }
+
+    #[test]
+    fn a_disk_stall_follows_its_node() {
+        let link = "1/idempotent-request?do=db@2ms:stall-disk";
+        assert_eq!(faults_after(link, "instances", 3), "do=db@2ms:stall-disk");
     }
 
     #[test]

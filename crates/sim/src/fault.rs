@@ -78,22 +78,29 @@ impl Fault {
         }
     }
 
+    /// The node and the place of a fault that is injected at a node.
+    pub fn target_mut(&mut self) -> Option<(&mut NodeId, &mut Place)> {
+        match self {
+            Fault::Crash { node, place }
+            | Fault::PowerLoss { node, place, .. }
+            | Fault::Restart { node, place }
+            | Fault::Pause { node, place, .. }
+            | Fault::ClockJump { node, place, .. }
+            | Fault::ClockRate { node, place, .. }
+            | Fault::Intervention { node, place, .. } => Some((node, place)),
+            _ => None,
+        }
+    }
+
     /// The same fault at another place; none if it cannot stand there.
     pub fn at_place(&self, to: Place) -> Option<Fault> {
         let mut fault = self.clone();
         match &mut fault {
-            Fault::Crash { place, .. }
-            | Fault::PowerLoss { place, .. }
-            | Fault::Restart { place, .. }
-            | Fault::Pause { place, .. }
-            | Fault::ClockJump { place, .. }
-            | Fault::ClockRate { place, .. }
-            | Fault::Intervention { place, .. } => *place = to,
             Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => match to {
                 Place::At(instant) => *at = instant,
                 _ => return None,
             },
-            _ => return None,
+            at_node => *at_node.target_mut()?.1 = to,
         }
         Some(fault)
     }

@@ -5,12 +5,14 @@ use super::breaking::purpose::{self, Purpose};
 use super::breaking::targets::places;
 use super::embedding::Order;
 use super::headline::Headline;
+use super::selection::Target;
 use super::verdict::Standing;
 use super::*;
 use faultline_protocol::Value;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
 use faultline_sim::fault::Place as FaultPlace;
+use faultline_sim::time::Instant;
 
 const BROWSER: Browser = Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false };
 
@@ -155,6 +157,25 @@ fn after_a_fault_the_run_plays_on_or_jumps_to_its_consequence() {
     {
         assert_eq!((playing, cursor), (false, moving::resting_place(&run)));
     }
+}
+
+#[test]
+fn the_fault_menu_stalls_and_resumes_a_disk() {
+    let offered = |link: &str, node: &str| -> Vec<(String, usize)> {
+        let bench = page(link).bench;
+        let target = Target::Node { node: bench.run.topology.named(node).expect(node), event: bench.run.len() - 1 };
+        let lasting = bench.run.topology.base_latency;
+        let verbs = breaking::verbs::verbs(&bench, target, FaultPlace::At(Instant::START), Some(lasting));
+        let added = verbs.into_iter().filter_map(|verb| match verb.change {
+            Change::Add(faults) if verb.name.en.contains("disk") => Some((verb.name.en.into_owned(), faults.len())),
+            _ => None,
+        });
+        added.collect()
+    };
+    let (stall, resume) = (("The disk stalls".to_owned(), 2), ("The disk resumes".to_owned(), 1));
+    assert_eq!(offered("1/2pc", "cl"), []);
+    assert_eq!(offered("1/2pc?do=p1@1ms:stall-disk", "p1"), [stall.clone(), resume]);
+    assert_eq!(offered("1/2pc?do=p1@1ms:stall-disk", "p2"), [stall]);
 }
 
 #[test]

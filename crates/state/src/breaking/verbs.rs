@@ -2,9 +2,10 @@
 
 use crate::selection::{Sweep, Target};
 use crate::{Bench, Change};
-use faultline_protocol::ArgumentKind;
+use faultline_protocol::{ArgumentKind, disk};
 use faultline_scenario::window::outlasting;
 use faultline_scenario::words::span;
+use faultline_sim::disk::{RESUME, STALL};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::payload::Subject;
 use faultline_sim::recorder::Status;
@@ -133,9 +134,23 @@ fn of_node(bench: &Bench, node: NodeId, event: EventIndex, place: Place, lasting
     verbs.push(Verb { name: Text::new("Slow its links", "网络变慢"), change: Change::Add(links) });
     verbs.extend(interventions(bench, node, event, place));
     if !is_down {
+        verbs.extend(disk_verbs(bench, node, place, lasting.map(|lasting| at + lasting)));
         verbs.extend(clocks(node, place));
     }
     verbs
+}
+
+/// A disk stall that lasts until `ends`, or forever; and the end of a stall, if the scenario has one at this node.
+fn disk_verbs(bench: &Bench, node: NodeId, place: Place, ends: Option<Instant>) -> impl Iterator<Item = Verb> {
+    let fault = move |key, place| Fault::Intervention { node, place, key, arguments: Vec::new() };
+    let is_stall = |known: &Fault| known.at_place(place) == Some(fault(STALL, place));
+    let has_stall = bench.run.scenario.faults.iter().any(is_stall);
+    let here = disk::INTERVENTIONS.iter().filter(move |known| (known.applies)(node, &bench.run.topology));
+    here.filter(move |known| known.key == STALL || has_stall).map(move |known| {
+        let resume = ends.filter(|_| known.key == STALL).map(|ends| fault(RESUME, Place::At(ends)));
+        let faults = [fault(known.key, place)].into_iter().chain(resume).collect();
+        Verb { name: known.name.clone(), change: Change::Add(faults) }
+    })
 }
 
 fn clocks(node: NodeId, place: Place) -> Vec<Verb> {
