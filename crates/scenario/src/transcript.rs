@@ -7,6 +7,7 @@ use super::run::{NodeScene, Run};
 use super::untriggered::{reason, untriggered};
 use faultline_check::Verdict;
 use faultline_protocol::Entry;
+use faultline_sim::fault::Fault;
 use faultline_sim::name::Moment;
 use faultline_sim::recorder::Status;
 use faultline_sim::trace::{Ending, EventIndex, Loss, Step, StepKind};
@@ -30,10 +31,18 @@ pub fn write_transcript(run: &Run, entry: Option<&'static Entry>, out: &mut dyn 
     writeln!(out, "model {}", run.scenario.protocol.version())?;
     let transcriber = Transcriber { run, notation: Notation::new(run.scenario.protocol, &run.topology) };
     writeln!(out, "{}", transcriber.heading())?;
+    let mut awaits_start = vec![true; run.topology.nodes.len()];
     for (event, nodes) in run.nodes_by_event() {
-        writeln!(out, "{}", transcriber.line(event, &nodes))?;
+        let Step { node, kind, .. } = run.trace.event(event);
+        awaits_start[node.index()] &= !starts_or_crashes(run, kind);
+        writeln!(out, "{}", transcriber.line(event, &nodes, &awaits_start))?;
     }
     write_verdicts(run, out)
+}
+
+fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
+    let StepKind::Strike(fault) = kind else { return kind == StepKind::Start };
+    matches!(run.scenario.faults.get(usize::from(fault)), Some(Fault::Crash { .. } | Fault::PowerLoss { .. }))
 }
 
 /// How a run ended: its verdicts, the number of its events, its digest.
@@ -90,13 +99,14 @@ impl Transcriber<'_> {
         line
     }
 
-    /// One event: `>` marks the node at which it happens.
-    fn line(&self, event: EventIndex, nodes: &[NodeScene]) -> String {
+    /// One event: `>` marks the node at which it happens, and `-` one that has not started yet.
+    fn line(&self, event: EventIndex, nodes: &[NodeScene], awaits_start: &[bool]) -> String {
         let Step { at, node, .. } = self.run.trace.event(event);
         let mut line = format!("{event:>6} {:>12}  ", at.to_string());
-        for (index, seen) in nodes.iter().enumerate() {
+        for (index, (seen, awaits_start)) in nodes.iter().zip(awaits_start).enumerate() {
             let mark = if index == node.index() { '>' } else { ' ' };
             let face = match (seen.status, &seen.face) {
+                _ if *awaits_start => "-".to_owned(),
                 (Status::Down, _) | (_, None) => "(down)".to_owned(),
                 (Status::Paused, Some(face)) => format!("({})", face.word),
                 (Status::Running, Some(face)) => face.word.to_string(),
@@ -167,8 +177,8 @@ mod tests {
 1/errand-lost?delay=w1:all-done.1:a+1ms&crash=w2@before:a:ask.1
 model 2
  event         time   a             w1            w2           what happened -> what the node did
-     0          0ms  >calm          (down)        (down)       start -> ask.1:w1, ask.1:w2, set patience until 30ms
-     1          0ms   calm         >calm          (down)       start
+     0          0ms  >calm          -             -            start -> ask.1:w1, ask.1:w2, set patience until 30ms
+     1          0ms   calm         >calm          -            start
      2          0ms   calm          calm         >calm         start
      3          2ms   calm         >calm          calm         a:ask.1 -> write:noted.1, fsync
      4          2ms   calm          calm         >(down)       strikes crash=w2@before:a:ask.1
