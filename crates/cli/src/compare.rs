@@ -122,11 +122,16 @@ fn others(catalogue: Catalogue, link: &Link, ids: &[&str]) -> Result<Vec<&'stati
         .collect()
 }
 
-fn amount(measure: &Measure) -> String {
-    let value = measure.value.map(|value| match measure.unit {
+/// A value with its unit. Times are rounded, as on the page.
+pub(super) fn rounded(value: u64, unit: Unit) -> String {
+    match unit {
         Unit::Micros => Span::micros(value).short(),
         unit => measure::amount(value, unit),
-    });
+    }
+}
+
+fn amount(measure: &Measure) -> String {
+    let value = measure.value.map(|value| rounded(value, measure.unit));
     match (value, measure.extent) {
         (_, Extent::ForEver) => "forever".to_owned(),
         (Some(value), Extent::GoesOn) => format!("at least {value}"),

@@ -1,7 +1,8 @@
 //! `faultline compare transactions`: a whole comparison as tables, each number with a run that shows it.
 
+use super::compare::rounded;
+use super::table::write_table;
 use super::{FINE, Failure};
-use faultline_check::measure::amount;
 use faultline_export::json;
 use faultline_protocol::comparison::{Column, Comparison, Load, Searched, Trial, Way};
 use faultline_scenario::catalogue::Catalogue;
@@ -10,6 +11,7 @@ use faultline_scenario::many_seeds::Survey;
 use faultline_scenario::searched_table::{self, Cell};
 use faultline_scenario::share::Share;
 use serde_json::{Value, json};
+use std::fmt::Alignment;
 use std::io::Write;
 
 /// Measures a comparison and writes it.
@@ -93,22 +95,20 @@ fn write_trial(
     trial: &'static Trial,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    const COLUMN: usize = 23;
     let name = |column: &Column| match column {
         Column::Cost(id) => (*id).to_owned(),
         Column::Failed(id) => format!("{id} failed"),
         Column::Guarantees => "broken".to_owned(),
     };
-    let heads = trial.columns.iter().map(|column| format!(" {:>COLUMN$}", name(column))).collect::<String>();
-    writeln!(out, "{:<56}{heads}", trial.title.en)?;
+    let mut lines = vec![[trial.title.en.to_string()].into_iter().chain(trial.columns.iter().map(name)).collect()];
     for (way, load, survey) in rows(comparison, compared, place) {
         let name = match &*load.name.en {
             "" => way.name.en.to_string(),
             load => format!("{}, {load}", way.name.en),
         };
-        let cells = trial.columns.iter().map(|column| format!(" {:>COLUMN$}", said(survey, *column)));
-        writeln!(out, "{name:<56}{}", cells.collect::<String>())?;
+        lines.push([name].into_iter().chain(trial.columns.iter().map(|column| said(survey, *column))).collect());
     }
+    write_table(&lines, Alignment::Right, out)?;
     writeln!(out, "{}\n", trial.note.en)?;
     Ok(())
 }
@@ -119,13 +119,13 @@ fn said(survey: &Survey, column: Column) -> String {
         None => "-".to_owned(),
         Some(Figure::Cost(spread)) => match spread.quantiles {
             _ if spread.is_for_ever(survey.done) => "for ever".to_owned(),
-            Some(quantiles) => spread.bound(survey.done).to_owned() + &amount(quantiles.median, spread.unit),
+            Some(quantiles) => spread.bound(survey.done).to_owned() + &rounded(quantiles.median, spread.unit),
             None => "-".to_owned(),
         },
         Some(Figure::Failed(tally)) => format!("{} of {}", tally.broken(), tally.runs()),
         Some(Figure::Guarantees(tallies)) => match failed(tallies).map(|tally| &*tally.id).collect::<Vec<_>>()[..] {
             [] => "nothing".to_owned(),
-            ref broken => broken.join(" "),
+            ref broken => broken.join(", "),
         },
     }
 }

@@ -82,6 +82,7 @@ fn described(report: &Report) -> Value {
             Status::Searching | Status::Incomplete => "out-of-runs",
         },
         "complete": report.is_complete(),
+        "untriggered": report.untriggered.as_ref().map(json::text),
         "covered_at_most": u8::from(coverage.kinds.iter().all(|kind| kind.left == 0)),
         "coverage": coverage.kinds.iter().chain([&coverage.pairs]).map(kind).collect::<Vec<_>>(),
         "runs": report.runs,

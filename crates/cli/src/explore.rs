@@ -2,7 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::{FINE, Failure, INCOMPLETE, UNEXPECTED, default_search, exchanges, help, judged, opened};
+use super::{Failure, default_search, exchanges, help, judged, opened, search_exit_code};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -120,11 +120,7 @@ impl<'a> Options<'a> {
     }
 
     pub fn exit_code(&self, is_violated: bool, is_complete: bool) -> i32 {
-        match is_violated {
-            true => UNEXPECTED,
-            false if self.requires_complete && !is_complete => INCOMPLETE,
-            false => FINE,
-        }
+        search_exit_code(is_violated, self.requires_complete && !is_complete)
     }
 
     /// The link to search.

@@ -30,6 +30,7 @@ mod sample;
 mod search_report;
 mod shop;
 mod sweep;
+mod table;
 #[cfg(test)]
 mod tests;
 mod unknown_parameter;
@@ -51,6 +52,15 @@ pub const UNEXPECTED: i32 = 1;
 pub const BAD_INPUT: i32 = 2;
 /// A search stopped at a limit without finding a violation, and `--require-complete` was given.
 pub const INCOMPLETE: i32 = 3;
+
+/// The exit code of a search. `fails_as_incomplete` needs `--require-complete`.
+fn search_exit_code(is_violated: bool, fails_as_incomplete: bool) -> i32 {
+    match (is_violated, fails_as_incomplete) {
+        (true, _) => UNEXPECTED,
+        (false, true) => INCOMPLETE,
+        (false, false) => FINE,
+    }
+}
 
 /// The definition of the whole command line.
 fn program() -> Command {

@@ -2,7 +2,7 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
-use super::{FINE, Failure, INCOMPLETE, UNEXPECTED};
+use super::{Failure, search_exit_code};
 use clap::{Arg, ArgMatches};
 use faultline_check::search::{End, Finding, Identity, Options, Outcome, Path, Report, Watch};
 use serde_json::{Map, Value, json};
@@ -73,13 +73,7 @@ pub(super) struct Opens {
 
 /// A violation takes precedence over an incomplete search.
 pub(super) fn exit_code<S>(report: &Report<S>, bounds: &Bounds) -> i32 {
-    if has_violation(report) {
-        UNEXPECTED
-    } else if bounds.require_complete && is_cut_off(report.end) {
-        INCOMPLETE
-    } else {
-        FINE
-    }
+    search_exit_code(has_violation(report), bounds.require_complete && is_cut_off(report.end))
 }
 
 fn has_violation<S>(report: &Report<S>) -> bool {

@@ -2,7 +2,8 @@
 
 use super::explore::{STEPS_MAX, property};
 use super::options::{self, Parsed};
-use super::{FINE, Failure, INCOMPLETE, UNEXPECTED, help};
+use super::table::write_table;
+use super::{Failure, help, search_exit_code};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
 use faultline_scenario::Scenario;
@@ -13,6 +14,7 @@ use faultline_scenario::sweep::{
     Axis, CELL_STEPS_DEFAULT, Cell, Grid, Outcome, Request, Sweep, VALUES_MAX, default_values,
 };
 use serde_json::{Value, json};
+use std::fmt::Alignment;
 use std::io::Write;
 
 pub(super) fn command() -> Command {
@@ -62,12 +64,10 @@ pub(super) fn sweep(
     } else {
         write_grid(grid, &request.axes, out)?;
     }
-    let is_incomplete = grid.count(|outcome| matches!(outcome, Outcome::Incomplete { .. })) > 0;
-    Ok(match grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) {
-        0 if is_incomplete && arguments.get_flag("require-complete") => INCOMPLETE,
-        0 => FINE,
-        _ => UNEXPECTED,
-    })
+    let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
+    let is_incomplete =
+        grid.count(|outcome| matches!(outcome, Outcome::Incomplete { .. } | Outcome::Untriggered(_))) > 0;
+    Ok(search_exit_code(is_violated, is_incomplete && arguments.get_flag("require-complete")))
 }
 
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, Failure> {
@@ -93,11 +93,7 @@ fn write_grid(grid: &Grid, axes: &[Axis], out: &mut dyn Write) -> Result<(), Fai
         let labels = cells.iter().map(|cell| cell.outcome.label().to_string());
         lines.push([row.cloned().unwrap_or_default()].into_iter().chain(labels).collect());
     }
-    let width = |column: usize| lines.iter().map(|line| line[column].len()).max().unwrap_or(0);
-    for line in &lines {
-        let padded = line.iter().enumerate().map(|(column, text)| format!("{text:<0$}  ", width(column)));
-        writeln!(out, "{}", padded.collect::<String>().trim_end())?;
-    }
+    write_table(&lines, Alignment::Left, out)?;
     for (values, cell) in points(grid) {
         let point = axes.iter().zip(values).map(|(axis, value)| format!("{}={value}", axis.key));
         writeln!(out, "\n{}: {}\n    {}", point.collect::<Vec<_>>().join(" "), cell.outcome.sentence(), cell.link)?;
@@ -110,7 +106,7 @@ fn described(grid: &Grid, axes: &[Axis]) -> Value {
         let (verdict, faults) = match &cell.outcome {
             Outcome::Violated(found) => ("violated", Some(&found.run.added)),
             Outcome::Complete { .. } => ("not-violated", None),
-            Outcome::Pending | Outcome::Incomplete { .. } => ("not-judged", None),
+            Outcome::Pending | Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("not-judged", None),
             Outcome::Refused(_) => ("not-applicable", None),
         };
         let why = json::text(&cell.outcome.sentence());

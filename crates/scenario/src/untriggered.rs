@@ -1,7 +1,7 @@
 //! Faults that never triggered, and why. A run with one is no evidence that the protocol tolerates it.
 
 use super::run::Run;
-use super::words::exactly;
+use super::words::{Words, exactly};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::Ending;
@@ -11,6 +11,12 @@ use faultline_text::{Text, say};
 pub fn untriggered(run: &Run) -> impl Iterator<Item = &Fault> {
     let numbered = run.scenario.faults.iter().zip(0..);
     numbered.filter(|(_, index)| !run.trace.applied(*index)).map(|(fault, _)| fault)
+}
+
+/// A sentence that names one of them and the reason.
+pub fn warning(run: &Run, fault: &Fault) -> Text {
+    let (why, fault) = (reason(run, fault), Words::new(run.scenario.protocol, &run.topology).fault(fault));
+    say!("“{fault}” never triggered: {why}.", "故障未触发（{}）：{}。", fault.zh, why.zh)
 }
 
 /// Why one of them never triggered, as a clause.

@@ -59,7 +59,7 @@ fn cell(laboratory: &Laboratory, Cell { link, outcome }: &Cell) -> Html {
     let (class, sign) = match outcome {
         Outcome::Violated(_) => ("violated", "✕ "),
         Outcome::Complete { .. } => ("complete", "✓ "),
-        Outcome::Incomplete { .. } => ("incomplete", ""),
+        Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("incomplete", ""),
         Outcome::Pending | Outcome::Refused(_) => return html! { <td class="muted" {title}>{ label }</td> },
     };
     html! { <td {class}><a href={format!("#{link}")} {title}><span aria-hidden="true">{ sign }</span>{ label }</a></td> }

@@ -43,6 +43,8 @@ pub struct Report {
     pub answer: Option<Counterexample>,
     /// The other violations, the worst first.
     pub others: Vec<Counterexample>,
+    /// A warning that one of the scenario's own faults never triggered, so the search did not test what it describes.
+    pub untriggered: Option<Text>,
     pub coverage: Coverage,
 }
 
@@ -58,10 +60,10 @@ impl Report {
         self.answer.as_ref().filter(|answer| answer.run.property == headline.id)
     }
 
-    /// Whether every planned run was tried and decided every property.
+    /// Whether every planned run was tried and decided every property, with all of the scenario's faults triggered.
     pub fn is_complete(&self) -> bool {
         let is_decided = |property: &PropertyCoverage| property.result != PropertyResult::Undecided;
-        self.status == Status::Complete && self.coverage.properties.iter().all(is_decided)
+        self.status == Status::Complete && self.untriggered.is_none() && self.coverage.properties.iter().all(is_decided)
     }
 
     pub fn counterexamples(&self) -> impl Iterator<Item = &Counterexample> {
@@ -92,10 +94,14 @@ impl Search {
         let answer = found.first().is_some_and(is_answer).then(|| found.remove(0).1);
         let others: Vec<_> = found.into_iter().map(|(_, counterexample)| counterexample).collect();
         let (before, line) = (already_line(&already), self.line(answer.as_ref(), others.len()));
-        let summary = say!("{before}{line}", "{}{}", before.zh, line.zh);
+        let untriggered = self.untriggered.clone();
+        // A counterexample is valid whatever the scenario's own faults did. A negative result is not.
+        let caveat = untriggered.as_ref().filter(|_| answer.is_none());
+        let caveat = caveat.map_or(Text::NONE, |warning| say!("{warning} ", "{}", warning.zh));
+        let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
         let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
         let (status, runs, steps) = (self.status, self.runs, self.steps());
-        Report { status, runs, steps, summary, already, answer, others, coverage: self.coverage() }
+        Report { status, runs, steps, summary, already, answer, others, untriggered, coverage: self.coverage() }
     }
 
     fn counterexample(&self, found: &Found, is_unhealed: bool) -> Counterexample {

@@ -1,15 +1,16 @@
 //! The search loop.
 
-use super::execution::Setup;
+use super::execution::{Execution, Setup};
 use super::findings::{Finding, Findings};
 use super::kind::FaultKind;
 use super::planner::{Planner, Scope};
 use super::report::Status;
 use super::request::Request;
 use crate::catalogue::Catalogue;
-use crate::fault_search::{BY_ORDER, Standing};
-use crate::link::Link;
-use crate::parsing::{Piece, Read};
+use crate::fault_search::{Standing, timed};
+use crate::parsing::Read;
+use crate::run::Run;
+use crate::untriggered::{untriggered, warning};
 use crate::window::{long_enough, outlasting};
 use crate::{Scenario, exchanges};
 use faultline_sim::driver::Limits;
@@ -35,6 +36,8 @@ pub struct Search {
     pub(super) walks: u64,
     /// The faults of the latest run.
     pub(super) latest: Vec<Fault>,
+    /// A warning about the first of the scenario's own faults that never triggered.
+    pub(super) untriggered: Option<Text>,
     /// Random walks that are still to be taken.
     walker: Option<exchanges::Search>,
     spent: Spent,
@@ -52,10 +55,7 @@ struct Spent {
 
 impl Search {
     pub fn new(request: &Request, catalogue: Catalogue) -> Read<Search> {
-        let scenario = Link::read(&request.link, catalogue)?.scenario;
-        if scenario.schedule.is_some() {
-            return Err(Piece::of("order").bad(BY_ORDER, Text::new("Leave the order out", "请去掉 order")));
-        }
+        let scenario = timed(&request.link, catalogue)?.scenario;
         let properties = request.checked(&scenario, catalogue)?;
         let scenario = long_enough(scenario);
         let (aftermath, to) = (outlasting(&scenario), Instant::START + scenario.until);
@@ -75,6 +75,7 @@ impl Search {
         let singles = base.steps() + findings.examine(&setup, scope, &[], &base, true);
         let mut search = Search {
             planner: Planner::new(&setup, &base, kinds, scope),
+            untriggered: first_untriggered(&setup.scenario, &base),
             setup,
             findings,
             status: Status::Searching,
@@ -153,9 +154,10 @@ impl Search {
         let Some(walker) = &mut self.walker else { return };
         let standing = walker.go_on(1);
         (self.walks, self.spent.walks) = (walker.walks(), walker.steps() * WALK_STEP_COST);
+        let unsettled = self.findings.unsettled();
         for found in walker.found() {
             let index = self.setup.properties.iter().position(|property| property.id == found.property.id);
-            if let Some(index) = index.filter(|index| self.findings.unsettled()[*index]) {
+            if let Some(index) = index.filter(|index| unsettled[*index]) {
                 self.findings.record(index, found.clone());
             }
         }
@@ -175,4 +177,12 @@ impl Search {
             self.status = Status::Incomplete;
         }
     }
+}
+
+fn first_untriggered(scenario: &Scenario, base: &Execution) -> Option<Text> {
+    if (0..).zip(&scenario.faults).all(|(index, _)| base.trace().applied(index)) {
+        return None;
+    }
+    let run = Run::of(scenario.clone());
+    untriggered(&run).next().map(|fault| warning(&run, fault))
 }

@@ -33,6 +33,17 @@ fn replays(Counterexample { run: found, .. }: &Counterexample) {
 }
 
 #[test]
+fn a_negative_result_begins_with_the_fault_that_never_triggered() {
+    let late = Request { from: Some(Instant::START + Span::seconds(1)), ..request("1/idempotent-request") };
+    assert!(searched(&late).is_complete());
+    let link = request("1/idempotent-request?drop=s1:charge.7:db").link;
+    let report = searched(&Request { link, ..late });
+    let warning = report.untriggered.as_ref().expect("a warning");
+    assert!(warning.en.ends_with("never triggered: that message is never sent in this run."), "{warning}");
+    assert!(report.summary.en.starts_with(&*warning.en) && !report.is_complete(), "{}", report.summary);
+}
+
+#[test]
 fn one_fault_violates_the_headline_property_of_these_designs() {
     for (link, property) in [
         ("redis-lock-pause?faults=none", "no-stale-write"),

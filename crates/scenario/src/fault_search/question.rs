@@ -53,10 +53,7 @@ impl Question {
 
     /// What a search understands by it.
     pub fn ask(&self, catalogue: Catalogue) -> Read<Ask> {
-        let link = Link::read(&self.link, catalogue)?;
-        if link.scenario.schedule.is_some() {
-            return Err(Piece::of("order").bad(BY_ORDER, Text::new("Leave the order out", "请去掉 order")));
-        }
+        let link = timed(&self.link, catalogue)?;
         let mut ask = Ask { from: link.at, aim: self.aim, bounds: self.bounds, ..Ask::of(link.scenario) };
         let protocol = ask.scenario.protocol;
         if !self.properties.is_empty() {
@@ -70,6 +67,15 @@ impl Question {
         }
         Ok(ask.watched_out())
     }
+}
+
+/// Reads the link of a run in which faults can be placed in time.
+pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
+    let link = Link::read(link, catalogue)?;
+    if link.scenario.schedule.is_some() {
+        return Err(Piece::of("order").bad(BY_ORDER, Text::new("Leave the order out", "请去掉 order")));
+    }
+    Ok(link)
 }
 
 /// The safety or liveness property with this ID.

@@ -39,6 +39,8 @@ pub enum Outcome {
     Incomplete {
         runs: u64,
     },
+    /// No violation, but one of the scenario's own faults never triggers with these values. The text says why.
+    Untriggered(Text),
     /// The protocol does not accept these values, or does not promise the property with them.
     Refused(Text),
 }
@@ -51,6 +53,7 @@ impl Outcome {
             Outcome::Violated(_) => Text::new("violated", "被违反"),
             Outcome::Complete { .. } => Text::new("none found", "未发现"),
             Outcome::Incomplete { .. } => Text::new("incomplete", "未完成"),
+            Outcome::Untriggered(_) => Text::new("not triggered", "故障未触发"),
             Outcome::Refused(_) => Text::new("n/a", "不适用"),
         }
     }
@@ -67,7 +70,7 @@ impl Outcome {
                 let (en, zh) = (counted(*runs, "run"), grouped(*runs));
                 say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现违反")
             }
-            Outcome::Refused(why) => why.clone(),
+            Outcome::Untriggered(why) | Outcome::Refused(why) => why.clone(),
         }
     }
 }
@@ -133,6 +136,14 @@ impl Grid {
                 "“{title}” is violated in {some} of {all} settings.",
                 "{all} 组配置中有 {some} 组违反“{}”。",
                 title.zh
+            ),
+        };
+        let line = match self.count(|outcome| matches!(outcome, Outcome::Untriggered(_))) {
+            0 => line,
+            some => say!(
+                "{line} In {some}, a fault of the scenario never triggered.",
+                "{}有 {some} 组配置没有触发场景自带的故障。",
+                line.zh
             ),
         };
         match self.count(|outcome| matches!(outcome, Outcome::Pending | Outcome::Incomplete { .. })) {

@@ -142,6 +142,6 @@ fn finish(cell: &mut Cell, search: &Search) {
             Outcome::Violated(counterexample.clone())
         }
         None if report.is_complete() => Outcome::Complete { runs: report.runs },
-        None => Outcome::Incomplete { runs: report.runs },
+        None => report.untriggered.clone().map_or(Outcome::Incomplete { runs: report.runs }, Outcome::Untriggered),
     };
 }

@@ -52,6 +52,16 @@ fn workers_that_share_a_sweep_fill_the_same_grid() {
 }
 
 #[test]
+fn a_cell_in_which_the_scenarios_fault_never_triggers_is_no_negative_result() {
+    let link = "1/2pc?crash=c@after:commit.2:p1";
+    let grid = swept(&Request { steps_max: 2_000, ..request(link, &[("orders", "1,2")]) }, Share::WHOLE);
+    let [one, two] = &grid.cells[..] else { panic!("{grid:?}") };
+    assert!(matches!(&one.outcome, Outcome::Untriggered(why) if why.en.contains("never happens")), "{one:?}");
+    assert!(!matches!(two.outcome, Outcome::Untriggered(_)), "{two:?}");
+    assert!(grid.summary().en.contains("In 1, a fault of the scenario never triggered."), "{}", grid.summary());
+}
+
+#[test]
 fn a_bad_axis_is_named() {
     let many = "1s,".repeat(VALUES_MAX + 1);
     for (axes, part) in [
