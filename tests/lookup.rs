@@ -46,6 +46,13 @@ fn blanks_case_width_and_misspellings_make_no_difference() {
 }
 
 #[test]
+fn stale_reads_from_a_replica_are_about_replication_lag() {
+    for words in ["stale reads from replica", "replica returns stale reads", "stale read on a follower"] {
+        leads(words, "leader-follower-old-text");
+    }
+}
+
+#[test]
 fn half_a_word_finds_what_it_may_become() {
     for words in ["redis", "看门", "watchd", "fenc"] {
         assert!(!found(words).is_empty(), "{words}");
