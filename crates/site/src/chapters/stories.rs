@@ -6,7 +6,7 @@ use faultline_chapters::Story;
 use faultline_scenario::link::Link;
 use faultline_sim::trace::EventIndex;
 use faultline_state::moving::resting_place;
-use faultline_text::Text;
+use faultline_text::{Text, say};
 use maud::{Markup, html};
 
 impl Page<'_> {
@@ -44,7 +44,10 @@ impl Page<'_> {
         let (staged, guess) = (&self.runs.guess, &self.chapter.guess);
         let verdict = |place: usize| match place == guess.right {
             true => self.say("You were right. ", "你猜对了。"),
-            false => self.say("It goes differently. ", "和你猜的不同。"),
+            false => {
+                let right = &guess.options[guess.right];
+                self.words(&say!("The answer is “{right}”. ", "正确答案是“{}”。", right.zh))
+            }
         };
         let because = html! { p.because { b {} (self.words(&guess.because)) } };
         let told = html! {
