@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import AxeBuilder from "@axe-core/playwright";
 import { faultline } from "./lib/command.mjs";
-import { address, press } from "./lib/laboratory.mjs";
+import { address, press, question, section } from "./lib/laboratory.mjs";
 import { answered, found, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -65,6 +65,38 @@ test("semi-sync: the negative result is incomplete and leads to the timeouts wit
     await address(page, /timeout=20s/);
     await page.locator(".opening .glyph.violated").first().waitFor();
   }, phone);
+});
+
+test("an idempotency key in Redis: the words lead to the design, and the search to a double charge", async () => {
+  await visiting("", async (page) => {
+    await page.locator("#search").fill("idempotency key redis");
+    await page.locator("a.entry", { hasText: "The idempotency key is in Redis, and the response is lost" }).click();
+    await question(page).filter({ hasText: "the response is lost" }).waitFor();
+    await page.locator("#default-search").click();
+    await found(page);
+    await page.locator("#leave-found").click();
+    assert.match(await answered(page), /^Counterexample found\. The customer was charged twice/);
+  });
+});
+
+test("three layers with three tries each: the stall stays with the database, and the site does not recover", async () => {
+  await visiting("1/service-chain-outage-stays", async (page) => {
+    await section(page, "parameters");
+    await page.locator("#parameter-depth").fill("3");
+    await page.locator("#parameter-depth").press("Enter");
+    assert.doesNotMatch(await address(page, /depth=3/), /do=c@/);
+    await page.locator(".figures-asked", { hasText: "732" }).waitFor();
+    assert.equal(await page.locator(".verdict-line .holds").count(), 0);
+    assert.equal(await page.locator(".warning", { hasText: "never triggered" }).count(), 0);
+  });
+});
+
+test("two more services multiply the retries", async () => {
+  await visiting("1/service-chain-nine-calls", async (page) => {
+    await page.getByRole("button", { name: "Make it five services" }).click();
+    await page.locator(".figures-asked", { hasText: "243" }).waitFor();
+    await page.locator(".verdict-line .violated").waitFor();
+  });
 });
 
 test("a sweep takes our own values, and names one that it cannot read", async () => {
