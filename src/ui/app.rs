@@ -80,8 +80,11 @@ pub fn App() -> Html {
         }
     });
 
-    // What is not of the catalogue may take any turn: it gets everything at once.
-    let loaded = use_parts(!state.bench.playing || state.bench.entry.is_none());
+    let loaded = use_parts(match state.place {
+        Place::Front => state.bench.playing,
+        // A run from outside the catalogue may need any chunk.
+        _ => !state.bench.playing || state.bench.entry.is_none(),
+    });
     let laboratory = Laboratory { state: state.clone(), act, pen: (*pen).clone(), breadth: *breadth };
     use_player(&laboratory);
     use_lab(&laboratory);

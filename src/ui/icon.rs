@@ -6,10 +6,6 @@ use yew::prelude::*;
 pub const PLAY: &str = "M4 2.5v11l9-5.5z";
 pub const PAUSE: &str = "M5 2.5v11M11 2.5v11";
 pub const REPLAY: &str = "M3 8a5 5 0 1 0 1.6-3.7M3 2v3h3";
-pub const STEP: &str = "M4 3l6 5-6 5M12.5 3v10";
-pub const STEP_BACK: &str = "M12 3 6 8l6 5M3.5 3v10";
-pub const NEXT_BEAT: &str = "M2 3l5 5-5 5M7.500 3l5 5-5 5M14 3v10";
-pub const PREVIOUS_BEAT: &str = "M14 3 9 8l5 5M8.500 3l-5 5 5 5M2 3v10";
 pub const UNDO: &str = "M6 3 3 6l3 3M3 6h6.500a3.500 3.500 0 0 1 0 7H6";
 pub const REDO: &str = "M10 3l3 3-3 3M13 6H6.500a3.500 3.500 0 0 0 0 7H10";
 pub const THEME: &str = "M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11";
@@ -24,6 +20,13 @@ pub const UNFOLD: &str = "M3 8h10M8 3v10";
 pub const FOLD: &str = "M3 8h10";
 pub const BACK: &str = "M11 3 5 8l6 5";
 pub const ON: &str = "M5 3l6 5-6 5";
+pub const EXPAND: &str = "M3 5.500l5 5 5-5";
+pub const FAULT: &str = "M9 1.500 3.500 9H8l-1 5.500L12.500 7H8z";
+pub const FIX: &str =
+    "M8 1.500 13.500 3.500V8c0 3-2.300 5.300-5.500 6.500C4.800 13.300 2.500 11 2.500 8V3.500zM5.500 8l2 2 3-3.500";
+pub const SETTINGS: &str = "M2 5h12M2 11h12M6 2.500v5M10 8.500v5";
+pub const MORE: &str = "M2 8h2M7 8h2M12 8h2";
+pub const LEGEND: &str = "M5.500 5.500a2.500 2.500 0 1 1 3.700 2.200C8.400 8.200 8 8.700 8 10M8 12v1.500";
 
 /// The break: paper that is displaced.
 pub const BREAK: &str = "M1 5h7l-2 6h9M8 1v4M6 11v4";
@@ -47,8 +50,7 @@ pub fn wordmark() -> Html {
 /// The sign of how a property stands: its shape says it without colour.
 pub fn glyph(standing: Standing) -> Html {
     let (class, path) = match standing {
-        // The break: a line displaced.
-        Standing::Violated => ("glyph violated", "M1 5h6l-2 6h10M7 1v4M5 11v4"),
+        Standing::Violated => ("glyph violated", CLOSE),
         Standing::Open => ("glyph open", "M4 2h8M4 14h8M5 2c0 6 6 6 6 12M11 2c0 6-6 6-6 12"),
         Standing::Undecided => ("glyph", "M3 8h2M7 8h2M11 8h2"),
         Standing::Seen => ("glyph", "M8 5.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5"),

@@ -1,7 +1,6 @@
-//! The page's parts. The build divides the page (`xtask/wasm`): what a first run does not need is loaded once that run
-//! has ended or a visitor moves a hand, whichever is first; what a link needs, before it is followed. A frame shows what it
-//! has, loads everything at once, and then says that it is ready. A call into a part that is not there yet waits for it, so
-//! nothing depends on this being timely.
+//! The page's chunks (`xtask/wasm` splits the module). The front page loads the rest on the first input or on Play; any other
+//! page once its first picture is drawn and nothing plays. What a link needs is loaded before it is followed. An embed says
+//! that it is ready when it has everything. A call into a missing chunk waits for it, so timing never affects correctness.
 //!
 //! `static/boot.js` does the loading and knows which link needs what, as it is there before everything else.
 

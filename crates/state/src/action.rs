@@ -73,8 +73,10 @@ pub enum Action {
     Unfold(Unfolded),
     /// Shows another design of the shop.
     Design(Shared<Design>),
-    /// Opens or closes the sheet in which a phone offers faults.
+    /// Opens or closes the list of all actions.
     Sheet(bool),
+    /// Opens or closes the legend.
+    Legend(bool),
     /// By touch, dragging draws only while this is on.
     Break(bool),
     Language(Language),

@@ -1,9 +1,7 @@
 //! The address: what stands after the `#` is the page that is shown. Reading it gives a state, a state writes it.
 
 use super::shared::Shared;
-use super::{
-    Bench, Browser, ComparisonHandle, EntryHandle, Place, Section, State, Theme, beginning, moving, presenting,
-};
+use super::{Bench, Browser, ComparisonHandle, EntryHandle, Place, Section, State, Theme, beginning, presenting};
 use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
@@ -234,15 +232,15 @@ fn front(state: &mut State, query: &str) {
     begin(state);
 }
 
-/// Plays from the start, or stands where the first play would end.
+/// Rests on the decisive event. An embed, and a link that names a range, play from the start instead.
 fn begin(state: &mut State) {
     let bench = &mut state.bench;
-    if state.still {
-        bench.touched = true;
-        bench.seek(moving::resting_place(&bench.run));
-    } else {
+    let plays = state.frame.embedded || bench.range != link::Range::default();
+    if plays && !state.still {
         bench.seek(bench.plays_from());
-        bench.playing = true;
+        bench.play();
+    } else {
+        bench.rest();
     }
 }
 

@@ -92,14 +92,16 @@ pub struct Bench {
     /// While playing: the pen passes what happens there, too fast to be read.
     pub passes: bool,
     pub speed: Speed,
-    /// Whether the visitor has touched the run: until then the paper ahead is blank and the first play ends at rest
-    /// where everything is blocked.
+    /// Whether the visitor has placed the playhead. If not, the run plays or rests on its decisive event, and its link
+    /// needs no time.
     pub touched: bool,
     pub selection: Selection,
     pub popover: Option<Popover>,
     pub section: Option<Section>,
-    /// On a phone: whether the sheet with the faults is open.
+    /// Whether the list of all actions is open beside the picture.
     pub sheet: bool,
+    /// Whether the legend is open beside the picture.
+    pub legend: bool,
     /// While the visitor chooses what comes next: what the scenario was before.
     pub choosing: Option<Before>,
     /// The part of the run that plays, if not all of it.
@@ -149,6 +151,7 @@ impl Bench {
             popover: None,
             section: None,
             sheet: false,
+            legend: false,
             choosing: None,
             range: link::Range::default(),
             breaking: false,
@@ -252,6 +255,43 @@ impl Bench {
         self.range.to.map_or(last, |to| self.run.trace.event_at(to))
     }
 
+    /// The event at which playback ends: the decisive one if that lies ahead, unless the link names an end.
+    pub fn stops_at(&self) -> EventIndex {
+        let decisive = self.run.story().decisive;
+        if self.range.to.is_none() && self.cursor < decisive { decisive } else { self.plays_to() }
+    }
+
+    /// Whether the playhead is where playback ends, so that Play starts again.
+    pub fn is_played(&self) -> bool {
+        let is_decisive = self.range.to.is_none() && self.cursor == self.run.story().decisive;
+        self.cursor >= self.plays_to() || (is_decisive && self.cursor > self.plays_from())
+    }
+
+    /// Starts playback: from the playhead, or from the start if there is nothing left to play.
+    pub(crate) fn play(&mut self) {
+        self.ghost = None;
+        self.passes = false;
+        self.leave();
+        if self.is_played() || self.cursor < self.plays_from() {
+            self.seek(self.plays_from());
+        }
+        // A range of one event has nothing to play.
+        self.playing = !self.is_played();
+    }
+
+    /// Stops on the decisive event, or as near to it as the link's range allows.
+    pub(crate) fn rest(&mut self) {
+        self.playing = false;
+        self.touched = false;
+        self.seek(self.run.story().decisive.max(self.plays_from()).min(self.plays_to()));
+    }
+
+    /// Closes what is open beside the picture, which has room for one thing.
+    pub(crate) fn close_drawer(&mut self) {
+        (self.sheet, self.legend, self.choosing) = (false, false, None);
+        self.section = self.section.filter(|section| !section.is_settings());
+    }
+
     /// The instant at the pen.
     pub fn at(&self) -> Instant {
         self.run.trace.event(self.cursor).at
@@ -284,11 +324,15 @@ impl Bench {
         }
     }
 
-    /// The whole of a run of which the beginning is on the screen: the pen stays.
+    /// The whole of a run of which the beginning is on the screen. A playhead that the visitor has placed stays.
     pub fn complete(&mut self, whole: Shared<Run>, took_micros: u64) {
         let cursor = self.cursor;
         self.replace_run(whole);
-        self.seek(cursor);
+        if self.touched || self.playing {
+            self.seek(cursor);
+        } else {
+            self.rest();
+        }
         self.took_micros = Some(took_micros);
         if let Some(digest) = self.expected {
             self.warning = self.warning.take().or_else(|| link::mismatch(digest, self.run.digest));

@@ -27,6 +27,7 @@ pub fn act(state: &mut State, command: Command) {
         Command::Open => {
             bench.touch();
             bench.pause();
+            bench.close_drawer();
             bench.choosing = Some(Before::of(&bench.run.scenario));
         }
         Command::Close => bench.choosing = None,

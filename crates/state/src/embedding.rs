@@ -1,6 +1,6 @@
 //! What each order does to the page's state.
 
-use super::{Place, State, Theme, address, moving, words};
+use super::{Place, State, Theme, address, words};
 use faultline_scenario::link::{Link, Range};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -26,7 +26,7 @@ pub enum Order {
 /// Whether playing came to its end by itself.
 pub fn has_played(state: &State) -> bool {
     let bench = &state.bench;
-    let rests = !bench.touched && bench.cursor == moving::resting_place(&bench.run);
+    let rests = !bench.touched && bench.is_played();
     state.place == Place::Scenario && !bench.playing && (rests || bench.cursor >= bench.plays_to())
 }
 
@@ -52,21 +52,12 @@ impl State {
 
     /// Plays on; from the beginning of what plays if that is asked for, or if all of it was played.
     fn play(&mut self, range: Range) {
-        let played = has_played(self);
         let bench = &mut self.bench;
-        let begins = range != Range::default();
-        if begins {
+        if range != Range::default() {
             bench.range = range;
+            bench.seek(bench.plays_from());
         }
-        bench.ghost = None;
-        bench.leave();
-        let (from, to) = (bench.plays_from(), bench.plays_to());
-        if begins || played || !(from..to).contains(&bench.cursor) {
-            bench.seek(from);
-        }
-        // From its beginning it is told as if for the first time.
-        bench.touched &= bench.cursor != from || bench.history.is_edited();
-        bench.playing = bench.cursor < to;
+        bench.play();
     }
 
     /// Puts the run of a reader who has come back on the screen, over its author's, at the instant where it was left.

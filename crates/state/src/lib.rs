@@ -79,7 +79,7 @@ pub struct Frame {
     pub only: Option<Picture>,
 }
 
-/// What stands below the flow, one at a time; what is open is part of the link.
+/// What opens below or beside the picture, one at a time; what is open is part of the link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     Events,
@@ -111,6 +111,11 @@ impl Section {
     pub fn of(run: &Run) -> impl Iterator<Item = Section> {
         let has_charts = run.has_charts();
         Section::ALL.into_iter().filter(move |section| has_charts || *section != Section::Charts)
+    }
+
+    /// Whether it opens beside the picture, under Settings.
+    pub fn is_settings(self) -> bool {
+        matches!(self, Section::Faults | Section::Parameters)
     }
 
     /// As links write it: `view=faults`.

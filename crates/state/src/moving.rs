@@ -1,11 +1,11 @@
-//! Where the pen goes: by steps, by beats, and after an edit.
+//! Where the playhead goes: by events, by key steps, and after an edit.
 
 use super::action::Move;
 use super::verdict::{decided_at, outcome};
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::first_different_step;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, NodeId, StepIndex, StepKind, StretchKind};
+use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
 /// The event that a move leads to from `cursor`.
@@ -14,41 +14,27 @@ pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     match by {
         Move::Next => cursor.saturating_add(1).min(last),
         Move::Previous => cursor.saturating_sub(1),
-        Move::NextBeat => next_beat(run, cursor).unwrap_or(last),
-        Move::PreviousBeat => {
-            let before = run.beats.partition_point(|beat| beat.event < cursor);
-            before.checked_sub(1).map_or(0, |index| run.beats[index].event)
-        }
+        Move::NextBeat => run.story().next_step(cursor).unwrap_or(last),
+        Move::PreviousBeat => run.story().previous_step(cursor).unwrap_or(0),
         Move::First => 0,
         Move::Last => last,
         Move::NodeAbove | Move::NodeBelow => cursor,
     }
 }
 
-/// The first beat after an event.
+#[deprecated = "use `Story::next_step`"]
 pub fn next_beat(run: &Run, after: EventIndex) -> Option<EventIndex> {
-    let index = run.beats.partition_point(|beat| beat.event <= after);
-    run.beats.get(index).map(|beat| beat.event)
+    run.story().next_step(after)
 }
 
-/// Where the first play ends: at the last beat, after which a reader learns nothing new. Where a node begins to wait there for
-/// good, it goes on to that node's next timer: only then is the wait seen.
+/// Where a run opens and where its playback ends: on the decisive event.
 pub fn resting_place(run: &Run) -> EventIndex {
-    let Some(last) = run.beats.last().map(|beat| beat.event) else { return run.len().saturating_sub(1) };
-    let begun = run.trace.stretches.iter().rev().take_while(|stretch| stretch.from >= last);
-    let mut waits = begun.filter(|stretch| stretch.to.is_none() && matches!(stretch.what, StretchKind::Condition(_)));
-    let stirs = |node| {
-        (last + 1..run.len()).find(|event| {
-            let step = run.trace.event(*event);
-            step.node == node && matches!(step.kind, StepKind::Fire(_))
-        })
-    };
-    waits.find_map(|stretch| stirs(stretch.node)).unwrap_or(last)
+    run.story().decisive
 }
 
-/// Whether a reader's belief changes at an event.
+#[deprecated = "use `Story::is_step`"]
 pub fn is_beat(run: &Run, event: EventIndex) -> bool {
-    run.beats.binary_search_by_key(&event, |beat| beat.event).is_ok()
+    run.story().is_step(event)
 }
 
 /// The node above or below in the order of the lanes.
@@ -77,13 +63,13 @@ pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
     }
 }
 
-/// Where a changed run begins to tell what the change did: at the beat before its verdict was decided in the old run, and not
+/// Where a changed run begins to tell what the change did: at the key step before its verdict was decided in the old run, and not
 /// before the two part.
 pub fn telling(old: &Run, new: &Run) -> EventIndex {
     let decided =
         old.asked().map(|judged| decided_at(old, judged)).map_or(Instant::START, |event| old.trace.event(event).at);
-    let beat = destination(new, new.trace.event_at(decided), Move::PreviousBeat);
-    first_difference(old, new).unwrap_or(0).max(beat)
+    let step = destination(new, new.trace.event_at(decided), Move::PreviousBeat);
+    first_difference(old, new).unwrap_or(0).max(step)
 }
 
 /// How a changed run ends in what it is asked about, if the old one ended otherwise.

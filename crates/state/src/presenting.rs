@@ -1,7 +1,6 @@
 //! What a speaker does: a press, a sentence. The run is the page's own, and so is its state.
 
-use super::{State, address, moving};
-use faultline_picture::pace::next_rest;
+use super::{State, address};
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_scenario::talk::Talk;
@@ -50,15 +49,14 @@ pub struct Presented {
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
     let bench = &state.bench;
     // What is told of the very beginning comes after the question.
-    let opens = presented.asks && moving::is_beat(&bench.run, bench.cursor);
-    let next = if opens { Some(bench.cursor) } else { next_rest(&bench.run, bench.cursor) };
+    let opens = presented.asks && bench.run.story().is_step(bench.cursor);
+    let next = if opens { Some(bench.cursor) } else { bench.run.story().next_step(bench.cursor) };
     next.filter(|event| *event <= bench.plays_to())
 }
 
 /// The event of the last sentence before `event`, if there is one.
 fn previous(run: &Run, from: EventIndex, event: EventIndex) -> Option<EventIndex> {
-    let first = moving::is_beat(run, from).then_some(from).or_else(|| next_rest(run, from));
-    std::iter::successors(first, |at| next_rest(run, *at)).take_while(|at| *at < event).last()
+    run.story().previous_step(event).filter(|step| *step >= from)
 }
 
 /// Does it.

@@ -80,14 +80,8 @@ impl State {
             }
             Action::Move(by) => self.step(by),
             Action::Play => {
-                bench.ghost = None;
                 bench.choosing = None;
-                bench.leave();
-                if !(bench.plays_from()..bench.plays_to()).contains(&bench.cursor) {
-                    bench.seek(bench.plays_from());
-                }
-                // A part of one event has nothing to play.
-                bench.playing = bench.cursor < bench.plays_to();
+                bench.play();
             }
             Action::Pause => bench.pause(),
             Action::Speed(speed) => bench.speed = speed,
@@ -115,7 +109,13 @@ impl State {
             Action::Leave => bench.leave(),
             Action::Preview(change) => self.preview(change),
             Action::Change(change) => {
-                self.change(&change, None);
+                // The result of another setting is seen at the new decisive event.
+                let is_setting =
+                    matches!(change, Change::Set(..) | Change::Seed(_) | Change::Until(_) | Change::Remove(_));
+                let follows = is_setting && !bench.playing && bench.cursor == moving::resting_place(&bench.run);
+                if self.change(&change, None) && follows {
+                    self.bench.rest();
+                }
             }
             Action::Inject(change) => {
                 let digest = bench.run.digest;
@@ -162,13 +162,25 @@ impl State {
                 bench.section = Some(Section::Compare);
             }
             Action::Scale(scale) => bench.rescale(scale),
-            Action::Open(section) => bench.section = section,
+            Action::Open(section) => {
+                if section.is_some_and(Section::is_settings) {
+                    bench.close_drawer();
+                }
+                bench.section = section;
+            }
             Action::Unfold(unfolded) => self.unfolded = unfolded,
             Action::Design(design) => {
                 self.visits += 1;
                 self.place = Place::Shop(design);
             }
-            Action::Sheet(open) => bench.sheet = open,
+            Action::Sheet(open) => {
+                bench.close_drawer();
+                bench.sheet = open;
+            }
+            Action::Legend(open) => {
+                bench.close_drawer();
+                bench.legend = open;
+            }
             Action::Break(on) => {
                 bench.breaking = on;
                 if on {
@@ -213,11 +225,11 @@ impl State {
     fn reach(&mut self, event: EventIndex) {
         let bench = &mut self.bench;
         bench.seek(event);
-        let rests_here = !bench.touched && bench.cursor == moving::resting_place(&bench.run);
-        if rests_here || bench.cursor >= bench.plays_to() {
+        if bench.is_played() {
             bench.playing = false;
+            bench.touched = bench.cursor != moving::resting_place(&bench.run);
         }
-        if moving::is_beat(&bench.run, bench.cursor) {
+        if bench.run.story().is_step(bench.cursor) {
             self.say_scene();
         }
     }
@@ -271,7 +283,7 @@ impl State {
         {
             bench.seek(moving::telling(before, &bench.run));
         }
-        bench.playing = bench.cursor < bench.plays_to();
+        bench.playing = !bench.is_played();
     }
 
     /// An edit: the future is computed anew at once, the old one stays as a ghost, what played goes on. What was offered under
@@ -340,7 +352,7 @@ impl State {
 }
 
 impl Bench {
-    /// The visitor acts: the ghost and the popover go, and the paper ahead is no longer blank.
+    /// The visitor acts: the ghost and the popover go.
     pub fn touch(&mut self) {
         self.touched = true;
         self.ghost = None;

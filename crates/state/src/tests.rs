@@ -43,11 +43,45 @@ fn an_address_is_written_as_it_was_read() {
 }
 
 #[test]
-fn a_run_plays_unless_its_link_or_its_reader_wants_it_still() {
-    assert!(page("1/2pc-all-yes").bench.playing);
-    assert!(!page("1/2pc-all-yes?t=1ms").bench.playing);
-    let still = address::first("1/2pc-all-yes", Browser { still: true, ..BROWSER }).bench;
-    assert_eq!((still.playing, still.cursor), (false, moving::resting_place(&still.run)));
+fn a_run_opens_on_its_decisive_event_unless_its_link_says_otherwise() {
+    for link in ["1/", "1/redis-lock-pause"] {
+        let opened = page(link);
+        assert_eq!((opened.bench.playing, opened.bench.cursor), (false, opened.bench.run.story().decisive));
+        assert_eq!(address::of(&opened), link);
+    }
+    assert_eq!(page("1/2pc-all-yes?t=1ms").bench.at().to_string(), "1ms");
+    for link in ["1/2pc-all-yes?embed=1", "1/2pc-all-yes?play=1ms-3ms"] {
+        assert!(page(link).bench.playing);
+        assert!(!address::first(link, Browser { still: true, ..BROWSER }).bench.playing);
+    }
+}
+
+#[test]
+fn play_starts_again_from_the_decisive_event_and_ends_there() {
+    let opened = page("1/redis-lock-pause");
+    let decisive = opened.bench.cursor;
+    let playing = after(&opened, Action::Play);
+    assert_eq!((playing.bench.playing, playing.bench.cursor, playing.bench.stops_at()), (true, 0, decisive));
+    let ended = after(&playing, Action::Reach { event: decisive, rests: true });
+    assert!(embedding::has_played(&ended));
+    let aftermath = after(&after(&ended, Action::Move(Move::Next)), Action::Play).bench;
+    assert_eq!((aftermath.cursor, aftermath.stops_at()), (decisive + 1, aftermath.run.len() - 1));
+}
+
+#[test]
+fn a_resting_run_follows_a_setting_to_its_new_decisive_event() {
+    let fenced = after(&page("1/redis-lock-pause"), Action::Change(Change::Set("fencing", Value::Choice("on")))).bench;
+    assert_eq!((fenced.playing, fenced.cursor), (false, fenced.run.story().decisive));
+}
+
+#[test]
+fn one_thing_is_open_beside_the_picture() {
+    let open = |State { bench, .. }: &State| (bench.section, bench.sheet, bench.legend);
+    let legend = after(&page("1/2pc-all-yes?view=parameters"), Action::Legend(true));
+    assert_eq!(open(&legend), (None, false, true));
+    let actions = after(&legend, Action::Sheet(true));
+    assert_eq!(open(&actions), (None, true, false));
+    assert_eq!(open(&after(&actions, Action::Open(Some(Section::Faults)))), (Some(Section::Faults), false, false));
 }
 
 #[test]

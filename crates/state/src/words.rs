@@ -44,7 +44,10 @@ words! {
     DRAW_FAULT: "Draw it in the picture…", "在图上画…";
     SEARCH_OTHERWISE: "Search in another way…", "换个方式搜索…";
     SIDE_BY_SIDE: "Side by side…", "并排对比…";
-    SETTINGS: "Settings and faults", "参数和故障";
+    SETTINGS: "Settings", "参数";
+    LEGEND: "Legend", "图例";
+    MORE_ACTIONS: "More actions", "更多操作";
+    FIND_FAILURE: "Find what breaks it", "自动找反例";
     CHECKED: "What is checked", "检查了什么";
 
     // Sections.
@@ -58,14 +61,14 @@ words! {
     MODELLED: "What is modelled", "建模范围";
 
     // The transport.
-    TRANSPORT: "Transport", "播放控制";
+    TRANSPORT: "Playback", "播放控制";
     PLAY: "Play", "播放";
     PAUSE: "Pause", "暂停";
     REPLAY: "Play again", "重新播放";
     STEP: "Step", "下一步";
     STEP_BACK: "Step back", "上一步";
-    NEXT_BEAT: "Next beat", "下一关键步";
-    PREVIOUS_BEAT: "Previous beat", "上一关键步";
+    NEXT_BEAT: "Next step", "下一步";
+    PREVIOUS_BEAT: "Previous step", "上一步";
     SPEED: "Speed", "速度";
     POSITION: "Position in the run", "运行中的位置";
     TRUE_SCALE: "True scale", "真实比例";
@@ -79,7 +82,7 @@ words! {
     BREAK_HINT: "Now drag in the picture. Along a lifeline: a crash or a pause. Across lifelines: a partition.",
         "现在可以在图上拖动。沿生命线：宕机或停顿一段时间；横跨生命线：网络分区。";
     FLOW: "Message flow", "时序图";
-    FLOW_HINT: "Arrow keys step and choose a node, Shift for beats, Space plays, Enter breaks, ? for help.",
+    FLOW_HINT: "Arrow keys move by event and choose a node, with Shift by key step. Space plays, Enter injects a fault, ? opens help.",
         "方向键逐步移动、选择节点，Shift 跳到关键步，空格播放，回车注入故障，? 查看帮助。";
 
     FULL_SCREEN: "Full screen", "全屏";

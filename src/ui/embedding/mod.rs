@@ -125,13 +125,15 @@ impl Host {
                 .text("link", &link)
         };
         self.post(step("step"));
-        if moved && moving::is_beat(&bench.run, bench.cursor) {
+        if moved && bench.run.story().is_step(bench.cursor) {
             self.post(step("beat").text("words", bench.scene.narration.in_language(state.language)));
         }
         // Going back takes nothing back: what was decided stays known.
         let passed = |event: u32| before.is_none_or(|before| before < event) && event <= bench.cursor;
+        // Playback ends on the decisive event, so the verdicts that are still open are reported there.
+        let rest = moving::resting_place(&bench.run);
         for judged in &bench.run.verdicts {
-            if passed(verdict::decided_at(&bench.run, judged)) {
+            if passed(verdict::decided_at(&bench.run, judged).min(rest)) {
                 let (id, word) = (judged.property.id, judged.verdict.word());
                 self.post(Report::new("verdict").text("property", id).text("verdict", word));
             }

@@ -1,71 +1,49 @@
-//! What can be done with the run, as one short list: break it, fix it, vary it, ask, compare. What was chosen stays in its row, with
-//! the way back beside it.
+//! What can be done with the run: the scenario's best suggestions as buttons, and the list of all actions by purpose. What was
+//! chosen stays in its row, with Undo beside it.
 
 use crate::ui::breaking::targets;
 use crate::ui::choosing::button::ask_what_next;
-use crate::ui::context::Laboratory;
+use crate::ui::context::{Laboratory, LaboratoryProps};
 use crate::ui::frames::{Cost, Priority};
 use crate::ui::icon::{self, icon};
 use crate::ui::{environment, frames};
 use faultline::state::breaking::offers::{Offer, offers};
 use faultline::state::breaking::purpose::{self, Purpose};
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Asked;
 use faultline::state::{Action, Section, words};
 use faultline::text::Text;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The ids of the sheet in which a phone offers faults, and of the button that opens it.
-pub const SHEET_ID: &str = "faults-now";
-pub const SHEET_BUTTON_ID: &str = "break-it";
+/// How many suggestions have a button under the picture; the style sheet hides those without room.
+const BUTTONS_MAX: usize = 3;
 
-/// Everything that can be done. On a phone what breaks the run stands in a sheet at the thumb, and here only what was done.
-pub fn choices(laboratory: &Laboratory) -> Html {
-    let all = if laboratory.breadth.is_phone() { Shown::Beneath } else { Shown::All };
-    html! { <Choices laboratory={laboratory.clone()} shown={all} /> }
-}
-
-/// On a phone: faults above the thumb, over the sentence and nothing else, so that one sees what one breaks.
-pub fn sheet(laboratory: &Laboratory) -> Html {
-    let act = laboratory.act.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            event.prevent_default();
-            act.emit(Action::Sheet(false));
-            environment::focus(SHEET_BUTTON_ID);
-        }
-    });
-    let close = laboratory.act.on(|_: MouseEvent| Action::Sheet(false));
-    html! {
-        <>
-            // A tap beside the list closes it, and does nothing else.
-            <div class="veil" onclick={close}></div>
-            <div id={SHEET_ID} class="sheet" {onkeydown}>
-                <Choices laboratory={laboratory.clone()} shown={Shown::Faults} />
-            </div>
-        </>
-    }
-}
-
-/// Which part of the list is shown.
-#[derive(Clone, Copy, PartialEq)]
-enum Shown {
-    All,
-    Faults,
-    /// All but the faults that are still to be chosen.
-    Beneath,
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ChoicesProps {
-    laboratory: Laboratory,
-    shown: Shown,
-}
-
+/// Undo, then the scenario's own suggestions, fixes first. The box keeps its size while they are tried.
 #[component]
-fn Choices(ChoicesProps { laboratory, shown }: &ChoicesProps) -> Html {
+pub fn Suggestions(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
+    let bench = &laboratory.state.bench;
+    let mut offers = use_purposes(laboratory).map(|purposes| offers(bench, &purposes)).unwrap_or_default();
+    let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
+    offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
+    let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
+    // Green is a claim, so it waits until the suggestion was tried on this very run.
+    let is_tried = purpose::is_current(bench);
+    let buttons = fixes.into_iter().chain(others).filter_map(|offer| {
+        let is_fix = is_tried && offer.purpose == Purpose::Fix;
+        let class = if is_fix { "button fix" } else { "button" };
+        offer_button(laboratory, offer, class, is_fix.then(|| icon(icon::FIX)))
+    });
+    let undo = bench.history.next_undo().map(|edit| {
+        let title = laboratory.words(edit);
+        let onclick = laboratory.act.on(|_: MouseEvent| Action::Undo);
+        html! { <button class="button" id="undo" {title} {onclick}>{ icon(icon::UNDO) }<span>{ laboratory.words(&words::UNDO) }</span></button> }
+    });
+    html! { <div class="suggestions">{ for undo.into_iter().chain(buttons).take(BUTTONS_MAX) }</div> }
+}
+
+/// Everything that can be done.
+#[component]
+pub fn Choices(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
     let bench = &laboratory.state.bench;
     let purposes = use_purposes(laboratory);
     // Until it is known what each is for nothing is offered: a row that has been read does not move.
@@ -74,25 +52,20 @@ fn Choices(ChoicesProps { laboratory, shown }: &ChoicesProps) -> Html {
     let offers = if read_only { Vec::new() } else { offers(bench, &purposes) };
     let last = bench.history.next_undo();
     let group = |purpose: Purpose| {
-        let is_in_sheet = purpose == Purpose::Break && *shown == Shown::Beneath;
-        let of_purpose =
-            offers.iter().filter(|offer| offer.purpose == purpose && !(is_in_sheet && offer.change.is_some()));
+        let of_purpose = offers.iter().filter(|offer| offer.purpose == purpose);
         let mut rows: Vec<Html> = of_purpose.map(|offer| offered(laboratory, offer, last)).collect();
-        if !is_in_sheet {
-            rows.extend(always(laboratory, purpose));
-        }
+        rows.extend(always(laboratory, purpose));
         if rows.is_empty() {
             return Html::default();
         }
         html! {
             <section class={classes!("group", class(purpose))}>
-                <h2>{ laboratory.words(&purpose.title()) }</h2>
+                <h3>{ laboratory.words(&purpose.title()) }</h3>
                 <ul>{ for rows.into_iter().map(|row| html! { <li>{ row }</li> }) }</ul>
             </section>
         }
     };
-    let groups = Purpose::ALL.into_iter().filter(|purpose| *shown != Shown::Faults || *purpose == Purpose::Break);
-    html! { <div class="choices" role="group" aria-label={laboratory.words(&words::CHOICES)}>{ for groups.map(group) }</div> }
+    html! { <div class="choices" role="group" aria-label={laboratory.words(&words::CHOICES)}>{ for Purpose::ALL.map(group) }</div> }
 }
 
 fn class(purpose: Purpose) -> &'static str {
@@ -118,7 +91,11 @@ fn use_purposes(laboratory: &Laboratory) -> Option<Rc<[Purpose]>> {
     use_effect_with((bench.run.clone(), is_current), move |_| {
         let ask = move || {
             frames::ask(Priority::Detail, Cost::Renders, slot, move || {
-                purpose::find_out(&act.state().bench);
+                let state = act.state();
+                // The buttons and the list both ask.
+                if !purpose::is_current(&state.bench) {
+                    purpose::find_out(&state.bench);
+                }
                 found.force_update();
                 false
             });
@@ -137,41 +114,42 @@ fn use_purposes(laboratory: &Laboratory) -> Option<Rc<[Purpose]>> {
     known
 }
 
-/// A change to press, seen in the picture before; or one that was made, to be taken back if it was the last.
+/// A row of the list: an offer, or one that was taken, with Undo if it was the last.
 fn offered(laboratory: &Laboratory, offer: &Offer, last: Option<&Text>) -> Html {
-    let name = laboratory.words(&offer.name);
-    let Some(change) = offer.change.clone() else {
+    offer_button(laboratory, offer, "row", None).unwrap_or_else(|| {
         let undo = laboratory.act.on(|_: MouseEvent| Action::Undo);
-        return html! {
+        html! {
             <span class="row done">
-                <span>{ name }</span>
+                <span>{ laboratory.words(&offer.name) }</span>
                 if last == Some(&offer.name) {
                     <button class="quiet undo" onclick={undo}>{ icon(icon::UNDO) }<span>{ laboratory.words(&words::UNDO) }</span></button>
                 }
             </span>
-        };
-    };
+        }
+    })
+}
+
+/// Applies an offer, and previews it on hover or focus. None if it was taken already.
+fn offer_button(laboratory: &Laboratory, offer: &Offer, class: &'static str, sign: Option<Html>) -> Option<Html> {
+    let change = offer.change.clone()?;
+    let name = laboratory.words(&offer.name);
     let (tried, title) = (change.clone(), offer.name.clone());
-    let onclick = laboratory.act.on(move |_: MouseEvent| Action::Try(title.clone(), tried.clone()));
+    let act = laboratory.act.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Try(title.clone(), tried.clone()));
+        // The button goes away, and the result is in the picture.
+        environment::focus(targets::FLOW_ID);
+    });
     let focused = change.clone();
     let onfocus = laboratory.act.on(move |_: FocusEvent| Action::Preview(Some(focused.clone())));
     let onpointerenter = laboratory.act.on(move |_: PointerEvent| Action::Preview(Some(change.clone())));
     let onpointerleave = laboratory.act.on(|_: PointerEvent| Action::Preview(None));
     let onblur = laboratory.act.on(|_: FocusEvent| Action::Preview(None));
-    html! {
-        <button class="row" {onclick} {onpointerenter} {onpointerleave} {onfocus} {onblur}><span>{ name }</span></button>
-    }
-}
-
-/// It is drawn with the first run, so it must call nothing of `ui::exploring`, which loads later.
-fn default_search(laboratory: &Laboratory) -> Html {
-    let act = laboratory.act.clone();
-    let onclick = laboratory.act.on(move |_: MouseEvent| {
-        Action::Explore(Command::Ask(Box::new(Asked::default_search(&act.state().bench, None))))
-    });
-    html! {
-        <button class="row" id="default-search" {onclick}><span>{ laboratory.words(&words::EXPLORE) }</span></button>
-    }
+    Some(html! {
+        <button {class} title={name.clone()} {onclick} {onpointerenter} {onpointerleave} {onfocus} {onblur}>
+            { sign }<span>{ name }</span>
+        </button>
+    })
 }
 
 /// What can be done with any run.
@@ -183,12 +161,8 @@ fn always(laboratory: &Laboratory, purpose: Purpose) -> Vec<Html> {
         // A search places faults in time: it has nothing to say of an order only.
         Purpose::Ask if may_change => {
             let in_time = state.bench.run.scenario.schedule.is_none();
-            let first = in_time.then(|| [ask_what_next(laboratory), default_search(laboratory)]);
-            first
-                .into_iter()
-                .flatten()
-                .chain([opening(laboratory, Section::Explore, &words::SEARCH_OTHERWISE)])
-                .collect()
+            let what_next = in_time.then(|| ask_what_next(laboratory));
+            what_next.into_iter().chain([opening(laboratory, Section::Explore, &words::SEARCH_OTHERWISE)]).collect()
         }
         Purpose::Compare => vec![opening(laboratory, Section::Compare, &words::SIDE_BY_SIDE)],
         _ => Vec::new(),
@@ -225,6 +199,7 @@ fn opening(laboratory: &Laboratory, section: Section, name: &Text) -> Html {
     let open = laboratory.state.bench.section == Some(section);
     let act = laboratory.act.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
+        act.emit(Action::Sheet(false));
         act.emit(Action::Open((!open).then_some(section)));
         // It is drawn first.
         Timeout::new(0, || environment::focus(SECTION_ID)).forget();

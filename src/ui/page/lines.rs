@@ -1,4 +1,4 @@
-//! What stands beneath the run: three folded lines, each of which says what is in it, and what is open of them. One section
+//! What stands beneath the run: two folded lines, each of which says what is in it, and what is open of them. One section
 //! is open at a time, as links name it; what was asked or compared stands above the lines.
 
 use super::choices::SECTION_ID;
@@ -8,13 +8,10 @@ use crate::ui::context::Laboratory;
 use crate::ui::exploring::panel::Explore;
 use crate::ui::following::{Draw, Part};
 use crate::ui::icon::{self, icon};
-use crate::ui::player::transport::pace;
 use crate::ui::views::verdicts::{VERDICT_LIST_ID, going, standings};
 use crate::ui::views::{Spot, VIEWS, View, leading};
 use faultline::say;
 use faultline::scenario::link::Picture;
-use faultline::scenario::words::Words;
-use faultline::state::edit::setting;
 use faultline::state::{Action, Section, verdict, words};
 use faultline::text::Text;
 use yew::prelude::*;
@@ -29,13 +26,7 @@ struct Line {
     holds: &'static [Section],
 }
 
-static LINES: [Line; 3] = [
-    Line {
-        key: "settings",
-        title: |_| words::SETTINGS,
-        told: settings_told,
-        holds: &[Section::Parameters, Section::Faults],
-    },
+static LINES: [Line; 2] = [
     Line {
         key: "all-events",
         title: |laboratory| {
@@ -48,11 +39,15 @@ static LINES: [Line; 3] = [
     Line { key: "checked", title: |_| words::CHECKED, told: checked_told, holds: &[Section::Modelled] },
 ];
 
-/// The open question or comparison, then the three lines.
+/// The open question or comparison, then the folded lines.
 pub fn lines(laboratory: &Laboratory) -> Html {
     // What stands in the picture already is not shown twice.
     let leading = in_picture(laboratory).map(|view| view.spot);
-    let open = laboratory.state.bench.section.filter(|section| leading != Some(Spot::Below(*section)));
+    let open = laboratory
+        .state
+        .bench
+        .section
+        .filter(|section| !section.is_settings() && leading != Some(Spot::Below(*section)));
     let alone = open.filter(|section| LINES.iter().all(|line| !line.holds.contains(section)));
     let help = laboratory.act.on(|_: MouseEvent| Action::Help(true));
     html! {
@@ -119,13 +114,6 @@ pub fn in_picture(laboratory: &Laboratory) -> Option<&'static View> {
 fn unfolded(laboratory: &Laboratory, line: &'static Line, section: Section) -> Html {
     let stage = laboratory.stage();
     match section {
-        Section::Parameters | Section::Faults => html! {
-            <>
-                { content(laboratory, Section::Faults) }
-                { content(laboratory, Section::Parameters) }
-                { pace(laboratory) }
-            </>
-        },
         Section::Modelled => html! {
             <>
                 <div id={VERDICT_LIST_ID} tabindex="-1">
@@ -191,27 +179,6 @@ pub fn content(laboratory: &Laboratory, section: Section) -> Html {
             { for views.map(|view| (view.draw)(stage.clone())) }
         </>
     }
-}
-
-/// How many faults and settings a line names before it is cut anyway.
-const NAMED_MAX: usize = 4;
-
-/// The faults, then what differs from the protocol's defaults.
-fn settings_told(laboratory: &Laboratory) -> Text {
-    let run = &laboratory.state.bench.run;
-    let scenario = &run.scenario;
-    let words = Words::new(scenario.protocol, &run.topology);
-    let faults = scenario.faults.iter().map(|fault| words.fault(fault));
-    let changed = scenario.protocol.parameters().iter().filter_map(|parameter| {
-        let value = scenario.values.get(parameter.key).filter(|value| *value != parameter.default())?;
-        Some(setting(scenario.protocol, parameter.key, &value.to_string()))
-    });
-    let all = faults.chain(changed).take(NAMED_MAX);
-    let told = all.reduce(|all, one| {
-        let (before, after) = (&all.en, &one.en);
-        say!("{before} · {after}", "{} · {}", all.zh, one.zh)
-    });
-    told.unwrap_or_else(|| Text::new("no faults yet", "还没有故障"))
 }
 
 fn events_told(laboratory: &Laboratory) -> Text {

@@ -1,4 +1,4 @@
-//! What stands beneath the verdict line of a run for which nobody has written an answer: what holds since the last change and
+//! What is said under the question of a run for which nobody has written an answer: what holds since the last change and
 //! what broke, which faults never triggered, and for how long it was watched.
 
 use crate::ui::context::Laboratory;
@@ -48,7 +48,7 @@ fn Lines(LinesProps { run, before, language }: &LinesProps) -> Html {
         });
     }
     let window = (*round).as_ref().or((*told).as_ref());
-    let line = |text: &Text| html! { <p class="small">{ text.in_language(*language).to_owned() }</p> };
+    let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
     let cause = run.asked().and_then(|asked| match &asked.verdict {
         Verdict::Violated { at, why } => {
             let at = instant(run.trace.event(*at).at);
@@ -61,7 +61,7 @@ fn Lines(LinesProps { run, before, language }: &LinesProps) -> Html {
         <div class="standing">
             { for cause.iter().map(line) }
             { for changed.iter().map(line) }
-            if let Some(window) = window { <p class="muted small">{ window.in_language(*language).to_owned() }</p> }
+            if let Some(window) = window { <p>{ window.in_language(*language).to_owned() }</p> }
         </div>
     }
 }

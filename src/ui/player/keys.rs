@@ -7,7 +7,7 @@ use faultline::state::{Action, Move};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The keys of the flow: steps, beats, nodes, play, break.
+/// The keys of the flow: events, key steps, nodes, play, faults.
 pub fn on_flow(laboratory: &Laboratory) -> Callback<KeyboardEvent> {
     let laboratory = laboratory.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -41,7 +41,7 @@ pub fn on_flow(laboratory: &Laboratory) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The keys of the scrubber: steps and beats instead of pixels.
+/// The keys of the scrubber: events and key steps instead of pixels.
 pub fn on_scrubber(act: &Act) -> Callback<KeyboardEvent> {
     let act = act.clone();
     Callback::from(move |event: KeyboardEvent| {

@@ -3,13 +3,14 @@
 pub mod caption;
 pub mod keys;
 pub mod scrubber;
+pub mod step_bar;
 pub mod transport;
 
 use super::context::{Act, Laboratory};
 use super::environment;
 use super::pen::Pen;
 use faultline::picture::axis::Axis;
-use faultline::picture::pace::{folded, news, next_rest, px_per_second, rest_ms};
+use faultline::picture::pace::{px_per_second, rest_ms};
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
@@ -31,7 +32,7 @@ struct Known {
     /// Whether the scene at the pen, and with it its sentence, is still to come.
     behind: bool,
     cursor: EventIndex,
-    /// The last event that plays.
+    /// The event at which playback ends.
     last: EventIndex,
     /// How fast time goes, 1 being normal.
     speed: f64,
@@ -55,9 +56,7 @@ struct Loop {
     before_ms: Option<f64>,
     /// Where the pen rests next, and how many pixels a second it goes until there.
     way: Option<(EventIndex, f64)>,
-    /// The run that plays, with its events that are news although they are no beats.
-    news: Option<(Shared<Run>, Vec<EventIndex>)>,
-    /// No movement: from beat to beat.
+    /// Reduced motion: the playhead jumps from key step to key step.
     still: bool,
 }
 
@@ -70,7 +69,7 @@ impl Loop {
         let known = known.borrow();
         let passed_ms = passed_ms * known.speed;
         match self.rest {
-            Rest::Due(beat) if known.cursor != beat || known.behind => {}
+            Rest::Due(step) if known.cursor != step || known.behind => {}
             Rest::Due(event) => {
                 let sentence = known.scene.narration.in_language(known.language);
                 self.rest = Rest::For(rest_ms(&known.run, event, sentence));
@@ -81,24 +80,13 @@ impl Loop {
         }
     }
 
-    /// The next event at which the pen rests: a beat, other news, or what repeats from there on.
-    fn next_stop(&mut self, known: &Known) -> Option<EventIndex> {
-        let told = self.news.take().filter(|(run, _)| *run == known.run);
-        let (_, told) = self.news.insert(told.unwrap_or_else(|| (known.run.clone(), news(&known.run))));
-        let first = told.iter().copied().filter(|event| *event > known.cursor).min();
-        let fold = folded(&known.run, &known.axis).map(|(event, _)| event).filter(|event| *event > known.cursor);
-        next_rest(&known.run, known.cursor).into_iter().chain(first).chain(fold).min()
-    }
-
     fn advance(&mut self, known: &Known, passed_ms: f64) {
         let px_of = |event: EventIndex| known.axis.px(known.run.trace.event(event).at);
-        let last = known.last;
-        let beat = self.next_stop(known);
+        let step = known.run.story().next_step(known.cursor);
+        let stop = step.unwrap_or(known.last).min(known.last);
         let (position, reached) = if self.still {
-            let next = beat.unwrap_or(last);
-            (px_of(next), next)
+            (px_of(stop), stop)
         } else {
-            let stop = beat.unwrap_or(last).min(last);
             let way = self.way.filter(|(to, _)| *to == stop);
             let (_, pace) =
                 *self.way.insert(way.unwrap_or_else(|| (stop, px_per_second(px_of(stop) - self.pen.position()))));
@@ -107,20 +95,11 @@ impl Loop {
             while reached < stop && px_of(reached + 1) <= position {
                 reached += 1;
             }
-            // What only repeats itself is told once.
-            if let Some((from, to)) = folded(&known.run, &known.axis)
-                && reached < stop
-                && known.cursor >= from
-                && known.run.trace.event(reached).at < to
-            {
-                reached = known.cursor;
-            }
-            // At a beat the pen stands exactly, and rests.
             (if reached == stop { px_of(stop) } else { position }, reached)
         };
         self.pen.set(position);
         if reached != known.cursor {
-            let rests = beat == Some(reached);
+            let rests = step == Some(reached);
             if rests {
                 self.rest = Rest::Due(reached);
             }
@@ -150,7 +129,7 @@ pub fn use_player(laboratory: &Laboratory) {
         let (run, axis, scene) = (bench.run.clone(), bench.axis.clone(), bench.scene.clone());
         let (cursor, speed, language) = (bench.cursor, f64::from(bench.speed.0) / 100.0, laboratory.language());
         let behind = bench.behind;
-        let fresh = Known { run, axis, scene, behind, cursor, last: bench.plays_to(), speed, language };
+        let fresh = Known { run, axis, scene, behind, cursor, last: bench.stops_at(), speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<Known>>>);
         let mut slot = slot.borrow_mut();
         match &*slot {
@@ -180,7 +159,7 @@ pub fn use_player(laboratory: &Laboratory) {
             let frame = Rc::new(RefCell::new(None));
             if *playing {
                 let still = environment::wants_less_motion();
-                let state = Loop { known, pen, act, rest: Rest::No, before_ms: None, way: None, news: None, still };
+                let state = Loop { known, pen, act, rest: Rest::No, before_ms: None, way: None, still };
                 keep_going(Rc::new(RefCell::new(state)), frame.clone());
             }
             move || drop(frame.take())

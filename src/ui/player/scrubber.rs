@@ -1,5 +1,5 @@
-//! The scrubber: the whole run in one row along the folded axis, with its faults, beats and breaks. It is a range input,
-//! so that it has a name, a value and keys of its own; it snaps to steps.
+//! The scrubber: the whole run in one row along the folded axis, with its faults, key steps and violation. It is a range input,
+//! so that it has a name, a value and keys of its own; it snaps to events.
 
 use crate::ui::context::{Act, Laboratory};
 use crate::ui::following::{Draw, Part};
@@ -17,8 +17,8 @@ use std::cell::Cell;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// More beats than this would be a grey band.
-const BEATS_MAX: usize = 120;
+/// More key steps than this would be a grey band.
+const STEPS_MAX: usize = 120;
 /// More marks of one kind than this are not told apart in one row either.
 pub const MARKS_MAX: usize = 400;
 
@@ -38,14 +38,14 @@ pub fn percent(hundredths: u32) -> String {
 /// What stands still: drawn once for a run.
 pub fn marks(run: &Run, axis: &Axis) -> Html {
     let at = |event| percent(hundredths(axis.px(run.trace.event(event).at), axis));
-    let beats = (run.beats.len() <= BEATS_MAX).then(|| run.beats.iter().map(|beat| at(beat.event)));
+    let steps = Some(&run.story().steps).filter(|steps| steps.len() <= STEPS_MAX);
     let faults = run.trace.struck.iter().filter_map(|steps| steps.first()).take(MARKS_MAX);
     let faults = faults.map(|step| at(run.trace.event_of(*step)));
     let broken = broken_at(run);
     html! {
         <>
             <line class="track" x1="0" x2="100%" y1="50%" y2="50%" />
-            { for beats.into_iter().flatten().map(|x| html! {
+            { for steps.into_iter().flatten().map(|step| at(*step)).map(|x| html! {
                 <line class="beat" x1={x.clone()} x2={x} y1="36%" y2="64%" />
             }) }
             { for faults.map(fault_mark) }

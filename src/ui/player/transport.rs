@@ -1,5 +1,4 @@
-//! Back, play, forward and the time line: one row, and on a phone a bar at the thumb. A frame in somebody's page has all that
-//! can be done in its row.
+//! The playback controls: previous, play and next, and the timeline with the scrubber. An embed has its few tools there too.
 
 use super::scrubber::use_scrubber;
 use crate::ui::context::{Laboratory, LaboratoryProps};
@@ -7,11 +6,10 @@ use crate::ui::embedding;
 use crate::ui::exploring::strip::strip;
 use crate::ui::following::{Draw, Part};
 use crate::ui::icon::{self, icon};
-use crate::ui::page::choices::{SHEET_BUTTON_ID, SHEET_ID};
 use crate::ui::presenting::present;
 use faultline::picture::axis::Scale;
+use faultline::say;
 use faultline::scenario::words::instant;
-use faultline::sim::trace::EventIndex;
 use faultline::state::bench::Standing;
 use faultline::state::{Action, Move, Speed, words};
 use faultline::text::Text;
@@ -37,53 +35,55 @@ pub fn play(standing: Standing, again: Text) -> (Text, &'static str, Action) {
     }
 }
 
-/// The row. It follows the hand that takes the pen along, of which the page is told later.
-#[component]
-pub fn Transport(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let state = &laboratory.state;
-    let event = laboratory.pen.led().unwrap_or(state.bench.cursor);
-    let scrubber = use_scrubber(laboratory, event);
-    if state.frame.embedded {
-        return framed(laboratory, event, scrubber);
-    }
+/// Previous key step, play, next key step.
+pub fn transport(laboratory: &Laboratory) -> Html {
+    let standing = laboratory.state.bench.standing();
+    let Standing { at_start, at_end, .. } = standing;
+    let (name, sign, action) = play(standing, words::AGAIN);
+    let name = laboratory.words(&name);
+    let onclick = laboratory.act.on(move |_: MouseEvent| action.clone());
     html! {
         <div class="transport" role="group" aria-label={laboratory.words(&words::TRANSPORT)}>
-            <div class="thumb"><Part draw={Draw::Still(laboratory.clone(), beats)} /></div>
-            <div class="time">
-                { scrubber }
-                if state.strip.is_some() { { strip(laboratory) } }
-            </div>
-            // A phone presents from what it shares: its bar has room for what is pressed all the time.
-            if !laboratory.breadth.is_phone() { { full_screen(laboratory) } }
+            { button(laboratory, &words::PREVIOUS_BEAT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
+            <button class="button first" id="play" aria-label={name.clone()} {onclick}>{ icon(sign) }<span>{ name }</span></button>
+            { button(laboratory, &words::NEXT_BEAT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
         </div>
     }
 }
 
-/// From beat to beat, and play; on a phone what breaks the run too.
-fn beats(laboratory: &Laboratory) -> Html {
-    let standing = laboratory.state.bench.standing();
-    let Standing { at_start, at_end, .. } = standing;
-    let (name, sign, action) = play(standing, words::AGAIN);
-    let press = laboratory.act.on(move |_: MouseEvent| action.clone());
-    let offers = laboratory.breadth.is_phone() && !laboratory.state.frame.read_only;
+/// The position and the scrubber. They follow a drag at once; the rest of the page is told later.
+#[component]
+pub fn Timeline(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
+    let state = &laboratory.state;
+    let run = &state.bench.run;
+    let event = laboratory.pen.led().unwrap_or(state.bench.cursor);
+    let scrubber = use_scrubber(laboratory, event);
+    let (number, count) = (event + 1, run.len());
+    let mut position = laboratory.words(&say!("Event {number} of {count}", "事件 {number} / {count}"));
+    // An interleaving has an order but no times.
+    if run.scenario.schedule.is_none() {
+        position += &format!(" · {}", instant(run.trace.event(event).at));
+    }
     html! {
-        <>
-            { button(laboratory, &words::PREVIOUS_BEAT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
-            <button class="button first" id="play" onclick={press}>{ icon(sign) }<span>{ laboratory.words(&name) }</span></button>
-            { button(laboratory, &words::NEXT_BEAT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
-            if offers { { break_button(laboratory) } }
-        </>
+        <div class="time">
+            <span class="now"><span>{ position }</span></span>
+            <div class="rails">
+                { scrubber }
+                if state.strip.is_some() { { strip(laboratory) } }
+            </div>
+            // A phone presents from the Share dialog.
+            if !state.frame.embedded && !laboratory.breadth.is_phone() { { full_screen(laboratory) } }
+        </div>
     }
 }
 
-/// Opens what breaks the run, above the thumb.
-fn break_button(laboratory: &Laboratory) -> Html {
-    let open = laboratory.state.bench.sheet;
-    let onclick = laboratory.act.on(move |_: MouseEvent| Action::Sheet(!open));
+/// What an embed has in place of the page's actions.
+pub fn embed_tools(laboratory: &Laboratory) -> Html {
     html! {
-        <button class="button" id={SHEET_BUTTON_ID} aria-expanded={open.to_string()} aria-controls={SHEET_ID} {onclick}>
-            { icon(icon::BREAK) }<span>{ laboratory.words(&words::BREAK) }</span>
-        </button>
+        <div class="embed-tools">
+            <Part draw={Draw::Still(laboratory.clone(), switches)} />
+            { embedding::way_out(laboratory) }
+        </div>
     }
 }
 
@@ -97,51 +97,6 @@ pub fn pace(laboratory: &Laboratory) -> Html {
     }
 }
 
-/// The scrubber with the row beneath, in a frame.
-fn framed(laboratory: &Laboratory, event: EventIndex, scrubber: Html) -> Html {
-    let state = &laboratory.state;
-    let run = &state.bench.run;
-    let (number, count) = (event + 1, run.len());
-    let at = instant(run.trace.event(event).at);
-    // As wide as it will ever be, in spaces that are as wide as digits: what follows does not move.
-    let digits = count.to_string().len();
-    let number = format!("{number:\u{2007}>digits$}");
-    let position = laboratory.words(&faultline::say!("{number} of {count}", "第 {number} / {count} 步"));
-    html! {
-        <>
-            { scrubber }
-            <div class="transport" role="group" aria-label={laboratory.words(&words::TRANSPORT)}>
-                <Part draw={Draw::Still(laboratory.clone(), moves)} />
-                <span class="now"><span>{ position }{ " · " }{ at }</span></span>
-                <span class="spring"></span>
-                <Part draw={Draw::Still(laboratory.clone(), switches)} />
-                { embedding::way_out(laboratory) }
-            </div>
-        </>
-    }
-}
-
-/// What moves the pen in a frame.
-fn moves(laboratory: &Laboratory) -> Html {
-    let standing = laboratory.state.bench.standing();
-    let Standing { at_start, at_end, .. } = standing;
-    let (play_name, play_sign, play) = play(standing, words::REPLAY);
-    let control = |name: &Text, sign, enabled, action| button(laboratory, name, sign, enabled, action);
-    html! {
-        <>
-            <span class="wide">
-                { control(&words::PREVIOUS_BEAT, icon::PREVIOUS_BEAT, !at_start, Action::Move(Move::PreviousBeat)) }
-            </span>
-            { control(&words::STEP_BACK, icon::STEP_BACK, !at_start, Action::Move(Move::Previous)) }
-            { play_button(laboratory, &play_name, play_sign, play) }
-            { control(&words::STEP, icon::STEP, !at_end, Action::Move(Move::Next)) }
-            <span class="beats">
-                { control(&words::NEXT_BEAT, icon::NEXT_BEAT, !at_end, Action::Move(Move::NextBeat)) }
-            </span>
-        </>
-    }
-}
-
 /// What is chosen in a frame, and what is done to the run.
 fn switches(laboratory: &Laboratory) -> Html {
     html! {
@@ -150,15 +105,6 @@ fn switches(laboratory: &Laboratory) -> Html {
             { embedding::restore_button(laboratory) }
             if !laboratory.state.frame.read_only { { editing(laboratory) } }
         </>
-    }
-}
-
-/// The one filled button.
-fn play_button(laboratory: &Laboratory, name: &Text, sign: &'static str, action: Action) -> Html {
-    let name = laboratory.words(name);
-    let onclick = laboratory.act.on(move |_: MouseEvent| action.clone());
-    html! {
-        <button class="button first" id="play" aria-label={name.clone()} title={name} {onclick}>{ icon(sign) }</button>
     }
 }
 
@@ -213,7 +159,7 @@ fn editing(laboratory: &Laboratory) -> Html {
     let named = |word: &Text, edit: Option<&Text>| match edit {
         Some(edit) => {
             let (en, zh) = (&word.en, &word.zh);
-            faultline::say!("{en}: {edit}", "{zh}：{}", edit.zh)
+            say!("{en}: {edit}", "{zh}：{}", edit.zh)
         }
         None => word.clone(),
     };

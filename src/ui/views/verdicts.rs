@@ -1,4 +1,4 @@
-//! Verdicts: the headline under the question, and the list of all. Each property with its state now; what is undecided
+//! Verdicts: the chips beside the question, and the list of all. Each property with its state now; what is undecided
 //! never reads "holds".
 
 use super::Stage;
@@ -17,23 +17,28 @@ use faultline::text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-/// The verdicts of the whole run. A click goes to the step that decides one.
+/// One verdict of the whole run. A click goes to the event that decides it; a violation is dashed until the playhead is there.
+fn chip(stage: &Stage, class: &'static str, Line { judged, standing, says }: Line, event: EventIndex) -> Html {
+    let is_upcoming = standing == Standing::Violated && stage.cursor < event;
+    let at = instant(stage.run.trace.event(verdict::decided_at(&stage.run, judged)).at);
+    let (tone, detail) = match standing {
+        Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Coming at {at}", "将在 {at} 发生")),
+        Standing::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
+        Standing::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
+        Standing::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),
+        Standing::Undecided | Standing::Seen => ("", Text::new("In this run", "本次运行")),
+    };
+    let onclick = going(stage).reform(move |_: MouseEvent| event);
+    html! {
+        <button type="button" class={classes!(class, tone)} {onclick} title={stage.words(&words::GO_TO_VERDICT)}>
+            { glyph(standing) }<span>{ stage.words(says) }</span><small>{ stage.words(&detail) }</small>
+        </button>
+    }
+}
+
+/// The verdicts of the whole run.
 pub fn headline(stage: &Stage) -> Html {
     let Some(Headline { asked, also, more }) = Headline::of(&stage.run) else { return Html::default() };
-    let line = |class: &'static str, Line { judged, standing, says }| {
-        let decided = verdict::decided_at(&stage.run, judged);
-        let press = going(stage).reform(move |_: MouseEvent| decided);
-        let when = (standing == Standing::Violated).then(|| {
-            let at = instant(stage.run.trace.event(decided).at);
-            stage.words(&say!("at {at}", "发生在 {at}"))
-        });
-        html! {
-            <button type="button" {class} onclick={press} title={stage.words(&words::GO_TO_VERDICT)}>
-                { glyph(standing) }<span>{ stage.words(says) }</span>
-                if let Some(when) = when { <small class="muted">{ when }</small> }
-            </button>
-        }
-    };
     let act = stage.act.clone();
     let list_all = Callback::from(move |_: MouseEvent| {
         act.emit(Action::Open(Some(Section::Modelled)));
@@ -44,16 +49,11 @@ pub fn headline(stage: &Stage) -> Html {
         let text = stage.words(&say!("+{more} not met", "另有 {more} 条不成立"));
         html! { <button type="button" class="quiet verdict-more" onclick={list_all}>{ text }</button> }
     });
-    let asked = line("verdict-line", asked);
-    match also {
-        None => html! { <div class="verdict-row">{ asked }{ more }</div> },
-        Some(also) => html! {
-            <>
-                <div class="verdict-row">{ asked }</div>
-                <div class="verdict-row">{ line("verdict-also", also) }{ more }</div>
-            </>
-        },
-    }
+    let also = also.map(|also| {
+        let event = verdict::decided_at(&stage.run, also.judged);
+        chip(stage, "verdict-also", also, event)
+    });
+    html! { <div class="verdict-row">{ chip(stage, "verdict-line", asked, stage.run.story().decisive) }{ also }{ more }</div> }
 }
 
 /// The ID of the list of all properties below the run.

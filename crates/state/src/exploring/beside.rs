@@ -108,8 +108,8 @@ pub fn open(state: &mut State, opening: Opening) {
     bench.beside = Some(Shared::new(beside));
     bench.entry = opening.entry;
     bench.history = History::default();
+    bench.close_drawer();
     bench.section = Some(Section::Faults);
-    bench.sheet = false;
     bench.replace_run(run);
     bench.seek(event);
     state.say(said);

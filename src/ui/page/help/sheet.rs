@@ -1,24 +1,22 @@
-//! The help sheet: every key, and every mark with its word.
+//! The help sheet: every key or gesture.
 
 use crate::ui::context::LaboratoryProps;
 use crate::ui::environment;
-use faultline::picture::flow::Flow;
-use faultline::sorted::SortedSet;
 use faultline::state::words;
 use faultline::text::Text;
 use yew::prelude::*;
 
 /// Keys and hands with what they do; what is no key's name is said in the reader's language.
 const KEYS: [(&[&str], Text); 14] = [
-    (&["←", "→"], Text::new("step back, step", "上一步、下一步")),
-    (&["Shift ←", "Shift →"], Text::new("to the beat before, to the next", "上一个、下一个关键步")),
+    (&["←", "→"], Text::new("previous event, next event", "上一个、下一个事件")),
+    (&["Shift ←", "Shift →"], Text::new("previous key step, next key step", "上一个、下一个关键步")),
     (&["↑", "↓"], Text::new("choose the node above, below", "选择上方、下方的节点")),
     (&["Space"], Text::new("play, pause", "播放、暂停")),
     (&["Home", "End"], Text::new("to the start, to the end", "到开头、到结尾")),
-    (&["Enter"], Text::new("break what is selected", "对选中的对象注入故障")),
+    (&["Enter"], Text::new("inject a fault into the selection", "对选中的对象注入故障")),
     (
         &["↑", "↓", "Enter", "Esc"],
-        Text::new("in the list of verbs: choose, apply, close", "在操作列表中：选择、应用、关闭"),
+        Text::new("in the fault menu: choose, apply, close", "在故障菜单中：选择、应用、关闭"),
     ),
     (&["u", "Ctrl Z"], Text::new("undo", "撤销")),
     (&["r", "Ctrl Y"], Text::new("redo", "重做")),
@@ -32,7 +30,7 @@ const KEYS: [(&[&str], Text); 14] = [
 /// The same by fingers.
 const TOUCHES: [(&[&str], Text); 5] = [
     (&["tap"], Text::new("an arrow or a lifeline: break it", "箭头或生命线：注入故障")),
-    (&["tap"], Text::new("a name: who it is, and how it stands", "节点名称：它是谁，现在怎样")),
+    (&["tap"], Text::new("a node's card: its full state and its faults", "节点卡片：查看完整状态、注入故障")),
     (&["pinch"], Text::new("zoom", "缩放")),
     (
         &["drag"],
@@ -57,14 +55,9 @@ fn named(key: &'static str) -> Text {
     }
 }
 
-/// Every key; the marks and the protocol's words that the run on the screen uses, each with its meaning.
+/// The keys, or the gestures on a touch screen.
 #[component]
 pub fn Sheet(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let bench = &laboratory.state.bench;
-    let flow = Flow::of(&bench.run, &bench.axis);
-    let used: SortedSet<&str> = bench.run.trace.messages.iter().map(|message| message.name.kind).collect();
-    let terms = bench.run.scenario.protocol.terms().iter().filter(|term| used.contains(&term.kind));
-    let line = |word: String, meaning: String| html! { <><dt>{ word }</dt><dd>{ meaning }</dd></> };
     let by_finger = environment::matches("(pointer: coarse)");
     let ways = if by_finger { &TOUCHES[..] } else { &KEYS[..] };
     html! {
@@ -77,11 +70,6 @@ pub fn Sheet(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
                         <dd>{ laboratory.words(does) }</dd>
                     </>
                 }) }
-            </dl>
-            <h2 class="more">{ laboratory.words(&words::MARKS) }</h2>
-            <dl class="keys">
-                { for flow.kinds().map(|kind| line(laboratory.words(&kind.word()), laboratory.words(&kind.meaning()))) }
-                { for terms.map(|term| line(laboratory.words(&term.label), laboratory.words(&term.gloss))) }
             </dl>
         </>
     }

@@ -1,0 +1,36 @@
+//! The step bar: which key step the playhead is at, and a button for each.
+
+use crate::ui::context::Laboratory;
+use crate::ui::icon::{self, icon};
+use faultline::check::Verdict;
+use faultline::say;
+use faultline::sim::trace::EventIndex;
+use faultline::state::Action;
+use yew::prelude::*;
+
+/// With more key steps than this, only the scrubber marks them.
+const BUTTONS_MAX: usize = 20;
+
+pub fn step_bar(laboratory: &Laboratory) -> Html {
+    let bench = &laboratory.state.bench;
+    let steps = &bench.run.story().steps;
+    let (reached, count) = (steps.partition_point(|step| *step <= bench.cursor), steps.len());
+    let name = |number: usize| laboratory.words(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
+    let button = |(index, &event): (usize, &EventIndex)| {
+        let mut verdicts = bench.run.verdicts.iter();
+        let violates = verdicts.any(|judged| matches!(judged.verdict, Verdict::Violated { at, .. } if at == event));
+        let class = classes!((index < reached).then_some("reached"), violates.then_some("violates"));
+        let onclick = laboratory.act.on(move |_: MouseEvent| Action::Go(event));
+        html! {
+            <button {class} aria-label={name(index + 1)} aria-current={(index + 1 == reached).then_some("step")} {onclick}>
+                if violates { { icon(icon::CLOSE) } }
+            </button>
+        }
+    };
+    html! {
+        <div class="step-bar">
+            <small>{ name(reached) }</small>
+            if count <= BUTTONS_MAX { <div>{ for steps.iter().enumerate().map(button) }</div> }
+        </div>
+    }
+}
