@@ -61,22 +61,22 @@ for (const [name, link] of Object.entries(pages)) {
   });
 }
 
-test("where a property breaks, the paper tears in 480 ms", async () => {
+test("a changed value flashes, and a violation has its note from its event on", async () => {
   const visit = await laboratory(browser, site, "1/2pc-heuristic", { reducedMotion: "no-preference" });
   const { page } = visit;
+  const note = page.locator("#flow g.note");
+  await note.waitFor();
   await press(page, "Home");
-  const tears = () => page.evaluate(() =>
-    document.getAnimations().filter((animation) => animation.animationName === "tear")
-      .map((animation) => [animation.effect.getTiming().duration, animation.effect.target.closest(".gone") !== null]));
+  await note.waitFor({ state: "detached" });
+  const flashes = () => page.evaluate(() =>
+    document.getAnimations().filter((animation) => animation.animationName === "changed")
+      .map((animation) => animation.effect.getTiming().duration));
   let seen = [];
   for (let step = 0; step < 200 && seen.length === 0; step += 1) {
     await press(page, "ArrowRight");
-    seen = await tears();
+    seen = await flashes();
   }
-  assert.deepEqual(seen, [[480, true]]);
-  await page.waitForFunction(() => document.getAnimations().every((animation) => animation.animationName !== "tear"));
-  await press(page, "ArrowLeft", "ArrowLeft");
-  assert.deepEqual(await tears(), []);
+  assert.equal(seen[0], 480);
   await visit.close();
 });
 

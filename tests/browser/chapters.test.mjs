@@ -30,7 +30,7 @@ async function drawn(page, stage) {
   const step = await page.locator(`#${stage} fault-line`).getAttribute("data-step");
   await frame(page, stage).locator(`svg.paper[data-written="${step - 1}"]`).waitFor();
 }
-const tears = (page, stage) => frame(page, stage).locator(".label.violation");
+const tears = (page, stage) => frame(page, stage).locator("g.note");
 /** Taps through the steps of a stage; gives all that was said. */
 async function readThrough(page, stage) {
   const said = [await here(page, stage)];

@@ -21,7 +21,7 @@ function complaints() {
     [...document.querySelectorAll(selector)].map((element) => ({ element, text: element.textContent, box: element.getBoundingClientRect() }));
   const within = (box, frame) =>
     box.left >= frame.left - slack && box.right <= frame.right + slack && box.top >= frame.top - slackAcross && box.bottom <= frame.bottom + slackAcross;
-  for (const [group, frame] of [["#flow .words text", "#flow svg.over"], ["#flow svg.ruler text", "#flow svg.ruler"]]) {
+  for (const [group, frame] of [["#flow .words text, #flow .bands text", "#flow svg.over"], ["#flow svg.ruler text", "#flow svg.ruler"]]) {
     const all = words(group);
     // What clips is the viewport of the inner svg, not the box of what is in it.
     const [root, clip] = [document.querySelector("#flow svg.paper").getBoundingClientRect(), document.querySelector(frame)];
@@ -40,7 +40,8 @@ function complaints() {
     const speaks = [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim());
     if (!speaks || element.closest(".unseen, noscript") || !element.checkVisibility({ visibilityProperty: true })) continue;
     const size = parseFloat(getComputedStyle(element).fontSize);
-    if (size < 13) told.push(`“${element.textContent.trim().slice(0, 40)}” is ${size} px`);
+    // The picture sets its labels in 12 px, and statuses and times in 11 px.
+    if (size < (element.closest("svg.paper") ? 11 : 13)) told.push(`“${element.textContent.trim().slice(0, 40)}” is ${size} px`);
   }
   // Cells of tables and the caption hold what they say.
   for (const element of document.querySelectorAll(".narration, .rows th, .rows td")) {

@@ -133,7 +133,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
       for (const [what, selector] of Object.entries(both)) found[what] = await place(selector);
       return found;
     };
-    const before = await places(".sight text.head");
+    const before = await places(".sight text.name");
     const said = await page.locator(".narration:visible").innerText();
     assert.equal(await page.locator("#flow").count(), 0);
     await page.evaluate(() => new MutationObserver((_, observer) => {
@@ -143,7 +143,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     come();
     await page.locator("#flow").waitFor();
     await page.waitForTimeout(500);
-    const after = await places("#flow text.head");
+    const after = await places("#flow text.name");
     assert.equal(await page.locator("h1").count(), 1);
     assert.equal(await page.evaluate(() => window.saidFirst), said);
     assert.match(await page.evaluate(() => location.hash), path ? /^#1\/2pc-coordinator-dies/ : /^(#1\/)?$/);

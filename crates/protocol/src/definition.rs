@@ -75,6 +75,8 @@ pub trait Definition: Sync {
     fn number(subject: Subject) -> String {
         subject.0.to_string()
     }
+    /// Superseded by [`Definition::label`], and no longer drawn.
+    #[doc(hidden)]
     fn arrow_label(_message: &dyn Payload) -> ArrowLabel {
         ArrowLabel::WithSubject
     }

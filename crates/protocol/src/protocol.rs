@@ -280,7 +280,8 @@ pub struct Term {
     pub gloss: Text,
 }
 
-/// What stands beside an arrow.
+/// The result of the deprecated `arrow_label`; see [`MessageLabel`].
+#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ArrowLabel {
     /// The message's word, and what it is about where a run has several subjects.
@@ -328,7 +329,8 @@ pub trait Protocol: Sync {
     fn number(&self, subject: Subject) -> String {
         subject.0.to_string()
     }
-    /// What stands beside a message's arrow.
+    #[deprecated = "use `label`"]
+    #[doc(hidden)]
     fn arrow_label(&self, _message: &dyn Payload) -> ArrowLabel {
         ArrowLabel::WithSubject
     }

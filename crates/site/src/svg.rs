@@ -11,11 +11,8 @@ use faultline_text::Text;
 use maud::{Markup, PreEscaped};
 
 /// Attributes that repeat SVG's initial value or what the root sets.
-const DEFAULTS: [&str; 5] =
-    ["fill=\"none\"", "stroke=\"none\"", "stroke-linejoin=\"miter\"", "stroke-width=\"1\"", "text-anchor=\"start\""];
-
-/// What the halos behind labels have in common. The labels themselves have no stroke, so a group can set it for both.
-const HALO: [&str; 2] = ["stroke-linejoin=\"round\"", "stroke-width=\"4\""];
+const DEFAULTS: [&str; 4] =
+    ["fill=\"none\"", "stroke=\"none\"", "stroke-width=\"1\"", "rx=\"0\""];
 
 /// The picture of a run, for light and dark themes.
 pub(crate) fn picture(run: &Run, link: &Link) -> Result<String, Text> {
@@ -25,25 +22,17 @@ pub(crate) fn picture(run: &Run, link: &Link) -> Result<String, Text> {
 /// Relies on the exporter's output: `<` only starts tags, and every mark has its own `fill`.
 fn compact(exported: &str) -> String {
     let mut svg = String::with_capacity(exported.len());
-    let (mut in_labels, mut previous) = (false, "");
+    let mut previous = "";
     for piece in exported.split('<').skip(1) {
         let (tag, content) = piece.split_once('>').unwrap_or((piece, ""));
         let (name, attributes) = tag.split_once(' ').unwrap_or((tag, ""));
-        let is_halo = name == "text" && HALO.iter().all(|shared| attributes.contains(shared));
-        if is_halo && !in_labels {
-            svg.extend(["<g ", HALO[0], " ", HALO[1], ">"]);
-            in_labels = true;
-        } else if in_labels && !matches!(name, "text" | "/text") {
-            svg.push_str("</g>");
-            in_labels = false;
-        }
         match name {
             "path" | "rect" | "text" => {
                 svg.extend(["<", name]);
                 for attribute in attributes.trim_end_matches('/').split_inclusive("\" ").map(str::trim_end) {
                     if let Some(path) = attribute.strip_prefix("d=\"") {
                         svg.extend([" d=\"", &short_path(path.trim_end_matches('"')), "\""]);
-                    } else if !(is_redundant(attribute) || (is_halo && HALO.contains(&attribute))) {
+                    } else if !is_redundant(attribute) {
                         svg.extend([" ", attribute]);
                     }
                 }
@@ -98,9 +87,9 @@ pub(crate) fn inline(picture: &str) -> Markup {
     PreEscaped(html)
 }
 
-/// The dark theme selects by colour, no script runs in an image, and the root's `role="img"` already hides its children.
+/// The dark theme selects by colour, and no script runs in an image.
 fn is_redundant(attribute: &str) -> bool {
-    DEFAULTS.contains(&attribute) || ["class=", "data-", "aria-hidden="].iter().any(|name| attribute.starts_with(name))
+    DEFAULTS.contains(&attribute) || ["class=", "data-"].iter().any(|name| attribute.starts_with(name))
 }
 
 /// One rule for each light colour that the picture uses as a fill or a stroke.
@@ -128,18 +117,18 @@ mod tests {
 <style>
 .paper path.line{stroke:#E4EBEF}
 </style>
-<path class="a line" fill="none" stroke="#14212B" stroke-linejoin="miter" stroke-width="4" data-event="1 2" d="M0 0l1 1"/>
-<text class="casing" aria-hidden="true" fill="none" stroke="#F5F7F8" stroke-linejoin="round" stroke-width="4" x="1"> a="b" > c</text>
+<path class="a line" fill="none" stroke="#14212B" stroke-width="4" data-event="1 2" d="M0 0l1 1"/>
+<text class="status" fill="#F5F7F8" x="1"> a="b" > c</text>
 <text class="label" fill="#14212B" text-anchor="end" x="1">&lt;</text>
 <g transform="translate(0 1)"></g>
 </svg>
 "##;
         let expected = concat!(
             r##"<svg class="paper" fill="none"><title>a > b </title><style>@media (prefers-color-scheme:dark){"##,
-            r##"[stroke="#F5F7F8"]{stroke:#0F161B}[fill="#14212B"]{fill:#E4EBEF}"##,
+            r##"[fill="#F5F7F8"]{fill:#0F161B}[fill="#14212B"]{fill:#E4EBEF}"##,
             r##"[stroke="#14212B"]{stroke:#E4EBEF}}</style><path stroke="#14212B" stroke-width="4" d="M0 0l1 1"/>"##,
-            r##"<g stroke-linejoin="round" stroke-width="4"><text stroke="#F5F7F8" x="1"> a="b" > c</text>"##,
-            r##"<text fill="#14212B" text-anchor="end" x="1">&lt;</text></g></svg>"##,
+            r##"<text fill="#F5F7F8" x="1"> a="b" > c</text>"##,
+            r##"<text fill="#14212B" text-anchor="end" x="1">&lt;</text></svg>"##,
             "\n"
         );
         assert_eq!(compact(exported), expected);

@@ -6,7 +6,7 @@ use super::marks::{Mark, Shape, Side, Target};
 use super::sheet::Sheet;
 use crate::path::Path;
 use faultline_protocol::card::BandKind;
-use faultline_sim::payload::Tone;
+use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::show::ConditionKind;
 use faultline_sim::trace::NodeId;
 
@@ -40,7 +40,8 @@ pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Request => "arrow request",
         Tone::Reply => "arrow reply",
-        Tone::Decision(_) => "arrow decision",
+        Tone::Decision(Outcome::Commit) => "arrow decision",
+        Tone::Decision(Outcome::Abort) => "arrow decision abort",
     }
 }
 

@@ -69,7 +69,7 @@ const LABEL_FONT_PX: f64 = 12.0;
 
 /// The width of a label with its padding.
 pub(super) fn label_width(text: &str, class: &str) -> f64 {
-    let is_regular = matches!(class, "label request" | "label reply" | "label decision" | "label elapsed");
+    let is_regular = matches!(class.split(' ').nth(1), Some("request" | "reply" | "decision" | "elapsed"));
     letters::width(text) * LABEL_FONT_PX / letters::LABEL_PX * if is_regular { 1.0 } else { letters::BOLD } + 7.0
 }
 

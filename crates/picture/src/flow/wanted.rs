@@ -7,7 +7,7 @@ use super::place::{Spot, Wanted};
 use super::sheet::Sheet;
 use super::words::{fault_label, repeats, term};
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Tone;
+use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex, Loss, StepKind};
 use faultline_text::{Language, Text, say, without_gloss};
@@ -71,7 +71,8 @@ impl Gathering<'_> {
                     let class = match tone {
                         Tone::Request => "label request",
                         Tone::Reply => "label reply",
-                        Tone::Decision(_) => "label decision",
+                        Tone::Decision(Outcome::Commit) => "label decision",
+                        Tone::Decision(Outcome::Abort) => "label decision abort",
                     };
                     let usual = if is_key { Priority::KeyStep } else { Priority::Message };
                     (class, if twin.is_some() { Priority::Duplicate } else { usual })

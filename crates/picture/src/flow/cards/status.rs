@@ -3,6 +3,7 @@
 use faultline_protocol::card::BandKind;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::fault::Fault;
+use faultline_sim::payload::Outcome;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::Mood;
 use faultline_sim::time::Instant;
@@ -37,8 +38,8 @@ impl Badge {
             (Some(BandKind::Leader), _) => "leader",
             (Some(BandKind::FalseBelief), _) | (_, Mood::Waiting) => "waiting",
             (_, Mood::Holding) => "held",
-            (_, Mood::Decided(_)) => "value",
-            (_, Mood::Idle | Mood::Busy) => "idle",
+            (_, Mood::Decided(Outcome::Commit)) => "value",
+            (_, Mood::Idle | Mood::Busy | Mood::Decided(Outcome::Abort)) => "idle",
         };
         let mut en = face.word.en.to_string();
         if let Some(initial) = en.get_mut(..1) {
