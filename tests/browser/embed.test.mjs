@@ -46,9 +46,10 @@ async function until(page, what, holds) {
 }
 
 for (const [name, attributes] of [["a plain frame", ""], ["a frame without an origin", 'sandbox="allow-scripts"']]) {
-  test(`${name} shows caption, flow and one row, and plays`, () =>
+  test(`${name} shows question, verdict, sentence and picture, and plays`, () =>
     framed(`${dies}?embed=1`, { attributes, reducedMotion: "no-preference" }, async ({ page, frame }) => {
-      await frame.locator(".caption").waitFor();
+      for (const part of ["h1.question", ".verdict-line", ".caption"]) await frame.locator(part).waitFor();
+      assert.equal(await frame.locator(".answer").count(), 0);
       assert.equal(await frame.locator("header.bar").count(), 0);
       assert.equal(await frame.locator(".sections").count(), 0);
       const now = () => frame.locator("#scrubber").inputValue();
@@ -164,7 +165,7 @@ test("links of the post lead the frame without any script, and build nothing ane
     // It was the same page all along; it is a frame still, and what could not be broken cannot be.
     assert.equal(await frame.locator("#flow").getAttribute("data-same"), "yes");
     await go("other");
-    await frame.locator(".unseen", { hasText: "What does the whole protocol cost" }).or(frame.locator("h1.unseen")).first().waitFor();
+    await frame.locator(".verdict-line.is-held").waitFor();
     await until(page, "the other run is there", () => inside.evaluate(() => location.hash.includes("2pc-all-yes")));
     await frame.locator("#flow").press("Enter");
     assert.equal(await frame.locator(".popover").count(), 0);

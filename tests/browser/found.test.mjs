@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { address, section } from "./lib/laboratory.mjs";
+import { actions, address, section } from "./lib/laboratory.mjs";
 import { found, visiting } from "./lib/search.mjs";
 
 const broken = "1/2pc?mistake=prepared-timeout-commit&t=0ms";
@@ -74,6 +74,7 @@ test("a found run is edited as any run is, and left with all that was done to it
 
 test("whoever goes on meanwhile is not interrupted: the answer waits in its section", async () => {
   await visiting(`${broken}&view=explore`, async (page) => {
+    await actions(page);
     // The search has no time to end between the two.
     await page.evaluate(() => {
       document.querySelector("#explore-start").click();

@@ -87,6 +87,8 @@ for (const viewport of [viewports[0], viewports[2]]) {
     const visit = await open(browser, `${site.url}#1/2pc-abort-overtakes-prepare`, { viewport, reducedMotion: "no-preference" });
     const { page } = visit;
     await page.locator("#flow svg.paper[data-written]").waitFor();
+    await page.locator("#play").click();
+    await page.locator("#play[aria-label=Pause]").waitFor();
     await page.evaluate(() => {
       window.shifts = [];
       new PerformanceObserver((list) => {

@@ -3,7 +3,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { address, laboratory } from "./lib/laboratory.mjs";
+import { actions, address, laboratory } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 /** Two clients each believe that they hold the lock, and both their writes are under way. */
@@ -23,6 +23,7 @@ async function rows(page) {
 test("with a finger: the second write comes first, is taken back, and the run plays on", async () => {
   const visit = await laboratory(browser, site, TWO_WRITES, phone);
   const { page } = visit;
+  await actions(page);
   await page.locator("#what-next").tap();
   const before = await rows(page);
   assert.match(before[0].what, /收到/);
@@ -47,6 +48,7 @@ test("with a finger: the second write comes first, is taken back, and the run pl
 test("with keys: a digit chooses, the link opens the same choice, Escape leads back", async () => {
   const visit = await laboratory(browser, site, TWO_WRITES);
   const { page } = visit;
+  await actions(page);
   await page.locator("#what-next").focus();
   await page.keyboard.press("Enter");
   const before = await rows(page);
@@ -58,10 +60,12 @@ test("with keys: a digit chooses, the link opens the same choice, Escape leads b
   await page.keyboard.press("Escape");
   await page.locator("#next").waitFor({ state: "detached" });
   assert.equal(await page.evaluate(() => document.activeElement.id), "flow");
+  await actions(page);
   assert.ok(await page.locator("#what-next").isVisible());
   await visit.close();
 
   const again = await laboratory(browser, site, link.slice(1));
+  await actions(again.page);
   await again.page.locator("#what-next").click();
   await again.page.locator("#take-back").waitFor();
   assert.equal(await again.page.locator("#next .chosen").innerText(), chosen);
@@ -71,6 +75,7 @@ test("with keys: a digit chooses, the link opens the same choice, Escape leads b
 
 test("who may only look is not asked", async () => {
   const visit = await laboratory(browser, site, `${TWO_WRITES}&readonly=1`);
+  await actions(visit.page);
   assert.equal(await visit.page.locator("#what-next").count(), 0);
   await visit.close();
 });

@@ -16,7 +16,13 @@ before(async () => {
 });
 after(() => browser?.close());
 
-const visiting = (site, options = {}) => open(browser, site.url, { serviceWorkers: "allow", reducedMotion: "reduce", ...options });
+/** Opens the front page and moves the mouse, upon which the rest of the app loads. */
+async function visiting(site, options = {}) {
+  const visit = await open(browser, site.url, { serviceWorkers: "allow", reducedMotion: "reduce", ...options });
+  await started(visit.page);
+  await visit.page.mouse.move(40, 40);
+  return visit;
+}
 
 /** Resolves once something that is asked of the page is so. */
 async function until(page, what, holds, argument) {

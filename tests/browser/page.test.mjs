@@ -6,18 +6,12 @@ import { launch, open, playing, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { serve } from "./lib/server.mjs";
 
-/** Bytes of everything that is requested until the first run ends untouched, at most. */
+/** Bytes of everything that is requested before the first input, at most. */
 const brotliMax = 340_000;
 const gzipMax = 420_000;
 
 /** The parts that the page loads later. */
 const laterParts = () => [...chunkFiles().values()];
-
-/** Resolves once the first run has played to its end without a hand on the page, with when that was, by the page's clock. */
-async function firstRunEnded(page) {
-  await playing(page, true, 120_000);
-  return playing(page, false, 120_000);
-}
 
 let browser;
 before(async () => {
@@ -61,21 +55,23 @@ test("the page's own policy forbids inline scripts where the host sends none", a
   }
 });
 
-test("what is loaded until the first run ends grows no heavier, and arrives compressed", async (context) => {
+test("what the front page loads before any input grows no heavier, and arrives compressed", async (context) => {
   const site = await serve({ compress: true });
   try {
     const visit = await open(browser, site.url, { reducedMotion: "no-preference" });
     const parts = laterParts();
     assert.ok(parts.length > 0, "the page is not divided");
     parts.push(...(await visit.page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
-    const ended = await firstRunEnded(visit.page);
-    // The rest comes by itself then, without a hand: the list of all runs is drawn with it.
-    await visit.page.locator(".chapters").waitFor();
-    const asked = await visit.page.evaluate((files) => {
-      const all = performance.getEntriesByType("resource");
-      return files.map((file) => Math.min(...all.filter(({ name }) => name.endsWith(file)).map(({ startTime }) => startTime)));
+    await started(visit.page);
+    // Time enough for any chunk that would come by itself.
+    await visit.page.waitForTimeout(2_000);
+    const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
+    assert.deepEqual(parts.filter(isAskedFor), []);
+    await visit.page.mouse.move(40, 40);
+    await visit.page.waitForFunction((files) => {
+      const loaded = performance.getEntriesByType("resource");
+      return files.every((file) => loaded.some(({ name }) => name.endsWith(file)));
     }, parts);
-    for (const when of asked) assert.ok(when > ended - 500, `a part was asked for at ${when} ms, the first run ended at ${ended}`);
     const weight = await site.weigh({ without: parts });
     context.diagnostic(`bytes: ${weight.raw} raw, ${weight.brotli} Brotli, ${weight.gzip} gzip`);
     assert.ok(weight.brotli <= brotliMax, `${weight.brotli} bytes of Brotli, ${brotliMax} at most`);
@@ -94,7 +90,10 @@ for (const [id, options] of [["2pc-coordinator-dies", {}], ["2pc-abort-overtakes
     const site = await serve();
     try {
       const visit = await open(browser, `${site.url}#1/${id}`, { reducedMotion: "no-preference", ...options });
-      await firstRunEnded(visit.page);
+      await started(visit.page);
+      // An embed plays by itself. Elsewhere the first picture is what counts, with the suggestions that follow it.
+      if (id.includes("embed")) await playing(visit.page, true).then(() => playing(visit.page, false, 120_000));
+      else await visit.page.locator(".suggestions button").first().waitFor();
       const all = await visit.page.evaluate(() => performance.getEntriesByType("resource").map(({ name, initiatorType }) => ({ name, initiatorType })));
       assert.deepEqual(all.filter(({ initiatorType }) => initiatorType === "xmlhttprequest"), []);
       visit.assertQuiet();
@@ -105,7 +104,7 @@ for (const [id, options] of [["2pc-coordinator-dies", {}], ["2pc-abort-overtakes
   });
 }
 
-test("whoever follows a link while a run plays gets the parts of its protocol", async () => {
+test("a link that is followed from the front page gets the parts of its protocol", async () => {
   const site = await serve();
   try {
     const visit = await open(browser, site.url, { reducedMotion: "no-preference" });
@@ -146,7 +145,7 @@ test("a host that does not know WebAssembly's media type serves all of the page"
     });
     await visit.page.reload();
     await started(visit.page);
-    // Without a hand the rest comes only when the first run has ended.
+    // The rest comes on the first input.
     await visit.page.mouse.move(40, 40);
     await visit.page.locator(".chapters button").first().click();
     await visit.page.locator("svg.thumbnail").first().waitFor();

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, started } from "./lib/browser.mjs";
-import { address, follow, laboratory, offered } from "./lib/laboratory.mjs";
+import { actions, address, follow, laboratory, offered } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: "zh-CN", deviceScaleFactor: 1 };
@@ -97,7 +97,7 @@ test("a tap on the picture opens what can be done there, and does none of it", a
   await visit.close();
 });
 
-test("a tap on a lane's name opens its fault menu, and moves nothing", async () => {
+test("a tap on a node's card opens its state and its faults, and moves nothing", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes?t=3ms", phone);
   const { page } = visit;
   await page.locator("#flow svg.paper[data-written]").waitFor();
@@ -105,45 +105,58 @@ test("a tap on a lane's name opens its fault menu, and moves nothing", async () 
   const name = await page.locator("#flow .head").nth(1).boundingBox();
   await page.touchscreen.tap(name.x + name.width / 2, name.y + name.height / 2);
   await page.locator(".popover [role=menuitem]", { hasText: /^宕机$/ }).waitFor();
-  assert.match(await page.locator(".popover h2").innerText(), /协调者.*c：/);
+  assert.match(await page.locator(".popover h2").innerText(), /^协调者/);
   assert.equal(await page.locator(".narration").innerText(), said);
   visit.assertQuiet();
   await visit.close();
 });
 
-test("faults stand above the thumb and leave the picture in sight; one that was chosen stays in its row, and the run goes on", async () => {
+test("question, answer, verdict, picture and controls share one screen", async () => {
+  for (const locale of ["zh-CN", "en"]) {
+    const visit = await laboratory(browser, site, "1/redis-lock-pause", { ...phone, locale, viewport: { width: 390, height: 800 } });
+    const { page } = visit;
+    await page.locator(".button.fix").first().waitFor();
+    for (const part of [".question", ".answer-box", ".verdict-line", "#flow", ".caption", "#scrubber", "#play", "#default-search", "#open-legend"]) {
+      assert.ok(await isInSight(page.locator(part)), `${locale}: ${part}`);
+    }
+    const { height } = await page.locator("#flow").boundingBox();
+    assert.ok(height >= 400, `${locale}: the picture is ${height} px high`);
+    await page.locator("#expand-answer").tap();
+    assert.ok(await page.locator(".expanded .answer-text").evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+    visit.assertQuiet();
+    await visit.close();
+  }
+});
+
+test("the actions open under the picture; a chosen fault can be undone, and the run plays on", async () => {
   const visit = await open(browser, `${site.url}#1/2pc-all-yes?t=3ms`, { ...phone, reducedMotion: "no-preference" });
   const { page } = visit;
   await started(page);
-  await page.locator("#break-it").tap();
+  const said = await page.locator(".narration").innerText();
+  await actions(page);
   const faults = offered(page);
-  await faults.first().waitFor();
   for (const button of await faults.all()) assert.ok(await isInSight(button), await button.innerText());
   const names = await faults.allInnerTexts();
-  assert.equal(new Set(names).size, names.length);
-  const [flow, sheet] = await Promise.all(["#flow", ".sheet"].map((part) => page.locator(part).boundingBox()));
-  assert.ok(flow.y + flow.height <= sheet.y + 1, `the faults at ${sheet.y} cover the picture down to ${flow.y + flow.height}`);
+  assert.ok(names.length >= 2 && new Set(names).size === names.length, `${names}`);
+  const [flow, drawer] = await Promise.all(["#flow", "#drawer"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(flow.y + flow.height <= drawer.y + 1, `the actions at ${drawer.y} cover the picture down to ${flow.y + flow.height}`);
   await faults.first().tap();
-  await page.locator(".sheet").waitFor({ state: "detached" });
-  await page.locator(".row.done", { hasText: names[0] }).getByRole("button", { name: "撤销" }).waitFor();
+  await page.locator("#drawer").waitFor({ state: "detached" });
+  assert.equal(await page.locator("#undo").getAttribute("title"), names[0]);
   assert.equal(await page.locator(".notice").count(), 0);
-  const said = await page.locator(".narration").innerText();
   await page.waitForFunction((said) => document.querySelector(".narration").innerText !== said, said);
   visit.assertQuiet();
   await visit.close();
 });
 
-test("a tap beside the faults closes them, and does nothing else", async () => {
+test("closing the actions does nothing else", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes?t=3ms", phone);
   const { page } = visit;
-  await page.locator("#flow svg.paper[data-written]").waitFor();
   const link = await address(page, /t=2.5ms/);
-  for (const part of [".question", ".verdict-line", "#flow"]) {
-    await page.locator("#break-it").tap();
-    await page.locator(".sheet").waitFor();
-    const { x, y, width, height } = await page.locator(part).boundingBox();
-    await page.touchscreen.tap(x + width / 2, y + height / 2);
-    await page.locator(".sheet").waitFor({ state: "detached" });
+  for (const part of ["#close-drawer", "#break-it"]) {
+    await actions(page);
+    await page.locator(part).tap();
+    await page.locator("#drawer").waitFor({ state: "detached" });
     // The click of the tap comes last.
     await page.waitForTimeout(400);
     assert.equal(await page.locator(".popover, .folded [aria-expanded=true]").count(), 0, part);
@@ -224,10 +237,10 @@ test("on its side a phone shows question, picture, sentence and what is pressed,
     for (const part of [".question", ".verdict-line", "#flow", ".caption", "#play", "#break-it", "#scrubber"]) {
       assert.ok(await isInSight(page.locator(part)), `${locale}: ${part}`);
     }
-    await page.locator("#break-it").tap();
+    await actions(page);
     for (const button of await offered(page).all()) assert.ok(await isInSight(button), await button.innerText());
-    const [flow, sheet] = await Promise.all(["#flow", ".sheet"].map((part) => page.locator(part).boundingBox()));
-    assert.ok(sheet.x + sheet.width <= flow.x, "the faults cover the picture");
+    const [flow, drawer] = await Promise.all(["#flow", "#drawer"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(drawer.x + drawer.width <= flow.x, "the faults cover the picture");
     visit.assertQuiet();
     await visit.close();
   }
@@ -244,18 +257,10 @@ test("with text of twice the size the run and its controls are in sight, and the
       await page.locator("#flow svg.paper[data-written]").waitFor();
       const where = `${locale}, ${width} × ${height}`;
       assert.ok(await isInSight(page.locator("#play")), where);
-      const [share, mark, flow, play] = await Promise.all(["#share", ".bar .mark", "#flow", "#play"].map((part) => page.locator(part).boundingBox()));
+      const [share, mark, flow] = await Promise.all(["#share", ".bar .mark", "#flow"].map((part) => page.locator(part).boundingBox()));
       assert.ok(share.y < mark.y + mark.height && share.x > mark.x + mark.width, `${where}: the bar has two rows`);
-      if (width > 390) assert.ok(play.y - flow.y > 200, `${where}: only ${play.y - flow.y} px of the picture are in sight`);
+      if (width > 390) assert.ok(height - flow.y > 200, `${where}: only ${height - flow.y} px of the picture are in sight`);
       assert.ok((await page.locator("#theme svg").boundingBox()).height > 20, `${where}: signs stay small`);
-      if (hand === phone) {
-        await page.locator("#break-it").tap();
-        const isClosed = await page.locator(".sheet").evaluate((sheet) => {
-          const { left, bottom } = sheet.getBoundingClientRect();
-          return document.elementFromPoint(left + 40, bottom + 1).closest(".transport") !== null;
-        });
-        assert.ok(isClosed, `${where}: something shows between the faults and the bar`);
-      }
       visit.assertQuiet();
       await visit.close();
     }
@@ -267,7 +272,7 @@ test("text grows with the browser's, and nothing is cut off at twice the size", 
     const visit = await laboratory(browser, site, "1/2pc-coordinator-dies?t=0ms", options);
     const { page } = visit;
     const sizes = () => page.evaluate(() =>
-      [".question", ".narration", ".choices button.row", "#flow text"].map((selector) => document.querySelector(selector).getBoundingClientRect().height));
+      [".question", ".narration", "#default-search", "#flow text"].map((selector) => document.querySelector(selector).getBoundingClientRect().height));
     const before = await sizes();
     const session = await page.context().newCDPSession(page);
     await session.send("Page.setFontSizes", { fontSizes: { standard: 32, fixed: 26 } });

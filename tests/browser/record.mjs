@@ -50,7 +50,11 @@ async function visit(browser, url, { times, ...look }) {
     await page.addInitScript(hurry, times);
     await page.goto(url);
     await started(page);
-    if (look.reducedMotion !== "reduce") await playing(page, true, RUN_MS_MAX);
+    if (look.reducedMotion !== "reduce") {
+      // Unlike a real click, this is no input that loads the other chunks.
+      await page.locator("#play").dispatchEvent("click");
+      await playing(page, true, RUN_MS_MAX);
+    }
     await playing(page, false, RUN_MS_MAX);
     // What the end itself draws.
     await page.waitForTimeout(1_000);

@@ -49,10 +49,11 @@ test("a link opens where the run was paused, and nowhere in particular if it pla
     await page.locator("dialog.sharing").waitFor({ state: "detached" });
     return ticked;
   };
-  await page.waitForFunction(() => location.hash && document.querySelector(".narration") && /Pause/.test(document.querySelector("#play").textContent));
+  assert.equal(await isTicked(), false, "it rested on its decisive event");
+  await page.locator("#play").click();
+  await playing(page, true);
   await page.waitForTimeout(500);
   assert.equal(await isTicked(), false, "it played");
-  await playing(page, false);
   await press(page, "Home");
   assert.equal(await isTicked(), false, "it stood at its start");
   await press(page, "ArrowRight", "ArrowRight");

@@ -21,7 +21,9 @@ test("a fault that never strikes is named beside the verdict", () =>
 
 test("the headline covers the whole run, and leads to the other failures", () =>
   visiting("1/redis-lock-pause?t=0ms", async (page) => {
-    await page.locator(".verdict-line .violated").waitFor();
+    await page.locator(".answer").waitFor();
+    await page.locator(".verdict-line.upcoming", { hasText: "Coming at" }).click();
+    await page.locator(".verdict-line:not(.upcoming)", { hasText: "Violation at" }).waitFor();
     await page.locator(".verdict-more").click();
     await page.locator("#verdicts:focus").waitFor();
   }));

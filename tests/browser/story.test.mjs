@@ -2,19 +2,63 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { address, apply, copiedLink, follow, laboratory, narration, offered, press, question, section } from "./lib/laboratory.mjs";
+import { actions, address, apply, copiedLink, follow, laboratory, narration, offered, press, question, section, step } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const granted = { permissions: ["clipboard-read", "clipboard-write"] };
 
-test("the first run plays by itself and rests where everybody is blocked", async () => {
-  const visit = await laboratory(browser, site, "", { reducedMotion: "no-preference" });
+test("a scenario rests on its decisive event; Play replays it from the start and ends there", async () => {
+  const visit = await laboratory(browser, site, "1/2pc-coordinator-dies", { reducedMotion: "no-preference" });
   const { page } = visit;
+  await page.locator("#play[aria-label=Play]").waitFor();
+  const [decisive, sentence] = [await step(page), await narration(page)];
+  assert.ok(decisive > 1, `it opens on event ${decisive}`);
+  await page.locator("#play").click();
   await page.locator("#play[aria-label=Pause]").waitFor();
-  const before = await narration(page);
-  await page.waitForFunction((was) => document.querySelector(".narration").innerText !== was, before);
-  await page.locator("#play:not([aria-label=Pause])").waitFor();
-  await page.locator("#flow text.wait").first().waitFor();
+  assert.ok((await step(page)) < decisive);
+  await page.locator("#play:not([aria-label=Pause])").waitFor({ timeout: 60_000 });
+  assert.deepEqual([await step(page), await narration(page)], [decisive, sentence]);
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("the step bar and the buttons go from key step to key step", async () => {
+  const visit = await laboratory(browser, site, "1/redis-lock-pause");
+  const { page } = visit;
+  await page.locator(".step-bar button").nth(1).click();
+  await page.locator(".step-bar small", { hasText: "Step 2 of" }).waitFor();
+  await page.getByRole("button", { name: "Next step" }).click();
+  await page.locator(".step-bar button:nth-child(3)[aria-current=step]").waitFor();
+  await page.getByRole("button", { name: "Previous step" }).click();
+  await page.locator(".step-bar button:nth-child(2)[aria-current=step]").waitFor();
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("settings and the legend open beside the picture, on one screen", async () => {
+  const visit = await laboratory(browser, site, "1/redis-lock-pause");
+  const { page } = visit;
+  for (const [button, content] of [["#line-settings", ".parameters"], ["#open-legend", ".legend-marks"]]) {
+    await page.locator(button).click();
+    await page.locator(`#drawer:focus ${content}`).waitFor();
+    const [flow, drawer, row] = await Promise.all(["#flow", "#drawer", ".actions"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(flow.x + flow.width <= drawer.x && flow.height >= 550 && row.y + row.height <= 900, JSON.stringify({ flow, drawer, row }));
+    await page.keyboard.press("Escape");
+    await page.locator(`${button}[aria-expanded=false]:focus`).waitFor();
+  }
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("a fault's chip removes it, and Undo brings it back", async () => {
+  const visit = await laboratory(browser, site, "1/redis-lock-pause");
+  const { page } = visit;
+  await page.locator(".fault-chip button").click();
+  await page.locator(".verdict-line.is-held").waitFor();
+  assert.equal(await page.locator(".fault-chip, .button.fix").count(), 0);
+  await page.locator("#undo").click();
+  await page.locator(".verdict-line.is-violated").waitFor();
+  await page.locator(".button.fix").first().waitFor();
   visit.assertQuiet();
   await visit.close();
 });
@@ -38,10 +82,7 @@ test("play, step, step back, jump and scrub move the pen", async () => {
   const middle = Number(await scrubber.inputValue());
   assert.ok(middle > 0 && middle < Number(await scrubber.getAttribute("max")), `scrubbed to ${middle}`);
   await page.locator("#play").click();
-  await page.waitForFunction(() => {
-    const at = document.querySelector("#scrubber");
-    return Number(at.value) >= Number(at.max) * 0.98;
-  });
+  await page.waitForFunction((middle) => Number(document.querySelector("#scrubber").value) > middle, middle);
   visit.assertQuiet();
   await visit.close();
 });
@@ -169,10 +210,12 @@ test("undo takes an edit back and redo makes it again", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes?t=1ms");
   const { page } = visit;
   await press(page, "ArrowRight");
+  await actions(page);
   const name = await offered(page).first().innerText();
   await offered(page).first().click();
   await address(page, /crash|drop|cut|power|pause/);
   // What was chosen stays in its row, with the way back beside it.
+  await actions(page);
   const done = page.locator(".row.done", { hasText: name });
   await done.getByRole("button", { name: "Undo" }).click();
   await address(page, /2pc-all-yes(\?t=[^&]*)?$/);

@@ -7,6 +7,8 @@ import { open, started } from "./browser.mjs";
 export async function laboratory(browser, site, link = "", options = {}) {
   const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", ...options });
   await started(visit.page);
+  // The front page loads the rest of the app on the first input.
+  await visit.page.dispatchEvent("body", "pointermove");
   return visit;
 }
 
@@ -47,19 +49,33 @@ export async function apply(page, name) {
   await page.locator(".popover").waitFor({ state: "detached" });
 }
 
-/** The faults that are offered at the pen. */
+/** Opens the list of all actions, unless it is open. */
+export async function actions(page) {
+  if ((await page.locator("#break-it").getAttribute("aria-expanded")) === "true") return;
+  await page.locator("#break-it").click();
+  await page.locator("#drawer:focus .choices").waitFor();
+}
+
+/** The faults that the list of all actions offers at the playhead. */
 export const offered = (page) => page.locator(".to-break button.row:not(.muted)");
 
 /** The number of the step at the pen, as readers of the screen are told it: the hand takes it along at once. */
 export const step = (page) =>
   page.locator("#scrubber").evaluate((scrubber) => Number(/step ([\d,]+)/.exec(scrubber.ariaValueText)[1].replaceAll(",", "")));
 
-/** The folded lines under the run, by the sections that they hold. */
+/** The buttons that open sections: Settings, and the folded lines under the run. */
 const lines = { faults: "settings", parameters: "settings", events: "all-events", topology: "all-events", charts: "all-events", modelled: "checked" };
 
-/** Opens a section below the run, if it is closed. */
+/** Opens a section, if it is closed. */
 export async function section(page, key) {
-  const button = page.locator(lines[key] ? `#line-${lines[key]}` : `#open-${key}`);
+  if (!lines[key]) {
+    if (!(await page.locator(`#section.asked:has(.${key})`).isVisible())) {
+      await actions(page);
+      await page.locator(`#open-${key}`).click();
+    }
+    return;
+  }
+  const button = page.locator(`#line-${lines[key]}`);
   if ((await button.getAttribute("aria-expanded")) !== "true") await button.click();
   const way = page.locator(`.ways-to-see #open-${key}`);
   if ((await way.count()) > 0 && (await way.getAttribute("aria-pressed")) !== "true") await way.click();
