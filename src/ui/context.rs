@@ -132,8 +132,6 @@ impl Laboratory {
             compared: bench.compared.clone(),
             selection: bench.selection.clone(),
             playing: bench.playing,
-            // What comes next is open while it is chosen, and while a host tells the run.
-            first_play: !bench.touched || bench.choosing.is_some() || self.state.frame.only.is_some(),
             bare: self.state.frame.only.is_some(),
             choosing: bench.choosing.is_some(),
             breadth: self.breadth,

@@ -5,6 +5,8 @@ use super::targets::{FLOW_ID, selection_anchor};
 use crate::ui::context::{Laboratory, LaboratoryProps};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
+use faultline::picture::flow::cards::{status, value_text};
+use faultline::protocols::protocol::display_name;
 use faultline::say;
 use faultline::scenario::run::Judged;
 use faultline::scenario::words::{Words, span};
@@ -72,7 +74,7 @@ fn for_targets(laboratory: &Laboratory, choices: &UseStateHandle<Choices>, targe
     let words = Words::new(bench.run.scenario.protocol, &bench.run.topology);
     let name_of = |target: &Target| match target {
         Target::Message(message) => words.message(&bench.run.trace.message(*message).name),
-        Target::Node { node, .. } => faultline::state::sentence::node(&bench.run, &bench.scene, *node),
+        Target::Node { node, .. } => display_name(&bench.run.topology, *node),
     };
     let places = match target {
         Target::Node { node, event } => places(bench, node, event),
@@ -96,7 +98,10 @@ fn for_targets(laboratory: &Laboratory, choices: &UseStateHandle<Choices>, targe
             if targets.len() > 1 {
                 { select("choice", &say(&words::BREAK_WHAT), chosen, targets.iter().map(|t| say(&name_of(t))).collect(),
                     pick(|choices, index| *choices = Choices { target: index, ..Choices::default() })) }
-            } else {
+            }
+            if let Target::Node { node, .. } = target {
+                { node_state(laboratory, node) }
+            } else if targets.len() == 1 {
                 <h2>{ say(&name_of(&target)) }</h2>
             }
             if places.len() > 1 {
@@ -112,6 +117,30 @@ fn for_targets(laboratory: &Laboratory, choices: &UseStateHandle<Choices>, targe
         </>
     };
     (head, offered)
+}
+
+/// A node's name, its status and every field of its card, at the playhead.
+fn node_state(laboratory: &Laboratory, node: NodeId) -> Html {
+    let (run, scene) = (&laboratory.state.bench.run, &laboratory.state.bench.scene);
+    let fields = scene.cards.get(node.index()).map_or(&[][..], |card| &card.fields[..]);
+    html! {
+        <>
+            <h2>
+                { laboratory.words(&display_name(&run.topology, node)) }{ " " }
+                <span class="pill">{ laboratory.words(&status(run, scene, node)) }</span>
+            </h2>
+            if !fields.is_empty() {
+                <dl class="node-state" tabindex="0">
+                    { for fields.iter().map(|field| html! {
+                        <>
+                            <dt>{ laboratory.words(&field.label) }</dt>
+                            <dd>{ laboratory.words(&value_text(&field.value, scene.at)) }</dd>
+                        </>
+                    }) }
+                </dl>
+            }
+        </>
+    }
 }
 
 /// A labelled choice.
@@ -146,13 +175,13 @@ fn for_sweep(laboratory: &Laboratory, sweep: &Sweep, anchor: Anchor) -> (Html, V
                 <div class="sides" role="group" aria-label={laboratory.words(&words::SIDES)}>
                     { for (0..bench.run.topology.nodes.len() as u8).map(NodeId).map(|node| html! {
                         <button class="button" aria-pressed={sides[0].contains(&node).to_string()} onclick={toggle(node)}>
-                            { bench.run.topology.name(node) }
+                            { laboratory.words(&display_name(&bench.run.topology, node)) }
                         </button>
                     }) }
                 </div>
             }
         }
-        Sweep::Along { node, .. } => html! { <h2>{ bench.run.topology.name(*node) }</h2> },
+        Sweep::Along { node, .. } => html! { <h2>{ laboratory.words(&display_name(&bench.run.topology, *node)) }</h2> },
     };
     (head, of_sweep(bench, sweep))
 }

@@ -100,7 +100,6 @@ fn Side(SideProps { stage, beside }: &SideProps) -> Html {
         preview: None,
         compared: None,
         selection: Selection::None,
-        first_play: false,
         choosing: false,
         read_only: true,
         ..stage.clone()

@@ -79,8 +79,8 @@ pub fn Presenting(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             act.emit(Action::Present(if goes_back { Command::Back } else { Command::Onward }));
         })
     };
-    // Nothing is pointed at here, and what is ahead is told when it comes.
-    let stage = Stage { first_play: true, read_only: true, ghost: None, ..laboratory.stage() };
+    // Nothing can be edited while presenting.
+    let stage = Stage { read_only: true, ghost: None, ..laboratory.stage() };
     // Until it is known what happens there, what was said before stands.
     if let Some(sentence) = sentence(laboratory, presented) {
         last.replace(sentence);

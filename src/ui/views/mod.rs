@@ -75,8 +75,6 @@ pub struct Stage {
     pub compared: Option<Shared<Run>>,
     pub selection: Selection,
     pub playing: bool,
-    /// The first play: the paper ahead of the pen is blank.
-    pub first_play: bool,
     /// The picture stands alone in a frame.
     pub bare: bool,
     /// The visitor chooses what comes next: what is under way has numbers.

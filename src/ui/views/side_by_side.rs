@@ -218,7 +218,6 @@ fn Sides(props: &SidesProps) -> Html {
         compared: None,
         // The first difference is outlined in both.
         selection: marked.map_or(Selection::None, Selection::Event),
-        first_play: false,
         choosing: false,
         read_only: true,
         pen: (*pen).clone(),
