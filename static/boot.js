@@ -54,6 +54,60 @@
   });
   arrive();
 
+  /** Calls `use` with the first element that matches, as soon as there is one. */
+  function whenPresent(selector, use) {
+    const element = document.querySelector(selector);
+    if (element) return use(element);
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      whenPresent(selector, use);
+    });
+    observer.observe(root, { childList: true, subtree: true, attributes: true });
+  }
+
+  // The fragment holds the app's state, so links to the front page's sections name their target in `data-jump`.
+  addEventListener("click", (event) => {
+    const id = event.target.closest?.("[data-jump]")?.dataset.jump;
+    if (!id || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (front.test(location.hash)) event.preventDefault();
+    // Sections that list scenarios need chunks, which the app loads on input. It has not seen this click.
+    if (event.target.closest(".first-frame") && !document.getElementById(id)) {
+      whenPresent("#topics", (topics) => topics.focus({ preventScroll: true }));
+    }
+    whenPresent(`#${id}`, (section) => {
+      section.scrollIntoView();
+      section.focus({ preventScroll: true });
+    });
+  });
+
+  // The first frame is there before the app. Input to one of its controls is repeated on the app's, whose ID is in `data-for`.
+  const pending = new Set();
+  function repeat(type, source, { clientX, clientY }) {
+    const id = source.dataset.for;
+    const isField = source.matches("input");
+    if (pending.has(id) || (type === "focusin") !== isField) return;
+    pending.add(id);
+    if (id !== "flow") {
+      return whenPresent(`#${id}`, (control) => {
+        control.focus({ preventScroll: true });
+        if (!isField) return control.click();
+        control.value = source.value;
+        control.dispatchEvent(new InputEvent("input", { bubbles: true }));
+      });
+    }
+    whenPresent("#flow [data-written]", () => {
+      const target = document.elementFromPoint(clientX, clientY)?.closest("#flow *");
+      const pointer = { bubbles: true, clientX, clientY, isPrimary: true, pointerId: 1, pointerType: "mouse" };
+      for (const name of ["pointerdown", "pointerup", "click"]) target?.dispatchEvent(new PointerEvent(name, pointer));
+    });
+  }
+  for (const type of ["click", "focusin"]) {
+    addEventListener(type, (event) => {
+      const source = event.target.closest?.(".first-frame [data-for]");
+      if (source) repeat(type, source, event);
+    });
+  }
+
   // Names that only the build knows. The page in one file (xtask/publish) has no files to load, and brings itself.
   const glue = document.querySelector("link[rel=modulepreload]")?.href;
   const wasm = document.querySelector("meta[name=faultline-module]")?.content;
@@ -121,7 +175,9 @@
   async function preface(address) {
     if (!isElsewhere) return seen;
     const id = /^#1[/]([\w-]+)/.exec(address)?.[1];
-    if (isKept || !plain.test(address.slice(1)) || !parts.some(({ name }) => id?.startsWith(`${name}-`))) return undefined;
+    // The front page's protocol is in the main module, and has no part.
+    const protocols = parts.length ? ["redis-lock", ...parts.map(({ name }) => name)] : [];
+    if (isKept || !plain.test(address.slice(1)) || !protocols.some((name) => id?.startsWith(`${name}-`))) return undefined;
     const own = /lang=(en|zh)/.exec(address)?.[1] ?? root.lang;
     const response = await fetch(new URL(`s/${id}/${/^zh/.test(own) ? "zh/" : ""}`, keeper));
     const page = new DOMParser().parseFromString(response.ok ? await response.text() : "", "text/html");

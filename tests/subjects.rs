@@ -1,8 +1,9 @@
 //! The subjects of the front page lead to everything that there is, and their questions to their answers.
 
-use faultline::protocols::subjects::{SUBJECTS, numbered, subject_of};
+use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
 use faultline::protocols::{CATALOGUE, COMPARISONS};
 use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::front::VARIANTS;
 use faultline::scenario::run::Run;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
@@ -57,9 +58,27 @@ fn whatever_is_opened_belongs_to_a_subject() {
 }
 
 #[test]
-fn the_front_page_plays_the_answer_to_the_first_question() {
-    let opening = KNOWN.opening().expect("the catalogue is not empty");
-    assert_eq!(SUBJECTS[0].subjects[0].answer(), opening.entry.id);
+fn the_front_page_shows_a_failure_and_its_fix() {
+    assert_eq!(KNOWN.opening().map(|listed| listed.entry.id), Some(VARIANTS[0].id));
+    let verdicts = VARIANTS.map(|variant| {
+        let run = Run::of(KNOWN.entry(variant.id).expect("a scenario of the catalogue").scenario());
+        run.asked().map(|judged| (judged.property.id, judged.verdict.word()))
+    });
+    assert_eq!(verdicts, [Some(("no-stale-write", "violated")), Some(("no-stale-write", "holds"))]);
+}
+
+#[test]
+fn the_front_page_counts_the_catalogue() {
+    assert_eq!(SCENARIO_COUNT, KNOWN.entries().count());
+}
+
+#[test]
+fn every_subject_names_a_stock_picture() {
+    let pictures = include_str!("../static/topics.css");
+    for (_, subject) in numbered() {
+        let selector = format!("[data-picture=\"{}\"]", subject.picture);
+        assert!(pictures.contains(&selector), "{}: static/topics.css has no {selector}", subject.name);
+    }
 }
 
 /// What each question speaks of, as the scenario that answers it has it: a fault, a parameter or its id, and a verdict.

@@ -39,14 +39,6 @@ pub fn icon(path: &'static str) -> Html {
     }
 }
 
-/// The wordmark's sign: paper that breaks.
-pub fn wordmark() -> Html {
-    html! {
-        <svg width="2rem" height="1rem" viewBox="0 0 32 16" fill="none" stroke="currentColor" stroke-width="1.5"
-            aria-hidden="true"><path d="M0 5h15M17 11h15M16 0v16" /><path d="M5 5v0M9 5v0" /></svg>
-    }
-}
-
 /// The sign of how a property stands: its shape says it without colour.
 pub fn glyph(standing: Standing) -> Html {
     let (class, path) = match standing {

@@ -217,7 +217,7 @@ test("whoever comes back sees what was read, and goes on at the step where they 
   await page.locator("#guess [data-next]").tap();
   const left = await here(page, "guess");
   await page.goto(site.url);
-  const on = page.locator("#go-on", { hasText: "Go on: 3PC" });
+  const on = page.locator("#go-on", { hasText: "Continue: 3PC" });
   await on.waitFor();
   assert.deepEqual(await page.locator("li.read .name").allInnerTexts(), ["2PC"]);
   await on.tap();

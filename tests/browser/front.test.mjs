@@ -1,9 +1,10 @@
-// The front page as a stranger meets it: what this is, one live run, and the way to what one came for, by a finger alone.
+// The front page as a stranger meets it: what this is, one finished run, and the way to what one came for, by a finger alone.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
 import { open, started } from "./lib/browser.mjs";
-import { address, laboratory, question } from "./lib/laboratory.mjs";
+import { address, laboratory, narration, question } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true, locale: "zh-CN", deviceScaleFactor: 1 };
@@ -42,36 +43,100 @@ for (const [sought, name, shown] of [
   });
 }
 
-test("the first screen says what this is, plays one run, and has one way on", async () => {
-  for (const options of [phone, { ...phone, locale: "en" }, desk, { ...desk, locale: "zh-CN" }]) {
+test("the first screen says what this is, shows a finished run, and has one call to action", async () => {
+  const tall = { ...phone, viewport: { width: 390, height: 844 } };
+  for (const options of [tall, { ...tall, locale: "en" }, desk, { ...desk, locale: "zh-CN" }]) {
     const visit = await open(browser, site.url, { reducedMotion: "no-preference", ...options });
     const { page } = visit;
     await started(page);
     await page.locator("#flow svg.paper[data-written]").waitFor();
-    for (const part of ["h1", ".live h2", ".narration", "#flow", "#play", "#go-on"]) assert.ok(await isInSight(page.locator(part)), part);
-    assert.match(await page.locator("h1").innerText(), /Distributed protocols that really run|真实运行的分布式协议/);
-    assert.match(await page.locator("#go-on").innerText(), /^(Start with 2PC|从 2PC 开始)$/);
-    const said = await page.locator(".narration").innerText();
-    await page.waitForFunction((said) => document.querySelector(".narration").innerText !== said, said);
+    for (const part of ["h1", ".live h2", ".narration", "#flow", "#play", "#try"]) assert.ok(await isInSight(page.locator(part)), part);
+    assert.match(await page.locator("h1").innerText(), /^(See how distributed systems break|看懂分布式系统)/);
+    assert.match(await page.locator("#play").innerText(), /^(Replay|重放)$/);
+    assert.match(await page.locator("#go-on").innerText(), /Start with 2PC|从 2PC 开始/);
     const filled = await page.locator("button, a").evaluateAll((all) => all.filter((element) => element.matches(".first") && element.checkVisibility()).length);
     assert.equal(filled, 1);
+    await page.locator("#try").click();
+    await page.locator("#scrubber").waitFor();
+    await address(page, /^#1\/redis-lock-pause($|[?])/);
     visit.assertQuiet();
     await visit.close();
   }
 });
 
-test("on a desk every subject stands in the first screen, with what it asks", async () => {
+test("the switch shows the same pause with fencing, at rest and on the front page", async () => {
+  const visit = await laboratory(browser, site, "", { reducedMotion: "no-preference" });
+  const { page } = visit;
+  const plain = await narration(page);
+  await page.getByRole("button", { name: "With fencing" }).click();
+  await page.locator(".live h2", { hasText: "fencing token" }).waitFor();
+  await page.locator(".narration", { hasNotText: plain }).waitFor();
+  assert.equal(await page.locator("#play").innerText(), "Replay");
+  await page.getByRole("button", { name: "Plain lock", pressed: false }).click();
+  await page.locator(".narration", { hasText: plain }).waitFor();
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("every topic has a picture and a question, and the tiles count what is listed", async () => {
   for (const locale of ["en", "zh-CN"]) {
     const visit = await laboratory(browser, site, "", { ...desk, locale });
-    const lines = await visit.page.locator(".subject").all();
-    assert.ok(lines.length > 12);
-    for (const line of lines) {
-      assert.ok(await isInSight(line), await line.innerText());
-      assert.match(await line.locator(".asks").innerText(), /[?？]$/);
-    }
+    const { page } = visit;
+    const cards = await page.locator(".subject").evaluateAll((all) =>
+      all.map((card) => [card.querySelector(".asks").textContent, getComputedStyle(card.querySelector(".drawing"), "::before").maskImage]));
+    assert.ok(cards.length > 12);
+    for (const [asks, picture] of cards) assert.ok(/[?？]$/.test(asks) && picture.startsWith("url("), asks);
+    const count = async (selector) => Number(/\d+/.exec(await page.locator(selector).innerText())[0]);
+    assert.equal(await count(".tiles .learn"), cards.length);
+    assert.equal(await count(".tiles .browse"), await count(".all h2"));
     await visit.close();
   }
 });
+
+test("links lead to a family and to the scenarios, from the front page and from another", async () => {
+  const visit = await laboratory(browser, site, "");
+  const { page } = visit;
+  await page.locator(".jump a").last().click();
+  assert.ok(await isInSight(page.locator(".family").last()));
+  await page.locator(".sections a", { hasText: "Check a history" }).click();
+  await page.locator("#own-history").waitFor();
+  await page.locator(".sections a", { hasText: "Scenarios" }).click();
+  await page.locator("#scenarios:focus").waitFor();
+  assert.ok(await isInSight(page.locator(".all h2")));
+  visit.assertQuiet();
+  await visit.close();
+});
+
+test("a history chosen on the front page is checked", async () => {
+  const visit = await laboratory(browser, site, "");
+  await visit.page.locator(".drop-zone input").setInputFiles(fileURLToPath(new URL("../histories/lost-write.edn", import.meta.url)));
+  await visit.page.locator(".judged-history").waitFor();
+  visit.assertQuiet();
+  await visit.close();
+});
+
+for (const [name, act, result] of [
+  ["a press on the switch", (page) => page.getByRole("button", { name: "With fencing" }).click(), "#redis-lock-pause-fenced[aria-pressed=true]"],
+  ["a press on Replay", (page) => page.getByRole("button", { name: "Replay" }).click(), "#play:has-text('Pause')"],
+  ["a press on a node", (page) => page.locator(".flow:visible").click({ position: { x: 100, y: 80 } }), ".popover"],
+  ["unfolding a topic", (page) => page.getByRole("button", { name: "Runs: Saga" }).click(), ".family ul a[href*=saga]"],
+  ["a search", (page) => page.getByRole("searchbox").fill("heuristic"), "a.entry"],
+]) {
+  test(`${name} before the app has loaded takes effect afterwards`, async () => {
+    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
+    const { page } = visit;
+    let release;
+    const released = new Promise((resolve) => { release = resolve; });
+    await page.route("**/*.wasm", (route) => released.then(() => route.continue()));
+    await page.goto(site.url, { waitUntil: "domcontentloaded" });
+    await act(page);
+    assert.equal(await page.locator("#flow").count(), 0);
+    release();
+    await page.locator(result).first().waitFor();
+    visit.assertQuiet();
+    await visit.close();
+  });
+}
 
 test("nothing scrolls sideways from 360 to 1920 px, with whatever unfolded", async () => {
   const visit = await laboratory(browser, site, "");
@@ -154,7 +219,7 @@ test("a browser that keeps nothing has the same page, and whoever follows a link
   await page.locator("#go-on", { hasText: "从 2PC 开始" }).waitFor();
   await runsOf(page, "Saga").tap();
   await below(page).first().tap();
-  await question(page).filter({ hasNotText: "真实运行" }).waitFor();
+  await question(page).filter({ hasNotText: "看懂分布式系统" }).waitFor();
   visit.assertQuiet();
   await visit.close();
 });

@@ -60,7 +60,7 @@ test("on a phone the search leads there, and another first value is offered and 
   await page.locator("#search").tap();
   await page.keyboard.type("jepsen");
   await page.locator(".contents a[href*=history]", { hasText: "历史记录" }).tap();
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText("选择文件").tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.locator("#own-history").getByText("选择文件").tap()]);
   await chooser.setFiles({ name: "jepsen.log", mimeType: "text/plain", buffer: await sample("zero-at-first.log") });
   await says(page, "如果初始值是 0");
   await button(page, "按此重新检查").tap();

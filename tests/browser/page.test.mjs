@@ -6,9 +6,10 @@ import { launch, open, playing, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { serve } from "./lib/server.mjs";
 
-/** Bytes of everything that is requested before the first input, at most. */
-const brotliMax = 340_000;
-const gzipMax = 420_000;
+/** The most bytes for the static front page, which is complete without the app. */
+const staticMax = { brotli: 40_000, gzip: 50_000 };
+/** The most bytes for that and the app's main module, which loads after the first paint and handles input. */
+const interactiveMax = { brotli: 400_000, gzip: 500_000 };
 
 /** The parts that the page loads later. */
 const laterParts = () => [...chunkFiles().values()];
@@ -58,24 +59,36 @@ test("the page's own policy forbids inline scripts where the host sends none", a
 test("what the front page loads before any input grows no heavier, and arrives compressed", async (context) => {
   const site = await serve({ compress: true });
   try {
-    const visit = await open(browser, site.url, { reducedMotion: "no-preference" });
+    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
+    const { page } = visit;
     const parts = laterParts();
     assert.ok(parts.length > 0, "the page is not divided");
-    parts.push(...(await visit.page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
-    await started(visit.page);
+    const assertWeight = async (name, max) => {
+      const weight = await site.weigh();
+      context.diagnostic(`${name}: ${weight.raw} bytes raw, ${weight.brotli} Brotli, ${weight.gzip} gzip`);
+      for (const encoding of ["brotli", "gzip"]) {
+        assert.ok(weight[encoding] <= max[encoding], `${name}: ${weight[encoding]} bytes of ${encoding}, ${max[encoding]} at most`);
+      }
+    };
+    let release;
+    const released = new Promise((resolve) => { release = resolve; });
+    await page.route("**/*_bg.wasm", (route) => released.then(() => route.continue()));
+    await page.goto(site.url);
+    await page.locator(".sight:visible svg.paper").waitFor();
+    await assertWeight("static page", staticMax);
+    parts.push(...(await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
+    release();
+    await page.locator("#flow svg.paper[data-written]").waitFor();
     // Time enough for any chunk that would come by itself.
-    await visit.page.waitForTimeout(2_000);
+    await page.waitForTimeout(2_000);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
     assert.deepEqual(parts.filter(isAskedFor), []);
-    await visit.page.mouse.move(40, 40);
-    await visit.page.waitForFunction((files) => {
+    await assertWeight("with the main module", interactiveMax);
+    await page.mouse.move(40, 40);
+    await page.waitForFunction((files) => {
       const loaded = performance.getEntriesByType("resource");
       return files.every((file) => loaded.some(({ name }) => name.endsWith(file)));
     }, parts);
-    const weight = await site.weigh({ without: parts });
-    context.diagnostic(`bytes: ${weight.raw} raw, ${weight.brotli} Brotli, ${weight.gzip} gzip`);
-    assert.ok(weight.brotli <= brotliMax, `${weight.brotli} bytes of Brotli, ${brotliMax} at most`);
-    assert.ok(weight.gzip <= gzipMax, `${weight.gzip} bytes of gzip, ${gzipMax} at most`);
     assert.ok(site.requests.every((request) => request.encoding === "br"));
     visit.assertQuiet();
     await visit.close();
@@ -123,9 +136,9 @@ test("a link that is followed from the front page gets the parts of its protocol
 test("whoever is quicker than the rest of the page does not notice", async () => {
   const site = await serve();
   try {
-    const visit = await open(browser, site.url, { reducedMotion: "no-preference" });
-    const parts = laterParts();
-    for (const part of parts) await visit.page.route(`**/${part}`, (route) => route.abort(), { times: 1 });
+    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
+    for (const part of laterParts()) await visit.page.route(`**/${part}`, (route) => route.abort(), { times: 1 });
+    await visit.page.goto(site.url);
     await started(visit.page);
     await visit.page.keyboard.press("?");
     await visit.page.locator("dialog[open]").waitFor();
@@ -158,8 +171,9 @@ test("a host that does not know WebAssembly's media type serves all of the page"
 test("a part that cannot be had is said to be missing", async () => {
   const site = await serve();
   try {
-    const visit = await open(browser, site.url, { reducedMotion: "no-preference" });
+    const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
     for (const part of laterParts()) await visit.page.route(`**/${part}`, (route) => route.abort());
+    await visit.page.goto(site.url);
     await started(visit.page);
     await visit.page.keyboard.press("?");
     const alert = visit.page.locator("#failure");

@@ -63,6 +63,19 @@ test("a fault's chip removes it, and Undo brings it back", async () => {
   await visit.close();
 });
 
+test("the front page's run replays and comes to rest where it was", async () => {
+  const visit = await laboratory(browser, site, "", { reducedMotion: "no-preference" });
+  const { page } = visit;
+  const resting = await narration(page);
+  await page.locator("#play", { hasText: "Replay" }).click();
+  await page.locator("#play", { hasText: "Pause" }).waitFor();
+  await page.locator(".narration", { hasNotText: resting }).waitFor();
+  await page.locator("#play", { hasText: "Replay" }).waitFor({ timeout: 120_000 });
+  await page.locator(".narration", { hasText: resting }).waitFor();
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("play, step, step back, jump and scrub move the pen", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes?t=0ms");
   const { page } = visit;

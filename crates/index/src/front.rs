@@ -1,20 +1,78 @@
-//! What the front page says, for the page itself and for what is seen before it.
+//! The front page's texts, shared by the app and the static HTML that precedes it.
 
-use crate::subjects::Subject;
+use crate::subjects::{SCENARIO_COUNT, Subject, numbered};
+use faultline_scenario::catalogue::FRONT_SCENARIOS;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// What this is, and what one does with it.
-pub const HEADLINE: [Text; 2] = [
-    Text::new("Distributed protocols that really run: ", "真实运行的分布式协议："),
-    Text::new("watch them, break them, ask if they can still go wrong", "看它、弄坏它、问它还会不会出错"),
+/// In Chinese, the headline only breaks between its two parts.
+pub const HEADLINE: [Text; 2] =
+    [Text::new("See how distributed ", "看懂分布式系统"), Text::new("systems break.", "怎么出错")];
+pub const PITCH: Text = Text::new(
+    "Real protocols run in your browser. Crash a node, drop a message, and watch the data.",
+    "面试常问的分布式问题，在浏览器里真实跑一遍：让节点宕机、消息丢失，看数据会怎样。",
+);
+pub const CALL_TO_ACTION: Text = Text::new("Break this lock yourself", "亲手试试这把锁");
+pub const FINE_PRINT: Text =
+    Text::new("Open source. No sign-up. Every run is a link.", "开源，无需注册，每次运行都是一个链接。");
+pub const CLICK_HINT: Text = Text::new("Click a node to crash it", "点击节点，让它宕机");
+pub const REPLAY: Text = Text::new("Replay", "重放");
+
+/// A run that the front page can show.
+pub struct Variant {
+    /// The ID of its scenario.
+    pub id: &'static str,
+    /// Its name on the switch.
+    pub name: Text,
+    pub title: Text,
+}
+
+/// The page opens on the first.
+pub const VARIANTS: [Variant; 2] = [
+    Variant {
+        id: FRONT_SCENARIOS[0],
+        name: Text::new("Plain lock", "普通锁"),
+        title: Text::new("One GC pause breaks a Redis lock", "一次 GC 停顿，Redis 锁就失效了"),
+    },
+    Variant {
+        id: FRONT_SCENARIOS[1],
+        name: Text::new("With fencing", "加 fencing"),
+        title: Text::new("A fencing token protects the data", "fencing token 保住了数据"),
+    },
 ];
+
+pub const TOPICS: Text = Text::new("Topics", "专题");
+pub const SCENARIOS: Text = Text::new("Scenarios", "场景");
+pub const LEARN: Text = Text::new("Learn a topic", "学一个专题");
+pub const BROWSE: Text = Text::new("Browse scenarios", "浏览场景");
+pub const CHECK_HISTORY: Text = Text::new("Check a history", "检查操作历史");
+pub const HISTORY_QUESTION: Text = Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否线性一致？");
+pub const HISTORY_INVITATION: Text = Text::new(
+    "Drop a Jepsen, Knossos or Maelstrom history here. It is checked in your browser and never uploaded.",
+    "把 Jepsen、Knossos 或 Maelstrom 的历史文件拖到这里。检查在浏览器里完成，不会上传。",
+);
+pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 
 /// Words that one may search for, as examples.
 pub const SOUGHT: Text = Text::new("failover, split brain, virtual nodes", "主从切换、空回滚、虚拟节点");
 
-/// Where somebody begins who is here for the first time.
+/// Where a first-time visitor begins.
 pub fn start(subject: &Subject) -> Text {
+    let (count, name) = (numbered().count(), &subject.name);
+    say!("{count} topics. Start with {name}.", "{count} 个专题，从 {} 开始。", name.zh)
+}
+
+pub fn scenario_count() -> Text {
+    say!("{SCENARIO_COUNT} runs to replay, break and fix.", "{SCENARIO_COUNT} 个场景，可重放、可修复。")
+}
+
+pub fn topic_count(count: usize) -> Text {
+    let noun = if count == 1 { "topic" } else { "topics" };
+    say!("{count} {noun}", "{count} 个专题")
+}
+
+/// The name of the button that unfolds a subject's scenarios.
+pub fn runs_of(subject: &Subject) -> Text {
     let name = &subject.name;
-    say!("Start with {name}", "从 {} 开始", name.zh)
+    say!("Runs: {name}", "运行：{}", name.zh)
 }

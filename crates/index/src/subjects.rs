@@ -6,7 +6,7 @@ use faultline_text::Text;
 /// Every subject, as the front page lists them.
 pub static SUBJECTS: &[Group] = GROUPS;
 
-// `GROUPS`, and `CHAPTERS`: the IDs of the subjects that have a chapter.
+// `GROUPS`; `CHAPTERS`, the IDs of the subjects that have a chapter; and `SCENARIO_COUNT`, which saves loading every protocol.
 include!(concat!(env!("OUT_DIR"), "/subjects.rs"));
 
 /// Subjects that belong together.
@@ -20,6 +20,8 @@ pub struct Subject {
     /// Short: it stands on a button.
     pub name: Text,
     pub question: Text,
+    /// The name of its stock picture in `static/topics.css`.
+    pub picture: &'static str,
     /// Ids of scenarios: first the one that answers the question, then others that tell much. None where a comparison
     /// or the shop answers it.
     pub scenarios: &'static [&'static str],

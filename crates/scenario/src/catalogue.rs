@@ -9,6 +9,10 @@ use faultline_protocol::{Entry, Expected, Family, Protocol};
 use faultline_sim::sorted::sort_by_key;
 use std::iter;
 
+/// The IDs of the front page's scenarios: a failure and its fix. `xtask/wasm/modules.txt` and `static/boot.js` name their
+/// protocol.
+pub const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
+
 /// A list of protocols: [`faultline_catalogue::CATALOGUE`], or a test's own.
 #[derive(Clone, Copy)]
 pub struct Catalogue(pub &'static [&'static dyn Protocol]);
@@ -43,10 +47,9 @@ impl Catalogue {
         of(true).chain(of(false)).find(|listed| listed.entry.id == id)
     }
 
-    /// The scenario that runs on the front page: the first that offers verbs of its own.
+    /// The scenario that the front page opens on; in a catalogue without it, the first.
     pub fn opening(self) -> Option<Listed> {
-        let with_verbs = self.entries().find(|listed| listed.entry.suggestions.len() >= 3);
-        with_verbs.or_else(|| self.entries().next())
+        self.entry(FRONT_SCENARIOS[0]).or_else(|| self.entries().next())
     }
 
     /// The chapters in their order, each with its scenarios; chapters without any are left out.

@@ -9,17 +9,18 @@ use faultline_scenario::words::instant;
 use faultline_text::Language;
 use maud::{Markup, html};
 
-/// The viewports that a first frame is drawn for: the class in crates/picture/styles/picture.css, the direction of time, and
-/// the flow's size in pixels. The windows are 360, 390 and 412 pixels wide, 820 × 1180, and 768, 900 and 1080 high.
-pub(crate) type Sights = [(&'static str, Orientation, (f64, f64)); 7];
+/// The flow's size in pixels, in a window of 390 × 844 and in one of 1440 × 900. Other windows scale the nearer picture.
+pub(crate) struct Sizes {
+    pub phone: (f64, f64),
+    pub desktop: (f64, f64),
+}
 
-/// The message flow, once for each viewport.
-pub(crate) fn flow(run: &Run, language: Language, sights: &Sights) -> Markup {
+/// The resting frame, once for phones and once for wider windows.
+pub(crate) fn flow(run: &Run, language: Language, sizes: &Sizes) -> Markup {
     html! {
-        div.flow {
-            @for &(class, orientation, size) in sights {
-                div.sight.(class) { (svg::inline(&opening(run, language, orientation, size))) }
-            }
+        div.flow data-for="flow" {
+            div.sight.phone { (svg::inline(&opening(run, language, Orientation::Down, sizes.phone))) }
+            div.sight.desktop { (svg::inline(&opening(run, language, Orientation::Right, sizes.desktop))) }
         }
     }
 }
@@ -30,7 +31,7 @@ pub(crate) fn caption(run: &Run, language: Language) -> Markup {
         div.caption {
             div {
                 @if run.scenario.schedule.is_none() {
-                    @let scene = run.scene(0);
+                    @let scene = run.scene(run.story().decisive);
                     @let sentence = scene.narration.in_language(language);
                     time { (instant(scene.at)) }
                     p.narration.long[is_long(sentence)] { (sentence) }

@@ -1,78 +1,150 @@
-//! The front page as HTML, laid out like the app: what a visitor sees until the app has loaded, or without scripts.
+//! The front page as static HTML, laid out like `src/ui/page/front.rs`. It is complete without the app: its links work, and
+//! `static/boot.js` repeats input to a control with `data-for` on the app's control with that ID.
 
 use crate::edition::{EDITIONS, Edition};
 use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
-use crate::first_frame::{Sights, caption, flow};
-use faultline_index::front::{HEADLINE, SOUGHT, start};
+use crate::first_frame::{Sizes, caption, flow};
+use faultline_index::front::{self as texts, VARIANTS};
 use faultline_index::subjects::{SUBJECTS, Subject, numbered};
-use faultline_picture::Orientation;
-use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
+use faultline_state::address::HISTORY;
+use faultline_state::words;
+use faultline_text::Text;
 use maud::{Markup, html};
 
-/// The front page's viewports. static/front.css gives their heights.
-const SIGHTS: Sights = [
-    ("phone-360", Orientation::Down, (328.0, 250.0)),
-    ("phone-390", Orientation::Down, (358.0, 250.0)),
-    ("phone-412", Orientation::Down, (380.0, 250.0)),
-    ("tablet", Orientation::Right, (756.0, 414.0)),
-    ("wide-768", Orientation::Right, (614.0, 382.0)),
-    ("wide-900", Orientation::Right, (600.0, 514.0)),
-    ("wide-1080", Orientation::Right, (600.0, 558.0)),
-];
+/// These follow from static/front.css.
+const SIZES: Sizes = Sizes { phone: (356.0, 420.0), desktop: (962.0, 440.0) };
 
 /// The page in both languages. static/boot.js decides which one is visible.
-pub(crate) fn frames(listed: Listed, run: &Run) -> Markup {
+pub(crate) fn frames(run: &Run) -> Markup {
     html! {
         @for edition in EDITIONS {
             div.app.first-frame lang=(edition.tag) {
-                header.bar { a.mark href="./" { "Faultline" } }
+                (bar(edition))
                 main.page.front {
-                    h1.question { @for part in HEADLINE.iter() { span { (edition.words(part)) } } }
-                    (live(listed, run, edition))
+                    div.hero { (pitch(edition)) (live(run, edition)) }
+                    (tiles(edition))
                     (contents(edition))
+                    section.drop-zone {
+                        h2 { (edition.words(&texts::CHECK_HISTORY)) }
+                        p { (edition.words(&texts::HISTORY_INVITATION)) }
+                        a.button href={ "#" (HISTORY) } { (edition.words(&texts::CHOOSE_FILE)) }
+                    }
                 }
             }
         }
     }
 }
 
-fn live(listed: Listed, run: &Run, edition: Edition) -> Markup {
+/// An ID that is unique among both languages and the app.
+fn anchor(name: &str, edition: Edition) -> String {
+    format!("{name}-{}", edition.code())
+}
+
+fn bar(edition: Edition) -> Markup {
+    let topics = anchor("topics", edition);
+    html! {
+        header.bar {
+            a.mark href="./" { "Faultline" }
+            nav.sections {
+                a href={ "#" (topics) } data-jump=(topics) { (edition.words(&texts::TOPICS)) }
+                a href={ "#" (topics) } data-jump="scenarios" { (edition.words(&texts::SCENARIOS)) }
+                a href={ "#" (HISTORY) } { (edition.words(&texts::CHECK_HISTORY)) }
+            }
+        }
+    }
+}
+
+fn pitch(edition: Edition) -> Markup {
+    html! {
+        div.pitch {
+            h1.question { @for part in &texts::HEADLINE { span { (edition.words(part)) } } }
+            p { (edition.words(&texts::PITCH)) }
+            a.button.first href={ (SCENARIOS) "/" (VARIANTS[0].id) "/" (edition.under) } { (edition.words(&texts::CALL_TO_ACTION)) }
+            small { (edition.words(&texts::FINE_PRINT)) }
+        }
+    }
+}
+
+fn live(run: &Run, edition: Edition) -> Markup {
     html! {
         section.live {
-            h2 { (edition.words(&listed.entry.question)) }
-            (caption(run, edition.language))
-            (flow(run, edition.language, &SIGHTS))
-            div.go {
-                span.quiet {}
-                @if let Some((_, subject)) = numbered().next() {
-                    a.button.first href=(href(subject, edition)) { (edition.words(&start(subject))) }
+            header {
+                h2 { (edition.words(&VARIANTS[0].title)) }
+                small { (edition.words(&texts::CLICK_HINT)) }
+                div.variants {
+                    @for (place, variant) in VARIANTS.iter().enumerate() {
+                        button data-for=(variant.id) aria-pressed=(place == 0) { (edition.words(&variant.name)) }
+                    }
                 }
             }
+            (flow(run, edition.language, &SIZES))
+            div.go {
+                button.button data-for="play" { (edition.words(&texts::REPLAY)) }
+                (caption(run, edition.language))
+            }
+        }
+    }
+}
+
+fn tiles(edition: Edition) -> Markup {
+    let label = |title: &Text, detail: &Text| html! { b { (edition.words(title)) } small { (edition.words(detail)) } };
+    html! {
+        div.tiles {
+            @if let Some((_, subject)) = numbered().next() {
+                a.learn href=(href(subject, edition)) { (label(&texts::LEARN, &texts::start(subject))) }
+            }
+            a.browse href={ "#" (anchor("topics", edition)) } data-jump="scenarios" {
+                (label(&texts::BROWSE, &texts::scenario_count()))
+            }
+            a.check href={ "#" (HISTORY) } { (label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION)) }
         }
     }
 }
 
 fn contents(edition: Edition) -> Markup {
+    let family = |place: usize| anchor(&format!("family-{place}"), edition);
     let mut subjects = numbered();
     html! {
-        nav.contents {
-            div.find { svg width="16" height="16" {} (edition.words(&SOUGHT)) }
+        nav.contents id=(anchor("topics", edition)) aria-label=(edition.words(&texts::TOPICS)) {
+            header {
+                h2 { (edition.words(&texts::TOPICS)) }
+                div.jump {
+                    @for (place, group) in SUBJECTS.iter().enumerate() {
+                        a href={ "#" (family(place)) } data-jump=(family(place)) { (edition.words(&group.title)) }
+                    }
+                }
+                label.find {
+                    input type="search" data-for="search" autocomplete="off" placeholder=(edition.words(&texts::SOUGHT))
+                        aria-label=(edition.words(&words::SEARCH_SCENARIOS));
+                }
+            }
             div {
-                @for group in SUBJECTS.iter() {
-                    h2 { (edition.words(&group.title)) }
-                    ol {
-                        @for (number, subject) in subjects.by_ref().take(group.subjects.len()) {
-                            li {
-                                a.subject href=(href(subject, edition)) {
-                                    span.number { (number) }
-                                    span.name { (edition.words(&subject.name)) }
-                                    span.asks { (edition.words(&subject.question)) }
-                                }
+                @for (place, group) in SUBJECTS.iter().enumerate() {
+                    section.family id=(family(place)) {
+                        h3 { (edition.words(&group.title)) small { (edition.words(&texts::topic_count(group.subjects.len()))) } }
+                        ol {
+                            @for (number, subject) in subjects.by_ref().take(group.subjects.len()) {
+                                (card(number, subject, edition))
                             }
                         }
                     }
                 }
+            }
+        }
+    }
+}
+
+fn card(number: usize, subject: &Subject, edition: Edition) -> Markup {
+    html! {
+        li {
+            a.subject href=(href(subject, edition)) {
+                span.drawing data-picture=(subject.picture) {}
+                span.name { (edition.words(&subject.name)) }
+                span.asks { (edition.words(&subject.question)) }
+            }
+            @if !subject.is_the_shop() {
+                button.unfold data-for={ "unfold-" (number) } aria-label=(edition.words(&texts::runs_of(subject))) {}
             }
         }
     }

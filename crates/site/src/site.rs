@@ -30,7 +30,7 @@ pub fn write_with(
         let run = Run::of(listed.scenario());
         prepare(listed, &run).map_err(Failure::Input)?;
         if catalogue.opening().is_some_and(|opening| opening.entry.id == listed.entry.id) {
-            site.front(listed, &run)?;
+            site.front(&run)?;
         }
         site.scenario(listed, &run).map(|files| (files, run))
     };
@@ -66,7 +66,7 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
     let files = match page.split_once('/') {
         None if page == "index" => {
             let site = open()?;
-            catalogue.opening().map_or(Ok(0), |listed| site.front(listed, &Run::of(listed.scenario())))?
+            catalogue.opening().map_or(Ok(0), |listed| site.front(&Run::of(listed.scenario())))?
         }
         Some((SCENARIOS, id)) => {
             let listed = catalogue.entry(id).ok_or_else(|| unknown("no scenario has this ID"))?;
@@ -106,8 +106,8 @@ impl<'a> Site<'a> {
         Ok(Site { catalogue, folder, base, shell })
     }
 
-    fn front(&self, listed: Listed, run: &Run) -> Result<usize, Failure> {
-        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(listed, run))?)])
+    fn front(&self, run: &Run) -> Result<usize, Failure> {
+        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(run))?)])
     }
 
     fn scenario(&self, listed: Listed, run: &Run) -> Result<usize, Failure> {

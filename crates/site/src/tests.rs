@@ -33,7 +33,7 @@ impl Built {
         let folder = env::temp_dir().join(format!("faultline-site-{}-{test}", process::id()));
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join("index.html"), INDEX).unwrap();
-        for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front"] {
+        for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front", "topics"] {
             fs::write(folder.join(format!("{sheet}-0.css")), format!("{sheet};")).unwrap();
         }
         Built(folder)
@@ -61,7 +61,7 @@ fn the_index_is_idempotent() {
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
     assert!(index.contains("content=\"linked redis-lock+0\""), "{index}");
-    assert_eq!(built.read("first.css"), "faultline;picture;run;views;charts;comparison;front;");
+    assert_eq!(built.read("first.css"), "faultline;picture;run;views;charts;comparison;front;topics;");
     write_page(ALL, &built.0, "index").unwrap();
     assert_eq!(built.read("index.html"), index);
     assert_eq!(built.count("s") + built.count("learn"), 0);

@@ -71,6 +71,8 @@ pub enum Action {
     Open(Option<Section>),
     /// Unfolds a subject or a protocol on the front page, or folds it.
     Unfold(Unfolded),
+    /// Shows the scenario with this ID on the front page.
+    FrontScenario(&'static str),
     /// Shows another design of the shop.
     Design(Shared<Design>),
     /// Opens or closes the list of all actions.

@@ -224,12 +224,19 @@ fn asks_for_frame(query: &str) -> bool {
 fn front(state: &mut State, query: &str) {
     read_looks(state, query);
     if state.place != Place::Front {
-        let listed = opening();
-        state.bench = Bench::open(listed.scenario(), Some(EntryHandle(listed.entry)));
         state.place = Place::Front;
+        show_on_front(state, opening().entry.id);
     }
     state.frame = Default::default();
-    begin(state);
+    state.bench.rest();
+}
+
+/// Replaces the front page's run with a catalogue scenario.
+pub(crate) fn show_on_front(state: &mut State, id: &str) {
+    if let Some(listed) = CATALOGUE.entry(id).filter(|_| state.place == Place::Front) {
+        state.bench = Bench::open(listed.scenario(), Some(EntryHandle(listed.entry)));
+        state.bench.rest();
+    }
 }
 
 /// Rests on the decisive event. An embed, and a link that names a range, play from the start instead.

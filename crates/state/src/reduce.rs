@@ -169,6 +169,7 @@ impl State {
                 bench.section = section;
             }
             Action::Unfold(unfolded) => self.unfolded = unfolded,
+            Action::FrontScenario(id) => address::show_on_front(self, id),
             Action::Design(design) => {
                 self.visits += 1;
                 self.place = Place::Shop(design);

@@ -9,6 +9,7 @@ pub use judging::bring;
 
 use super::context::Laboratory;
 use super::environment;
+use super::page::drop_zone::file_chooser;
 use super::style_sheet::style_sheet;
 use faultline::export::history::CONFIGURATIONS_MAX;
 use faultline::say;
@@ -18,7 +19,7 @@ use js_sys::Array;
 use judging::{Judge, Judging, use_judge};
 use result::Judged;
 use std::rc::Rc;
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
 pub const QUESTION: Text = Text::new("Is your history linearizable?", "你的历史记录满足线性一致吗？");
@@ -79,14 +80,6 @@ fn Page(PageProps { laboratory, packed }: &PageProps) -> Html {
 }
 
 fn invitation(laboratory: &Laboratory, judge: &Judge) -> Html {
-    let onchange = |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = field.files().and_then(|files| files.get(0)) {
-            bring(file);
-        }
-        // So the same file can be chosen again once it is mended.
-        field.set_value("");
-    };
     let example = |_: MouseEvent| {
         if let Ok(file) = File::new_with_str_sequence(&Array::of1(&EXAMPLE.1.into()), EXAMPLE.0) {
             bring(file);
@@ -97,9 +90,7 @@ fn invitation(laboratory: &Laboratory, judge: &Judge) -> Html {
             <h1 class="question">{ laboratory.words(&QUESTION) }</h1>
             <p class="prose">{ laboratory.words(&INVITATION) }</p>
             <div class="controls">
-                <label class="button first">
-                    <input class="unseen" type="file" {onchange} />{ laboratory.words(&Text::new("Choose a file", "选择文件")) }
-                </label>
+                { file_chooser(laboratory.language(), "button first") }
                 <button class="button" onclick={example}>{ laboratory.words(&Text::new("Try an example", "看个例子")) }</button>
                 <span class="muted">{ judge.file_name.clone() }</span>
             </div>

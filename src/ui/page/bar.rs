@@ -1,8 +1,9 @@
-//! The bar: wordmark, place, search, language, theme, share.
+//! The bar: logo, sections or place, search, language, theme, share.
 
 use crate::ui::context::Laboratory;
 use crate::ui::environment;
-use crate::ui::icon::{self, icon, wordmark};
+use crate::ui::icon::{self, icon};
+use faultline::scenario::front::{CHECK_HISTORY, SCENARIOS, TOPICS};
 use faultline::state::{Action, Place, Theme, address, words};
 use faultline::text::Language;
 use yew::prelude::*;
@@ -36,8 +37,8 @@ pub fn bar(laboratory: &Laboratory) -> Html {
                 if has_run {
                     <a class="skip button" href="#flow" onclick={skip}>{ laboratory.words(&words::SKIP) }</a>
                 }
-                <a class="mark" href={contents.clone()}>{ wordmark() }{ laboratory.words(&words::FAULTLINE) }</a>
-                if place.is_empty() { <span class="spring"></span> } else { <span class="place">{ place }</span> }
+                <a class="mark" href={contents.clone()}>{ laboratory.words(&words::FAULTLINE) }</a>
+                if place.is_empty() { { sections(laboratory) } } else { <span class="place">{ place }</span> }
                 <a class="quiet" href={contents} onclick={search_click(laboratory)}
                     aria-label={laboratory.words(&words::SEARCH_SCENARIOS)} title={laboratory.words(&words::SEARCH_SCENARIOS)}>
                     { icon(icon::SEARCH) }
@@ -49,6 +50,21 @@ pub fn bar(laboratory: &Laboratory) -> Html {
                 if has_run { { share(laboratory) } }
             </header>
         </>
+    }
+}
+
+/// Links to the front page's sections, to which `static/boot.js` scrolls, and to the history page.
+fn sections(laboratory: &Laboratory) -> Html {
+    let front = format!("#{}", address::FRONT);
+    let is_history = matches!(laboratory.state.place, Place::History(_));
+    html! {
+        <nav class="sections">
+            <a href={front.clone()} data-jump="topics">{ laboratory.words(&TOPICS) }</a>
+            <a href={front} data-jump="scenarios">{ laboratory.words(&SCENARIOS) }</a>
+            <a href={format!("#{}", address::HISTORY)} aria-current={is_history.then_some("page")}>
+                { laboratory.words(&CHECK_HISTORY) }
+            </a>
+        </nav>
     }
 }
 

@@ -1,13 +1,13 @@
 //! The table of contents: a field to search in, the subjects, and every scenario there is.
 
+use super::drop_zone::drop_zone;
 use super::opened::Opened;
 use super::results::SearchResults;
 use super::runs::all;
-use super::subjects::lane;
+use super::subjects::{families, jump_links};
 use crate::ui::context::Act;
 use crate::ui::environment;
-use crate::ui::icon::{self, icon};
-use faultline::scenario::front::SOUGHT;
+use faultline::scenario::front::{SOUGHT, TOPICS};
 use faultline::state::{Unfolded, words};
 use faultline::text::{Language, Text};
 use gloo::events::EventListener;
@@ -56,21 +56,25 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     });
     html! {
         <>
-            <nav class="contents" aria-label={words(&words::CONTENTS)}>
-                <label class="find">
-                    { icon(icon::SEARCH) }
-                    <input id="search" type="search" ref={field} {oninput} autocomplete="off" placeholder={words(&SOUGHT)}
-                        aria-label={words(&words::SEARCH_SCENARIOS)} />
-                </label>
+            <nav class="contents" id="topics" tabindex="-1" aria-label={words(&TOPICS)}>
+                <header>
+                    <h2>{ words(&TOPICS) }</h2>
+                    { jump_links(contents.language) }
+                    <label class="find">
+                        <input id="search" type="search" ref={field} {oninput} autocomplete="off" placeholder={words(&SOUGHT)}
+                            aria-label={words(&words::SEARCH_SCENARIOS)} />
+                    </label>
+                </header>
                 // One element, whatever is found: the field above stays the same one, with what is being typed.
                 <div>
                     if contents.has_all && !sought.is_empty() {
                         <SearchResults language={contents.language} query={(*sought).clone()} />
                     } else {
-                        { lane(contents, &opened) }
+                        { families(contents, &opened) }
                     }
                 </div>
             </nav>
+            { drop_zone(contents.language) }
             if contents.has_all { { all(contents) } }
         </>
     }

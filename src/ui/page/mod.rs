@@ -5,6 +5,7 @@ pub mod bar;
 pub mod choices;
 pub mod contents;
 mod drawer;
+pub mod drop_zone;
 pub mod front;
 pub mod help;
 mod legend;

@@ -3,7 +3,6 @@
 
 use super::contents::ContentsProps;
 use super::thumbnail::thumb;
-use crate::ui::history;
 use crate::ui::icon::glyph;
 use faultline::picture::thumbnail::Thumbnail;
 use faultline::protocols::Protocol;
@@ -18,7 +17,7 @@ use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Between two runs made for their pictures, in milliseconds: the live run plays meanwhile.
+/// Between two runs made for their pictures, in milliseconds: the page stays responsive meanwhile.
 const IDLE_MS: u32 = 40;
 
 /// What a scenario's line shows of its run.
@@ -152,11 +151,10 @@ pub fn all(contents: &ContentsProps) -> Html {
         }
     };
     html! {
-        <section class="all">
+        <section class="all" id="scenarios" tabindex="-1">
             <h2>{ say!("All {count} runs", "全部 {count} 次运行").in_language(*language) }</h2>
             <div class="chapters">{ for CATALOGUE.protocols().map(chapter) }</div>
             if let Some(id) = unfolded.protocol { <Runs language={*language} protocol={id} /> }
-            { history::way_in(*language) }
         </section>
     }
 }

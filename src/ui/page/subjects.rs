@@ -1,5 +1,4 @@
-//! The subjects, drawn as a lane of the picture: a number where the time stands, a square for what was read, the pen where
-//! somebody is.
+//! The subjects as cards within their families. A card unfolds to list its scenarios.
 
 use super::contents::ContentsProps;
 use super::opened::{CHAPTER, Opened};
@@ -8,37 +7,42 @@ use crate::ui::environment;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::subjects::{SUBJECTS, Subject, numbered};
 use faultline::say;
+use faultline::scenario::front::{runs_of, topic_count};
 use faultline::state::address::{self, CATALOGUE};
 use faultline::state::{Action, Unfolded, words};
 use faultline::text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-/// Where the lane is folded, as the flow's are: one stroke above the other, and the ground between.
-const FOLD: [&str; 2] = ["M0 9 13 3v3L0 12z", "M.5 8.500 12.500 3M.5 12 12.500 6.500"];
+fn family_id(place: usize) -> String {
+    format!("family-{place}")
+}
 
-/// The lane.
-pub fn lane(contents: &ContentsProps, opened: &Opened) -> Html {
-    let here = opened.last_subject().map_or(1, |(number, _)| number);
+/// Links to the families. The URL's fragment holds the app's state, so `static/boot.js` does the scrolling.
+pub fn jump_links(language: Language) -> Html {
+    html! {
+        <div class="jump">
+            { for SUBJECTS.iter().enumerate().map(|(place, group)| html! {
+                <a href={format!("#{}", address::FRONT)} data-jump={family_id(place)}>{ group.title.in_language(language) }</a>
+            }) }
+        </div>
+    }
+}
+
+pub fn families(contents: &ContentsProps, opened: &Opened) -> Html {
+    let words = |text: &Text| text.in_language(contents.language).to_owned();
+    let here = opened.last_subject().map(|(number, _)| number);
     let mut all = numbered();
     html! {
         { for SUBJECTS.iter().enumerate().map(|(place, group)| html! {
-            <>
-                <h2>
-                    if place > 0 {
-                        <svg class="fold" width="13" height="14" viewBox="0 0 13 14" aria-hidden="true">
-                            <path class="gap" d={FOLD[0]} /><path d={FOLD[1]} />
-                        </svg>
-                    }
-                    { group.title.in_language(contents.language).to_owned() }
-                </h2>
+            <section class="family" id={family_id(place)} tabindex="-1">
+                <h3>{ words(&group.title) }<small>{ words(&topic_count(group.subjects.len())) }</small></h3>
                 <ol>
                     { for all.by_ref().take(group.subjects.len()).map(|(number, subject)| {
-                        let is_read = opened.has_read(subject);
-                        line(contents, opened, number, subject, number == here, is_read)
+                        card(contents, opened, number, subject, here == Some(number))
                     }) }
                 </ol>
-            </>
+            </section>
         }) }
     }
 }
@@ -55,26 +59,19 @@ pub fn beginning(subject: &Subject, language: Language) -> String {
 }
 
 /// A subject, below which its runs unfold.
-fn line(
-    contents: &ContentsProps,
-    opened: &Opened,
-    number: usize,
-    subject: &'static Subject,
-    is_here: bool,
-    is_read: bool,
-) -> Html {
+fn card(contents: &ContentsProps, opened: &Opened, number: usize, subject: &'static Subject, is_here: bool) -> Html {
+    let is_read = opened.has_read(subject);
     let words = |text: &Text| text.in_language(contents.language).to_owned();
     let unfolded = contents.unfolded;
     let is_open = unfolded.subject == Some(number);
     let said = html! {
         <>
-            <span class="number" aria-hidden="true">{ number }</span>
+            <span class="drawing" data-picture={subject.picture}></span>
             <span class="name">{ words(&subject.name) }</span>
             <span class="asks">{ words(&subject.question) }</span>
             if is_read { <span class="unseen">{ words(&words::READ) }</span> }
         </>
     };
-    let runs = words(&Text::new("Runs: ", "运行：")) + &words(&subject.name);
     let current = is_here.then_some("true");
     let onclick = contents
         .act
@@ -82,7 +79,8 @@ fn line(
     html! {
         <li class={classes!(is_here.then_some("here"), (is_read && !is_here).then_some("read"))}>
             <a class="subject" href={beginning(subject, contents.language)} aria-current={current}>{ said }</a>
-            <button class="unfold" hidden={subject.is_the_shop()} aria-expanded={is_open.to_string()} aria-label={runs} {onclick} />
+            <button class="unfold" id={format!("unfold-{number}")} hidden={subject.is_the_shop()} aria-expanded={is_open.to_string()}
+                aria-label={words(&runs_of(subject))} {onclick} />
             if is_open && contents.has_all { { scenarios(contents, opened, subject) } }
         </li>
     }

@@ -43,7 +43,7 @@ pub fn write(folder: &Path, undivided: &Path) -> Outcome {
         &format!("{SCENARIO}\n<script>{script}</script>"),
     )?;
     scripts.push(hash(&script));
-    for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front"] {
+    for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front", "topics"] {
         let sheet = name(&format!("{sheet}-"), ".css")?;
         let style = inside(&read(&folder.join(&sheet))?, "style")?;
         let link = format!("<link rel=\"stylesheet\" href=\"./{sheet}\"/>");

@@ -45,10 +45,9 @@ impl Boundaries {
         longest(&self.later, name) > longest(&self.linked, name)
     }
 
-    /// Whether this leads to a protocol that the front page does not show, or to the other scenarios of the one that it does.
+    /// Whether this leads to a protocol that the front page does not show.
     fn is_elsewhere(&self, name: &str) -> bool {
-        names::protocol(name)
-            .is_some_and(|folder| !self.front.contains(&folder) || name.ends_with("Protocol>::entries"))
+        names::protocol(name).is_some_and(|folder| !self.front.contains(&folder))
     }
 
     /// The lines that lead nowhere: no function of that module is left.
@@ -83,10 +82,9 @@ mod tests {
             assert_eq!((boundaries.has(name), boundaries.is_later(name)), (has, is_later), "{name}");
         }
         let of = |protocol| {
-            format!("<faultline_locks::{protocol}::Lock as faultline_protocol::protocol::Protocol>::first_entry")
+            format!("<faultline_locks::{protocol}::Lock as faultline_protocol::protocol::Protocol>::entries")
         };
         assert!(boundaries.has(&of("fencing")) && !boundaries.has(&of("lease")));
-        assert!(boundaries.has(&of("lease").replace("first_entry", "entries")));
         assert!(Boundaries::read("a\n[later]\n").is_err());
     }
 }

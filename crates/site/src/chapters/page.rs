@@ -34,7 +34,7 @@ impl Page<'_> {
     pub fn stage(&self, staged: &Staged, title: &str, told: &Markup, framed: &Link, event: EventIndex) -> Markup {
         let [source, whole] = [framed, &framed.clone().unframed()].map(|link| self.address(&link.to_string()));
         html! {
-            section.with-run id=(staged.id) {
+            section.with-run id=(staged.id) data-nodes=(staged.run.topology.nodes.len()) {
                 h2 { (title) }
                 fault-line src=(source) theme="host" data-step=(event + 1) {
                     a href=(whole) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }

@@ -33,8 +33,8 @@ impl Page<'_> {
             @for row in table.rows.iter() {
                 tr {
                     th scope="row" { (self.words(&row.name)) }
-                    @for (_, property) in table.columns.iter() {
-                        td {
+                    @for (name, property) in table.columns.iter() {
+                        td data-name=(self.words(name)) {
                             button.quiet.scripted data-order=(without_pictures(table.search(row, property))) disabled { "…" }
                             noscript { @if row.breaks.contains(property) { (broken) } @else { (held) } }
                         }
@@ -43,7 +43,7 @@ impl Page<'_> {
             }
         };
         html! {
-            section id="table" {
+            section id="table" data-nodes=(self.runs.guess.run.topology.nodes.len()) {
                 h2 { (self.words(&table.title)) }
                 div {
                     p.prose { (self.words(&table.words)) " " span.scripted { (press) } }
@@ -62,7 +62,7 @@ impl Page<'_> {
         let each =
             self.say("Each small picture is a run that the search has tried.", "每张小图都是搜索试过的一次运行。");
         html! {
-            section.with-run id="search" {
+            section.with-run id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
                 h2 { (self.say("Can it still go wrong?", "还会出错吗？")) }
                 div.scripted { div.tried {} p.small.muted { (each) } (self.finding()) }
                 div.telling {

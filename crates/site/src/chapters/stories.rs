@@ -5,7 +5,6 @@ use super::runs::Staged;
 use faultline_chapters::Story;
 use faultline_scenario::link::Link;
 use faultline_sim::trace::EventIndex;
-use faultline_state::moving::resting_place;
 use faultline_text::{Text, say};
 use maud::{Markup, html};
 
@@ -86,7 +85,7 @@ impl Page<'_> {
             }
         };
         let broken = self.chapter.guess.story.steps.last().map_or(0, |step| step.event);
-        let end = cured.link.at.map_or_else(|| resting_place(&cured.run), |at| cured.run.trace.event_at(at));
+        let end = cured.link.at.map_or_else(|| cured.run.story().decisive, |at| cured.run.trace.event_at(at));
         let told = html! {
             p { (self.words(&cure.words)) }
             ul.options {

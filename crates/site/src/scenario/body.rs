@@ -2,23 +2,14 @@
 
 use super::page::Page;
 use crate::edition::Edition;
-use crate::first_frame::{Sights, caption, flow};
+use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
-use faultline_picture::Orientation;
 use faultline_scenario::run::{Judged, Run};
 use faultline_state::headline::Headline;
 use faultline_text::Text;
 use maud::{Markup, html};
 
-const SIGHTS: Sights = [
-    ("phone-360", Orientation::Down, (328.0, 314.0)),
-    ("phone-390", Orientation::Down, (358.0, 418.0)),
-    ("phone-412", Orientation::Down, (380.0, 489.0)),
-    ("tablet", Orientation::Right, (756.0, 558.0)),
-    ("wide-768", Orientation::Right, (820.0, 422.0)),
-    ("wide-900", Orientation::Right, (869.0, 554.0)),
-    ("wide-1080", Orientation::Right, (869.0, 558.0)),
-];
+const SIZES: Sizes = Sizes { phone: (358.0, 418.0), desktop: (869.0, 554.0) };
 
 /// The first frame. Readers without scripts see the whole run, the answer and the verdicts instead.
 pub(super) fn frame(page: &Page, run: &Run) -> Markup {
@@ -39,7 +30,7 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                         @if Headline::of(run).is_some_and(|headline| headline.also.is_some()) { span.verdict-also {} }
                     }
                     div.stage {
-                        (flow(run, edition.language, &SIGHTS))
+                        (flow(run, edition.language, &SIZES))
                         div.transport { div.time { div.scrubber {} } }
                     }
                     div.words { (caption(run, edition.language)) }
