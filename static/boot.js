@@ -187,10 +187,13 @@
     const isFrame = /embed=1/.test(address);
     frame.classList.toggle("embedded", isFrame);
     // Its links lead on from another folder.
-    const needless = isFrame ? ".bar, .opening, .flow, .transport, noscript" : ".bar a, noscript";
+    const needless = isFrame ? ".bar, .opening, .flow, .transport, .actions, noscript" : ".bar a, noscript";
     frame.querySelectorAll(needless).forEach((element) => element.remove());
-    // There it stands above the run.
-    if (isFrame) frame.querySelector(".stage").append(frame.querySelector(".caption"));
+    // The app puts the same link here; this one is only there for its size.
+    frame.querySelector(".topic-link")?.removeAttribute("href");
+    // An embed plays from the start.
+    const sentence = frame.querySelector(".narration");
+    if (isFrame && sentence) sentence.textContent = sentence.dataset.start;
     delete root.dataset.elsewhere;
     root.lang = page.documentElement.lang;
     document.body.prepend(frame);

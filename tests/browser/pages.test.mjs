@@ -83,7 +83,7 @@ test("readers without scripts see the question, the run, the answer and the verd
       assert.ok(await page.locator(".whole img").evaluate((image) => image.complete && image.naturalWidth > 300));
       const box = await page.locator(".whole").boundingBox();
       assert.ok(box.width > width / 2 && box.height > 100 && box.y < 740, JSON.stringify(box));
-      assert.ok(await page.locator("noscript p").first().isVisible());
+      assert.ok(await page.locator(".answer").isVisible());
       assert.equal(await page.locator(".ends li").count(), verdicts.length);
       assert.equal(await page.locator(".stage").isVisible(), false, "the first frame is for those whose run will come");
       // Where scripts are switched off, the browser refuses to preload them.
@@ -127,13 +127,16 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
       return { x, y };
     });
     const both = { question: "h1.question", sentence: ".narration", flow: ".flow" };
-    if (!path) Object.assign(both, { asks: ".live h2", way: ".go .first", search: ".find", subject: ".subject .name", last: "li:last-child .subject" });
-    const places = async (name) => {
-      const found = { name: await place(name) };
+    if (!path) Object.assign(both, { asks: ".live h2", way: ".pitch .first", tiles: ".tiles", search: ".find", subject: ".subject .name", last: "li:last-child .subject" });
+    else Object.assign(both, { answer: ".answer", verdict: ".verdict-line" });
+    const places = async () => {
+      const found = {};
       for (const [what, selector] of Object.entries(both)) found[what] = await place(selector);
       return found;
     };
-    const before = await places(".sight text.name");
+    const before = await places();
+    const [picture, box] = await Promise.all([".sight:visible svg.paper", ".sight:visible"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(picture.width <= box.width + 1 && picture.height <= box.height + 1, "the picture is not scaled to its box");
     const said = await page.locator(".narration:visible").innerText();
     assert.equal(await page.locator("#flow").count(), 0);
     await page.evaluate(() => new MutationObserver((_, observer) => {
@@ -143,7 +146,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     come();
     await page.locator("#flow").waitFor();
     await page.waitForTimeout(500);
-    const after = await places("#flow text.name");
+    const after = await places();
     assert.equal(await page.locator("h1").count(), 1);
     assert.equal(await page.evaluate(() => window.saidFirst), said);
     assert.match(await page.evaluate(() => location.hash), path ? /^#1\/2pc-coordinator-dies/ : /^(#1\/)?$/);

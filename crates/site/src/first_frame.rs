@@ -26,6 +26,7 @@ pub(crate) fn flow(run: &Run, language: Language, sizes: &Sizes) -> Markup {
 }
 
 /// The time and the narration, as `ui/player/caption.rs` draws them. A run that is only an interleaving has neither.
+/// `data-start` is the first sentence, for embeds, which play from the start.
 pub(crate) fn caption(run: &Run, language: Language) -> Markup {
     html! {
         div.caption {
@@ -34,7 +35,7 @@ pub(crate) fn caption(run: &Run, language: Language) -> Markup {
                     @let scene = run.scene(run.story().decisive);
                     @let sentence = scene.narration.in_language(language);
                     time { (instant(scene.at)) }
-                    p.narration.long[is_long(sentence)] { (sentence) }
+                    p.narration.long[is_long(sentence)] data-start=(run.scene(0).narration.in_language(language)) { (sentence) }
                 }
             }
         }

@@ -1,14 +1,29 @@
 //! The verdicts under a run's question. They cover the whole run, wherever the playhead is.
 
-use super::verdict::{Standing, fails, outcome};
+use super::verdict::{Standing, decided_at, fails, outcome};
 use faultline_scenario::run::{Judged, Run};
-use faultline_text::Text;
+use faultline_scenario::words::instant;
+use faultline_text::{Text, say};
 
 /// One property's verdict, as a sign and a sentence.
 pub struct Line<'a> {
     pub judged: &'a Judged,
     pub standing: Standing,
     pub says: &'static Text,
+}
+
+impl Line<'_> {
+    /// The CSS classes and the second line of its chip. `is_upcoming` says that the playhead has not reached it yet.
+    pub fn detail(&self, run: &Run, is_upcoming: bool) -> (&'static str, Text) {
+        let at = instant(run.trace.event(decided_at(run, self.judged)).at);
+        match self.standing {
+            Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Coming at {at}", "将在 {at} 发生")),
+            Standing::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
+            Standing::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
+            Standing::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),
+            Standing::Undecided | Standing::Seen => ("", Text::new("In this run", "本次运行")),
+        }
+    }
 }
 
 /// What is said of a run at a glance.
@@ -34,4 +49,9 @@ impl Headline<'_> {
         let also = worst.filter(|worst| worst.standing < asked.standing);
         Some(Headline { more: others.count() - usize::from(also.is_some()), asked, also })
     }
+}
+
+/// The label for [`Headline::more`].
+pub fn further_failures(more: usize) -> Text {
+    say!("+{more} not met", "另有 {more} 条不成立")
 }

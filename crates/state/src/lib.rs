@@ -9,6 +9,7 @@ pub mod choosing;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
+pub mod figures;
 pub mod frames;
 pub mod headline;
 pub mod history;

@@ -77,6 +77,8 @@ words! {
     REDO: "Redo", "重做";
     NOTHING_TO_UNDO: "Nothing to undo.", "没有可撤销的修改。";
     NOTHING_TO_REDO: "Nothing to redo.", "没有可重做的修改。";
+    ANSWER: "Answer", "答案";
+    READ_TOPIC: "Read the topic", "看专题讲解";
     AGAIN: "Again", "重播";
     BREAK: "Break", "制造故障";
     BREAK_HINT: "Now drag in the picture. Along a lifeline: a crash or a pause. Across lifelines: a partition.",

@@ -16,8 +16,6 @@ use faultline::state::{Bench, beginning, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
-const ANSWER: Text = Text::new("Answer", "答案");
-const READ_TOPIC: Text = Text::new("Read the topic", "看专题讲解");
 const WHOLE_ANSWER: Text = Text::new("Show the whole answer", "展开完整答案");
 
 /// An embed has only the question and the verdicts: the post around it gives the answer.
@@ -64,7 +62,7 @@ fn AnswerBox(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             <div class="answer-text">
                 { answer(laboratory) }
                 { figures(laboratory) }
-                if let Some(href) = topic { <a class="topic-link" {href}>{ laboratory.words(&READ_TOPIC) }</a> }
+                if let Some(href) = topic { <a class="topic-link" {href}>{ laboratory.words(&words::READ_TOPIC) }</a> }
             </div>
             <button class="quiet" id="expand-answer" aria-expanded={is_expanded.to_string()}
                 aria-label={laboratory.words(&WHOLE_ANSWER)} {onclick}>{ icon(icon::EXPAND) }</button>
@@ -84,7 +82,7 @@ fn answer(laboratory: &Laboratory) -> Html {
     };
     html! {
         <>
-            <p class="answer"><b>{ laboratory.words(&ANSWER) }</b>{ " " }{ laboratory.words(&entry.0.answer) }</p>
+            <p class="answer"><b>{ laboratory.words(&words::ANSWER) }</b>{ " " }{ laboratory.words(&entry.0.answer) }</p>
             if let Some(window) = left_open(&bench.run) { <p class="small">{ laboratory.words(&window) }</p> }
         </>
     }

@@ -2,14 +2,14 @@
 //! what broke, which faults never triggered, and for how long it was watched.
 
 use crate::ui::context::Laboratory;
-use crate::ui::views::measures;
-use faultline::check::{Measure, Verdict};
+use faultline::check::Verdict;
 use faultline::say;
 use faultline::scenario::run::Run;
 use faultline::scenario::untriggered::{reason, untriggered};
 use faultline::scenario::window::{comes_round, told};
 use faultline::scenario::words::{Words, instant};
 use faultline::state::beginning::is_begun;
+use faultline::state::figures::answering;
 use faultline::state::shared::Shared;
 use faultline::state::verdict::{changes, fails};
 use faultline::text::{Language, Text};
@@ -81,13 +81,8 @@ struct RunProps {
 
 #[component]
 fn Figures(RunProps { run, language }: &RunProps) -> Html {
-    let wanted = run.scenario.protocol.answering(&run.scenario.values);
-    let all = run.measures();
-    let line = |measure: &Measure| {
-        let (name, value) = (&measure.name, measures::value(measure));
-        html! { <li>{ say!("{name}: {value}", "{}：{}", name.zh, value.zh).in_language(*language).to_owned() }</li> }
-    };
-    html! { <ul class="figures-asked">{ for all.iter().filter(|measure| wanted.contains(&&*measure.id)).map(line) }</ul> }
+    let line = |text: Text| html! { <li>{ text.in_language(*language).to_owned() }</li> };
+    html! { <ul class="figures-asked">{ for answering(run).into_iter().map(line) }</ul> }
 }
 
 /// What the last change did to the verdicts; nothing if it opened another run.

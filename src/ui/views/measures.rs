@@ -1,35 +1,10 @@
 //! Measured costs, one run or several side by side.
 
-use faultline::check::{self, Extent, Measure, Unit};
-use faultline::say;
-use faultline::sim::time::Span;
+pub use faultline::state::figures::{amount, value};
+
+use faultline::check::{Extent, Measure};
 use faultline::text::{Language, Text};
 use yew::prelude::*;
-
-/// An amount with its unit, set apart, a time to three digits: "12 ms", "1.5".
-pub fn amount(value: u64, unit: Unit) -> String {
-    match unit {
-        Unit::Micros => Span::micros(value).short(),
-        _ => check::measure::amount(value, unit),
-    }
-}
-
-/// A cost as words: "12ms", "1.5", "for ever", "still going on: 3s".
-pub fn value(measure: &Measure) -> Text {
-    let plain = |value: u64| amount(value, measure.unit);
-    match (measure.extent, measure.value) {
-        (Extent::ForEver, _) => Text::new("for ever", "永远"),
-        (Extent::GoesOn, Some(value)) => {
-            let value = plain(value);
-            say!("{value}, going on", "{value}，仍在继续")
-        }
-        (Extent::Over, Some(value)) => {
-            let value = plain(value);
-            say!("{value}", "{value}")
-        }
-        (_, None) => Text::new("–", "–"),
-    }
-}
 
 /// A table of what several runs cost, each under its name.
 pub fn measures(all: &[Vec<Measure>], names: &[String], language: Language) -> Html {

@@ -5,11 +5,9 @@ use super::Stage;
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline::check::PropertyKind;
-use faultline::say;
 use faultline::scenario::run::{Judged, Run};
-use faultline::scenario::words::instant;
 use faultline::sim::trace::EventIndex;
-use faultline::state::headline::{Headline, Line};
+use faultline::state::headline::{Headline, Line, further_failures};
 use faultline::state::selection::Selection;
 use faultline::state::verdict::{self, Standing};
 use faultline::state::{Action, Section, words};
@@ -18,20 +16,12 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 /// One verdict of the whole run. A click goes to the event that decides it; a violation is dashed until the playhead is there.
-fn chip(stage: &Stage, class: &'static str, Line { judged, standing, says }: Line, event: EventIndex) -> Html {
-    let is_upcoming = standing == Standing::Violated && stage.cursor < event;
-    let at = instant(stage.run.trace.event(verdict::decided_at(&stage.run, judged)).at);
-    let (tone, detail) = match standing {
-        Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Coming at {at}", "将在 {at} 发生")),
-        Standing::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
-        Standing::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
-        Standing::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),
-        Standing::Undecided | Standing::Seen => ("", Text::new("In this run", "本次运行")),
-    };
+fn chip(stage: &Stage, class: &'static str, line: Line, event: EventIndex) -> Html {
+    let (tone, detail) = line.detail(&stage.run, stage.cursor < event);
     let onclick = going(stage).reform(move |_: MouseEvent| event);
     html! {
         <button type="button" class={classes!(class, tone)} {onclick} title={stage.words(&words::GO_TO_VERDICT)}>
-            { glyph(standing) }<span>{ stage.words(says) }</span><small>{ stage.words(&detail) }</small>
+            { glyph(line.standing) }<span>{ stage.words(line.says) }</span><small>{ stage.words(&detail) }</small>
         </button>
     }
 }
@@ -46,7 +36,7 @@ pub fn headline(stage: &Stage) -> Html {
         Timeout::new(0, || environment::focus(VERDICT_LIST_ID)).forget();
     });
     let more = (more > 0).then(|| {
-        let text = stage.words(&say!("+{more} not met", "另有 {more} 条不成立"));
+        let text = stage.words(&further_failures(more));
         html! { <button type="button" class="quiet verdict-more" onclick={list_all}>{ text }</button> }
     });
     let also = also.map(|also| {

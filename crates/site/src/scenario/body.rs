@@ -2,16 +2,24 @@
 
 use super::page::Page;
 use crate::edition::Edition;
+use crate::files::CHAPTERS_FOLDER;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
+use faultline_index::subjects::subject_of;
 use faultline_scenario::run::{Judged, Run};
-use faultline_state::headline::Headline;
+use faultline_scenario::window::left_open;
+use faultline_state::figures::answering;
+use faultline_state::headline::{Headline, Line, further_failures};
+use faultline_state::verdict::decided_at;
+use faultline_state::words;
 use faultline_text::Text;
 use maud::{Markup, html};
 
-const SIZES: Sizes = Sizes { phone: (358.0, 418.0), desktop: (869.0, 554.0) };
+/// These follow from static/run.css, for a question and an answer of typical length.
+const SIZES: Sizes = Sizes { phone: (376.0, 462.0), desktop: (1390.0, 604.0) };
 
-/// The first frame. Readers without scripts see the whole run, the answer and the verdicts instead.
+/// The first frame, laid out like `src/ui/page/scenario.rs`. Readers without scripts see the exported picture and all verdicts
+/// in place of the stage.
 pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     let (edition, protocol) = (page.edition, page.listed.protocol);
     let (_, other_path, other_name) = edition.other();
@@ -24,23 +32,69 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
             }
             main.page {
                 div.screen {
-                    div.opening {
-                        h1.question { (page.question) }
-                        span.verdict-line {}
-                        @if Headline::of(run).is_some_and(|headline| headline.also.is_some()) { span.verdict-also {} }
-                    }
+                    div.opening { (lead(page, run)) (chips(run, edition)) }
                     div.stage {
-                        (flow(run, edition.language, &SIZES))
-                        div.transport { div.time { div.scrubber {} } }
+                        div.transport {
+                            span.quiet {}
+                            button.button.first data-for="play" { (edition.words(&words::PLAY)) }
+                            span.quiet {}
+                        }
+                        (caption(run, edition.language))
+                        div.step-bar {}
+                        div.stage-body { (flow(run, edition.language, &SIZES)) }
+                        div.time { div.rails { div.scrubber {} } }
                     }
-                    div.words { (caption(run, edition.language)) }
+                    div.actions {}
                 }
                 noscript {
                     div.whole { img src="run.svg" alt=(page.question); }
-                    p { (page.answer) }
                     ul.ends { @for judged in &run.verdicts { li { (verdict(judged, edition)) } } }
                 }
             }
+        }
+    }
+}
+
+/// The question and its answer.
+fn lead(page: &Page, run: &Run) -> Markup {
+    let edition = page.edition;
+    let figures = answering(run);
+    let chapter = subject_of(page.listed.entry.id).and_then(|(_, subject)| subject.chapter());
+    html! {
+        div.lead {
+            h1.question { (page.question) }
+            div.answer-box {
+                div.answer-text {
+                    p.answer { b { (edition.words(&words::ANSWER)) } " " (page.answer) }
+                    @if let Some(window) = left_open(run) { p.small { (edition.words(&window)) } }
+                    @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
+                    @if let Some(id) = chapter {
+                        a.topic-link href={ (edition.up()) (CHAPTERS_FOLDER) "/" (id) "/" (edition.under) } {
+                            (edition.words(&words::READ_TOPIC))
+                        }
+                    }
+                }
+                button.quiet data-for="expand-answer" aria-hidden="true" tabindex="-1" {}
+            }
+            @if run.scenario.schedule.is_some() { p.muted.small { (edition.words(&words::ORDER_ONLY_HINT)) } }
+        }
+    }
+}
+
+/// The verdicts of the whole run.
+fn chips(run: &Run, edition: Edition) -> Markup {
+    let Some(Headline { asked, also, more }) = Headline::of(run) else { return html! {} };
+    let chip = |class: &str, line: &Line, is_upcoming: bool| {
+        let (tone, detail) = line.detail(run, is_upcoming);
+        html! {
+            div.(class).(tone) { span.glyph {} span { (edition.words(line.says)) } small { (edition.words(&detail)) } }
+        }
+    };
+    html! {
+        div.verdict-row {
+            (chip("verdict-line", &asked, false))
+            @if let Some(also) = also { (chip("verdict-also", &also, run.story().decisive < decided_at(run, also.judged))) }
+            @if more > 0 { span.quiet.verdict-more { (edition.words(&further_failures(more))) } }
         }
     }
 }
