@@ -226,6 +226,17 @@ test("whoever comes back sees what was read, and goes on at the step where they 
   await visit.close();
 });
 
+test("while a chapter asks for a guess, its picture shows nothing of the future", async () => {
+  const visit = await chapter("redis-lock");
+  await visit.page.locator("#guess").scrollIntoViewIfNeeded();
+  const frame = visit.page.frameLocator("#guess iframe");
+  await frame.locator("#flow svg.paper[data-written]").waitFor();
+  assert.equal(await frame.locator("#flow .ahead path:visible, .answer, .verdict-line").count(), 0);
+  assert.doesNotMatch(await frame.locator("#flow").textContent(), /overwritten/);
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("a post has a chapter whole or one stage of it, and that stores nothing", async () => {
   const author = await chapter("tcc");
   await author.page.getByText("Put this chapter in your post").click();

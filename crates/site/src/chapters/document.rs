@@ -8,7 +8,7 @@ use faultline_index::subjects::numbered;
 use faultline_picture::thumbnail::Thumbnail;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-const POLICY: &str = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'";
+const POLICY: &str = "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
 /// A chapter's number on the front page.
 fn number(chapter: &Chapter) -> usize {
