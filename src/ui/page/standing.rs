@@ -5,9 +5,9 @@ use crate::ui::context::Laboratory;
 use faultline::check::Verdict;
 use faultline::say;
 use faultline::scenario::run::Run;
-use faultline::scenario::untriggered::{reason, untriggered};
+use faultline::scenario::untriggered::{untriggered, warning};
 use faultline::scenario::window::{comes_round, told};
-use faultline::scenario::words::{Words, instant};
+use faultline::scenario::words::instant;
 use faultline::state::beginning::is_begun;
 use faultline::state::figures::answering;
 use faultline::state::shared::Shared;
@@ -126,11 +126,6 @@ pub fn untriggered_faults(laboratory: &Laboratory) -> Option<Html> {
 
 #[component]
 fn Untriggered(RunProps { run, language }: &RunProps) -> Html {
-    let words = Words::new(run.scenario.protocol, &run.topology);
-    let line = |fault| {
-        let (why, fault) = (reason(run, fault), words.fault(fault));
-        let said = say!("“{fault}” never triggered: {why}.", "故障未触发（{}）：{}。", fault.zh, why.zh);
-        html! { <p class="warning">{ said.in_language(*language).to_owned() }</p> }
-    };
+    let line = |fault| html! { <p class="warning">{ warning(run, fault).in_language(*language).to_owned() }</p> };
     html! { <div role="status">{ for untriggered(run).map(line) }</div> }
 }
