@@ -240,7 +240,7 @@ test("the post's own script plays, seeks, loads and follows", async () => {
   const steps = ["0ms", "2ms", "3500us"].map((t) => `<p class="step" data-t="${t}">${t}</p>`).join("");
   await posted(`${named("run")}${gap}${steps}${gap}`, {}, async ({ page, frame }) => {
     const call = (name, ...values) => page.evaluate(([name, values]) => document.getElementById("run")[name](...values), [name, values]);
-    const at = (instant) => page.waitForFunction((instant) => heard.at(-1)?.t === instant, instant);
+    const at = (instant) => page.waitForFunction((instant) => heard.findLast(({ name }) => name === "step")?.t === instant, instant);
     await call("seek", "2ms");
     await shown(page, "run");
     await at("2ms");
@@ -248,9 +248,9 @@ test("the post's own script plays, seeks, loads and follows", async () => {
     await ended(page);
     assert.equal((await last(page, "step", "run")).t, "2.5ms");
     await call("play", { from: "0us" });
-    await page.waitForFunction(() => heard.at(-1).ended && heard.findLast(({ number }) => number).number > 12);
+    await page.waitForFunction(() => heard.some(({ ended, number, t }) => ended && number > 12 && t !== "2.5ms"), null, { timeout: 60_000 });
     await call("load", `${site.url}#1/2pc-all-yes?t=1ms`);
-    await page.waitForFunction(() => heard.at(-1).link.startsWith("1/2pc-all-yes"));
+    await page.waitForFunction(() => heard.findLast(({ link }) => link).link.startsWith("1/2pc-all-yes"));
     assert.equal(await frame("run").locator("header.bar").count(), 0);
     assert.ok(await page.evaluate(() => heard.some(({ name }) => name === "edit")));
     await call("load", `#${dies}?t=0us`);

@@ -32,7 +32,8 @@ fn Caption(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
                 } else {
                     <time>{ instant(scene.at) }</time>
                 }
-                <p class={classes!("narration", long)}>{ sentence }</p>
+                // A new sentence is a new element: one with fewer lines would otherwise count as a layout shift.
+                <p key={scene.event} class={classes!("narration", long)}>{ sentence }</p>
             </div>
         </div>
     }
