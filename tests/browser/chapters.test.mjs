@@ -229,10 +229,10 @@ test("whoever comes back sees what was read, and goes on at the step where they 
 test("while a chapter asks for a guess, its picture shows nothing of the future", async () => {
   const visit = await chapter("redis-lock");
   await visit.page.locator("#guess").scrollIntoViewIfNeeded();
-  const frame = visit.page.frameLocator("#guess iframe");
-  await frame.locator("#flow svg.paper[data-written]").waitFor();
-  assert.equal(await frame.locator("#flow .ahead path:visible, .answer, .verdict-line").count(), 0);
-  assert.doesNotMatch(await frame.locator("#flow").textContent(), /overwritten/);
+  await drawn(visit.page, "guess");
+  const picture = frame(visit.page, "guess");
+  assert.equal(await picture.locator("#flow .ahead path:visible, .answer, .verdict-line").count(), 0);
+  assert.doesNotMatch(await picture.locator("#flow").textContent(), /overwritten/);
   visit.assertQuiet();
   await visit.close();
 });

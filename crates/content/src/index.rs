@@ -29,11 +29,12 @@ pub fn subjects(tree: &Tree) -> Result<String> {
         return Err(node.error(format!("no group in contents.toml lists the subject `{id}`")));
     }
     let chapters: Vec<&str> = tree.chapters().map(|(id, _)| id).collect();
-    Ok(format!("const GROUPS: &[Group] = &[{groups}];\nconst CHAPTERS: &[&str] = &{chapters:?};\n"))
+    let count = format!("pub const SCENARIO_COUNT: usize = {};", tree.scenario_count());
+    Ok(format!("const GROUPS: &[Group] = &[{groups}];\nconst CHAPTERS: &[&str] = &{chapters:?};\n{count}\n"))
 }
 
 fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
-    node.with_keys(&["name", "question", "scenarios", "protocol", "comparison"])?;
+    node.with_keys(&["name", "question", "picture", "scenarios", "protocol", "comparison"])?;
     let (name, question) = (node.get("name")?.text()?, node.get("question")?.text()?);
     // `Subject::chapter` derives the ID from the name in the same way.
     let derived = node.get("name")?.get("en")?.str()?.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
@@ -41,9 +42,11 @@ fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
         return Err(node.error(format!("a subject's ID follows its English name: write `{derived}`")));
     }
     let scenarios = list(node.items_of("scenarios")?, |id| tree.scenario(id))?;
+    let picture = node.get("picture")?.literal()?;
     let [protocol, comparison] = ["protocol", "comparison"].map(|key| option(node.optional(key), Node::literal));
     Ok(format!(
-        "Subject {{ name: {name}, question: {question}, scenarios: &[{scenarios}], protocol: {}, comparison: {} }}",
+        "Subject {{ name: {name}, question: {question}, picture: {picture}, scenarios: &[{scenarios}], \
+         protocol: {}, comparison: {} }}",
         protocol?, comparison?
     ))
 }

@@ -56,6 +56,10 @@ impl Tree {
         self.documents.iter().filter_map(|file| Some((file_name(file).strip_suffix(CHAPTER_SUFFIX)?, file.root())))
     }
 
+    pub fn scenario_count(&self) -> usize {
+        self.scenarios.len()
+    }
+
     /// The groups of the front page.
     pub fn groups(&self) -> Result<Vec<Node<'_>>> {
         self.arrays("contents.toml", "group")

@@ -422,8 +422,7 @@ pub trait Protocol: Sync {
     }
     /// Its scenarios.
     fn entries(&self) -> &'static [Entry];
-    /// The first of them. The protocol on the front page has it by itself, so that the first load goes without the texts of
-    /// all others.
+    /// The first of them.
     fn first_entry(&self) -> Option<&'static Entry> {
         self.entries().first()
     }

@@ -57,9 +57,6 @@ pub struct TwoPhaseCommit;
 
 faultline_protocol::scenarios!(TwoPhaseCommit, "two_phase_commit");
 
-/// A separate copy, so that the front page loads without the texts of the other scenarios.
-static FIRST: Entry = scenarios::FIRST;
-
 static PROPERTY_LIST: [Property; PROPERTIES] = atomic_commitment::properties::<TwoPhaseCommit>();
 
 /// An operator ends a prepared transaction without the coordinator.
@@ -105,7 +102,6 @@ impl Definition for TwoPhaseCommit {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
-    const FIRST_ENTRY: Option<&'static Entry> = Some(&FIRST);
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()
