@@ -65,15 +65,17 @@
     observer.observe(root, { childList: true, subtree: true, attributes: true });
   }
 
+  // On the front page the app loads its chunks on the first input (src/ui/parts.rs), which may come before it listens.
+  const wake = () => whenPresent("#flow [data-written]", () => dispatchEvent(new Event("pointermove")));
+  if (front.test(location.hash)) {
+    for (const type of ["pointerdown", "pointermove", "focusin"]) addEventListener(type, wake, { once: true });
+  }
+
   // The fragment holds the app's state, so links to the front page's sections name their target in `data-jump`.
   addEventListener("click", (event) => {
     const id = event.target.closest?.("[data-jump]")?.dataset.jump;
     if (!id || event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (front.test(location.hash)) event.preventDefault();
-    // Sections that list scenarios need chunks, which the app loads on input. It has not seen this click.
-    if (event.target.closest(".first-frame") && !document.getElementById(id)) {
-      whenPresent("#topics", (topics) => topics.focus({ preventScroll: true }));
-    }
     whenPresent(`#${id}`, (section) => {
       section.scrollIntoView();
       section.focus({ preventScroll: true });
@@ -97,7 +99,7 @@
     }
     whenPresent("#flow [data-written]", () => {
       const target = document.elementFromPoint(clientX, clientY)?.closest("#flow *");
-      const pointer = { bubbles: true, clientX, clientY, isPrimary: true, pointerId: 1, pointerType: "mouse" };
+      const pointer = { bubbles: true, buttons: 1, clientX, clientY, isPrimary: true, pointerId: 1, pointerType: "mouse" };
       for (const name of ["pointerdown", "pointerup", "click"]) target?.dispatchEvent(new PointerEvent(name, pointer));
     });
   }
