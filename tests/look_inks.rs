@@ -16,6 +16,8 @@ const BACKGROUNDS: [(&str, &[&str]); 7] = [
     ("wait-tint", &["ink", "wait"]),
     ("violation-tint", &["ink", "violation"]),
 ];
+/// Further colours for the owners of keys and the lines of charts.
+const OWNERS: [&str; 4] = ["orange", "teal", "pink", "olive"];
 /// The inks that marks are drawn in; `ink` draws messages.
 const MARKS: [&str; 7] = ["request", "ink", "decision", "hold", "wait", "loss", "violation"];
 /// The least contrast of text, and of rules and controls.
@@ -49,6 +51,7 @@ fn themes() -> [Inks; 2] {
         let mut names: Vec<&str> = theme.keys().map(String::as_str).collect();
         let mut expected = INKS.to_vec();
         expected.extend(BACKGROUNDS.map(|(name, _)| name));
+        expected.extend(OWNERS);
         names.sort_unstable();
         expected.sort_unstable();
         assert_eq!(names, expected, "the style sheet sets these inks and no others");
@@ -189,6 +192,16 @@ fn text_contrasts_with_tinted_backgrounds() {
                 let ratio = contrast(inks[*text], inks[background]);
                 assert!(ratio >= TEXT_CONTRAST_MIN, "{text} on {background}: {ratio:.2}");
             }
+        }
+    }
+}
+
+#[test]
+fn labels_contrast_with_the_colours_of_owners() {
+    for inks in &themes() {
+        for owner in OWNERS {
+            let ratio = contrast(inks["surface"], inks[owner]);
+            assert!(ratio >= TEXT_CONTRAST_MIN, "surface on {owner}: {ratio:.2}");
         }
     }
 }

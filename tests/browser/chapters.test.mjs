@@ -123,13 +123,13 @@ for (const [stage, english, chinese] of [
 test("with the n-th server about one key in n moves on the ring", async () => {
   const visit = await chapter("consistent-hashing", phone);
   const { page } = visit;
-  await frame(page, "calm").locator(".circle").waitFor();
+  await frame(page, "calm").locator(".inset .arc").first().waitFor();
   await page.locator("#calm [data-next]").tap();
-  let before = "so far";
+  let before = "1000 keys";
   for (const servers of [4, 5, 6]) {
     await page.getByRole("button", { name: "One more server" }).tap();
-    before = await frame(page, "calm").locator(".ring > .told", { hasNotText: before }).innerText();
-    const moved = Number(/moved (\d+) of 1000/.exec(before)[1]);
+    before = await frame(page, "calm").locator(".inset .tally", { hasNotText: before }).textContent();
+    const moved = Number(/(\d+) of 1000/.exec(before)[1]);
     assert.ok(Math.abs(moved - 1000 / servers) < 40, before);
   }
   visit.assertQuiet();

@@ -12,7 +12,7 @@ const scenario = "load-balancer-crash-passive-check";
 const ids = ["requests", "in-flight", "queue", "latency", "fairness"];
 
 /** The charts on the screen, each with what its lines come to at the pen. */
-const charts = (page, within = "body") =>
+const charts = (page, within = "#section") =>
   page.locator(within).locator(".timed").evaluateAll((all) =>
     all.map((chart) => ({
       id: chart.dataset.chart,
@@ -23,18 +23,18 @@ const charts = (page, within = "body") =>
     })),
   );
 
-/** Where the pen stands in a chart and on the scrubber, in pixels from the left of the window. */
+/** Where the playhead is in each chart, and where the scrubber's position falls in them, in pixels from the left of the window. */
 const places = (page) =>
   page.evaluate(() => {
     const middle = (element) => {
       const box = element.getBoundingClientRect();
       return box.left + box.width / 2;
     };
-    // The scrubber's mark stands where the box that moves it begins.
-    return { scrubber: document.querySelector(".scrubber .pen").getBoundingClientRect().left, charts: [...document.querySelectorAll(".timed .now")].map(middle) };
+    const [slider, plot] = [document.querySelector("#scrubber"), document.querySelector("#section .timed .picture").getBoundingClientRect()];
+    return { scrubber: plot.left + (plot.width * slider.value) / slider.max, charts: [...document.querySelectorAll("#section .timed .now")].map(middle) };
   });
 
-test("every chart stands on the scrubber's axis, at its pixel where there is room, and follows the pen", async () => {
+test("every chart has the scrubber's axis and follows the playhead", async () => {
   await visiting(`1/${scenario}?t=0ms&view=charts`, async (page) => {
     await page.locator(".timed").first().waitFor();
     assert.deepEqual((await charts(page)).map((chart) => chart.id), ids);
@@ -49,6 +49,22 @@ test("every chart stands on the scrubber's axis, at its pixel where there is roo
   }, { viewport: { width: 1440, height: 900 } });
 });
 
+test("charts are on the first screen with the messages, with a value axis and lines that differ in colour and dash", async () => {
+  for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+    await visiting(`1/${scenario}`, async (page) => {
+      await page.locator(".companion .timed").first().waitFor();
+      for (const selector of ["#flow .head", ".companion .timed .picture"]) {
+        const box = await page.locator(selector).first().boundingBox();
+        assert.ok(box.y + box.height <= viewport.height, `${selector} at ${viewport.width} px`);
+      }
+      const latency = page.locator('.companion [data-chart="latency"] .picture');
+      assert.match(await latency.locator(".level text").first().textContent(), /\d m?s$/);
+      const styles = await latency.locator(".line").evaluateAll((lines) => lines.map((line) => [getComputedStyle(line).stroke, getComputedStyle(line).strokeDasharray]));
+      for (const part of [0, 1]) assert.equal(new Set(styles.map((style) => style[part])).size, 3);
+    }, { viewport });
+  }
+});
+
 test("what is written beside the lines is what the panel of loads counts", async () => {
   await visiting("1/load-balancer-round-robin-slow-node?t=100ms&view=charts", async (page) => {
     await page.locator(".timed").first().waitFor();
@@ -57,7 +73,7 @@ test("what is written beside the lines is what the panel of loads counts", async
       rows.map((row) => [row.querySelector("th").innerText.trim(), ...[...row.querySelectorAll("td.number")].map((cell) => cell.innerText)]),
     );
     assert.equal(loads.length, 3);
-    const [, flying, waiting] = await charts(page);
+    const [, flying, waiting] = await charts(page, ".companion");
     for (const [name, , inFlight, queued] of loads) {
       assert.equal(flying.values[name], inFlight, `${name} in flight`);
       assert.equal(waiting.values[name], queued, `${name} waiting`);
@@ -68,7 +84,7 @@ test("what is written beside the lines is what the panel of loads counts", async
 
 test("a press in a chart moves the pen there, and its keys step as the scrubber's do", async () => {
   await visiting(`1/${scenario}?t=0ms&view=charts`, async (page) => {
-    const chart = page.locator('.timed[data-chart="latency"]');
+    const chart = page.locator('#section .timed[data-chart="latency"]');
     const hand = chart.locator(".hand");
     await hand.scrollIntoViewIfNeeded();
     const box = await hand.boundingBox();

@@ -1,5 +1,5 @@
-// Servers' logs and what clients were told: they stand in the place of the messages where a run asks about them, follow the
-// pen, and fit on a phone.
+// Servers' logs and what clients were told: a history is next to the messages and whole logs are below them. Both follow the
+// playhead, and fit on a phone.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
@@ -9,7 +9,7 @@ import { browser, site } from "./lib/stage.mjs";
 
 /** Opens a link and hands over the page once the view is drawn; afterwards nothing may have been complained of. */
 async function visiting(link, view, options, story) {
-  const visit = await laboratory(browser, site, link, options);
+  const visit = await laboratory(browser, site, view === ".logs" ? `${link}&view=events` : link, options);
   try {
     await visit.page.locator(`${view} svg`).first().waitFor({ state: "visible" });
     await story(visit.page);

@@ -166,12 +166,12 @@ test("closing the actions does nothing else", async () => {
   await visit.close();
 });
 
-test("what stands under a ring is in sight with it", async () => {
+test("a ring is in sight with its legend and the messages", async () => {
   const visit = await laboratory(browser, site, "1/load-balancer-ring-gains-a-provider", phone);
   const { page } = visit;
-  await page.locator(".leads .unrolled text").first().waitFor();
+  await page.locator('[data-panel="ring"] text').first().waitFor();
   const bottom = (selector) => page.locator(selector).evaluateAll((all) => Math.max(...all.map((one) => one.getBoundingClientRect().bottom)));
-  assert.ok((await bottom(".leads .unrolled text")) <= (await bottom("#flow")));
+  assert.ok((await bottom('[data-panel="ring"] text, #flow .head')) < (await bottom("#flow")));
   visit.assertQuiet();
   await visit.close();
 });

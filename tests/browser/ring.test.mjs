@@ -9,7 +9,7 @@ import { browser, site } from "./lib/stage.mjs";
 
 /** Opens a link and hands over the page; afterwards nothing may have been complained of. */
 async function visiting(link, options, story) {
-  const visit = await laboratory(browser, site, link, { viewport: { width: 1440, height: 1800 }, locale: "en", ...options });
+  const visit = await laboratory(browser, site, `${link}&view=events`, { viewport: { width: 1440, height: 1800 }, locale: "en", ...options });
   try {
     await visit.page.locator(".ring").first().waitFor({ state: "attached" });
     await story(visit.page);
@@ -60,9 +60,10 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
     const before = told.filter((text) => text.includes("before it belonged to p2"));
     assert.equal(before.length, (await moved(page)).keys, "keys that moved say where they were");
 
-    // Each moved key is a hollow dot with a dashed way.
-    const ways = await page.locator(".ring .way").getAttribute("d");
-    assert.equal(ways.split("M").length - 1, before.length);
+    // Each moved key is a filled dot, here and next to the messages.
+    assert.equal(await page.locator(".ring .dot.moved").count(), before.length);
+    assert.equal(await page.locator("#flow .inset .dot.moved").count(), before.length);
+    assert.match(await page.locator("#flow .paper").getAttribute("aria-description"), new RegExp(`^${before.length} of 12, keys moved`));
 
     const box = await page.locator(".ring .circle").boundingBox();
     await page.mouse.move(box.x + box.width / 2, box.y + box.height * 0.9);
@@ -84,7 +85,7 @@ test("with bounded loads a key walks on past whoever is full", async () => {
     const [, past, owner] = told.match(/^10\.0\.0\.7 walks past (.+) \(full\) to (p\d)/);
     assert.ok(!past.split(", ").includes(owner), told);
     assert.ok((await page.locator(".ring .unrolled .past").count()) >= past.split(", ").length);
-    assert.ok((await page.locator(".ring .walk .passed").getAttribute("d")).length > 0, "those passed are marked on the circle");
+    assert.ok((await page.locator(".ring .sought").getAttribute("d")).length > 0, "the lookup is marked on the circle");
   });
 });
 
@@ -213,8 +214,8 @@ test("ten providers, 1,600 points and 10,000 keys are a few paths", async () => 
     assert.equal(rows.length, 11);
     assert.equal(rows.reduce((sum, { keys }) => sum + keys, 0), 10_000);
     assert.ok((await page.locator(".ring .circle svg *").count()) < 100);
-    const [moves, stays] = await page.evaluate(() => ["moved", "stayed"].map((name) => [...document.querySelectorAll(`.ring .ticks.${name}`)].map((path) => path.getAttribute("d").length)));
-    assert.ok(moves.every((length, owner) => (length > 0) === (![3, 10].includes(owner))), "keys moved to everybody that is there");
+    const [moves, stays] = await page.evaluate(() => ["moved", "stayed"].map((name) => [...document.querySelectorAll(`.ring .spoke.${name}`)].map((path) => path.getAttribute("d").length)));
+    assert.equal(moves.length, 9, "keys moved to each of the nine providers that are left");
     assert.ok(stays.every((length) => length < 60_000));
     await page.getByRole("slider", { name: "Key" }).focus();
     await page.keyboard.press("End");

@@ -47,7 +47,7 @@ test("on a phone nine presses lead from a small shop to an answer and its link",
   const friend = await open(browser, await page.evaluate(() => navigator.clipboard.readText()));
   await says(friend.page, "sold out");
   await page.getByRole("link", { name: /80%/ }).tap();
-  await page.locator(".leads .shards .tile").first().waitFor();
+  await page.locator('[data-panel="shards"] .place').first().waitFor();
   await page.goBack();
   await says(page, "卖完了");
   visit.assertQuiet();

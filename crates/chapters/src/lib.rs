@@ -42,7 +42,7 @@ pub struct Chapter {
 
 /// A run, told in steps.
 pub struct Story {
-    /// As links write it; with `only=panel` its ring or logs stand in the place of the messages.
+    /// As links write it; with `only=panel` its frame is taller and includes its charts or history.
     pub run: &'static str,
     pub steps: &'static [Step],
 }

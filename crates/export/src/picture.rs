@@ -4,6 +4,7 @@ use super::{Export, Part, too_long};
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::flow::sheet::LEAD_PX;
 use faultline_picture::flow::{Layout, Sheet};
+use faultline_picture::panel::Dock;
 use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, Inks, View};
 use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
 use faultline_scenario::run::Run;
@@ -32,7 +33,7 @@ impl Laid {
     pub fn resting(run: &Run, orientation: Orientation, size: (f64, f64)) -> Laid {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
-        let Layout { geometry, camera, .. } = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
+        let Layout { geometry, camera, .. } = Layout::fit_flow(run, &axis, &flow, orientation, size, 1.0);
         let last = run.story().decisive;
         let start = camera.start(axis.px(run.trace.event(last).at));
         let laid = Laid { axis, flow, geometry, window: (start, start + camera.view), part: Part { first: 0, last } };
@@ -94,5 +95,7 @@ pub(super) fn write_small(export: &Export) -> Result<String, Text> {
 }
 
 fn drawn(export: &Export, laid: &Laid) -> String {
-    svg::write(&laid.sheet(export.run, export.language), &laid.view(export.inks, &export.title(), &export.address))
+    let (sheet, title) = (laid.sheet(export.run, export.language), export.title());
+    let view = laid.view(export.inks, &title, &export.address);
+    svg::write_with_panel(&sheet, &view, Dock::of(export.run, laid.geometry.orientation, view.layout(&sheet).size()))
 }

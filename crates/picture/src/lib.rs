@@ -15,6 +15,7 @@ pub mod map;
 pub mod marks;
 pub mod opening;
 pub mod pace;
+pub mod panel;
 pub mod path;
 pub mod repeat;
 pub mod shop;

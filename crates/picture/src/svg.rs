@@ -8,6 +8,7 @@ use super::flow::sheet::{LEAD_PX, Sheet};
 use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
 use super::inked::inked;
 use super::letters::{self, BOLD};
+use super::panel::Dock;
 use super::path::{Path, written};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
@@ -32,7 +33,7 @@ pub enum Inks {
 }
 
 /// The colour tokens: name, light, dark. A test holds them equal to the page's style sheet.
-pub const TOKENS: [(&str, &str, &str); 19] = [
+pub const TOKENS: [(&str, &str, &str); 23] = [
     ("ground", "#F5F7F8", "#0F161B"),
     ("panel", "#E9EEF1", "#1A242B"),
     ("hair", "#CBD5DA", "#2C3942"),
@@ -52,6 +53,10 @@ pub const TOKENS: [(&str, &str, &str); 19] = [
     ("hold-tint", "#E6F6F0", "#14322D"),
     ("wait-tint", "#FCF2DB", "#332E1C"),
     ("violation-tint", "#FDE9ED", "#331C21"),
+    ("orange", "#B84A00", "#FF9F5A"),
+    ("teal", "#00707F", "#4FD3E8"),
+    ("pink", "#B0287F", "#FF8AD0"),
+    ("olive", "#657000", "#C3D24A"),
 ];
 
 /// What a picture shows of a sheet.
@@ -98,6 +103,7 @@ impl View<'_> {
             geometry: sheet.geometry,
             camera: Camera::new(self.window.1 - self.window.0, sheet.flow.length()),
             cards,
+            panel: None,
         }
     }
 
@@ -115,7 +121,12 @@ impl View<'_> {
 
 /// A sheet as a file of its own, under its title.
 pub fn write(sheet: &Sheet, view: &View) -> String {
-    let layout = view.layout(sheet);
+    write_with_panel(sheet, view, None)
+}
+
+/// The same with the run's panel, which makes the picture larger.
+pub fn write_with_panel(sheet: &Sheet, view: &View, panel: Option<Dock>) -> String {
+    let layout = Layout { panel, ..view.layout(sheet) };
     let last = sheet.run.trace.event_at(sheet.axis.instant(view.window.1));
     let mut layers = layout.still(sheet, view.window.0, &sheet.run.scene(view.at.unwrap_or(last)));
     if view.at.is_none() {

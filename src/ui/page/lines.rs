@@ -9,9 +9,8 @@ use crate::ui::exploring::panel::Explore;
 use crate::ui::following::{Draw, Part};
 use crate::ui::icon::{self, icon};
 use crate::ui::views::verdicts::{VERDICT_LIST_ID, going, standings};
-use crate::ui::views::{Spot, VIEWS, View, leading};
+use crate::ui::views::{Spot, VIEWS};
 use faultline::say;
-use faultline::scenario::link::Picture;
 use faultline::state::{Action, Section, verdict, words};
 use faultline::text::Text;
 use yew::prelude::*;
@@ -33,21 +32,16 @@ static LINES: [Line; 2] = [
             let count = laboratory.state.bench.run.len();
             say!("All {count} events", "全部 {count} 个事件")
         },
-        told: events_told,
-        holds: &[Section::Events, Section::Messages, Section::Topology, Section::Charts],
+        told: |_| Text::new("as a table or a network", "表格或拓扑"),
+        holds: &[Section::Events, Section::Topology, Section::Charts],
     },
     Line { key: "checked", title: |_| words::CHECKED, told: checked_told, holds: &[Section::Modelled] },
 ];
 
 /// The open question or comparison, then the folded lines.
 pub fn lines(laboratory: &Laboratory) -> Html {
-    // What stands in the picture already is not shown twice.
-    let leading = in_picture(laboratory).map(|view| view.spot);
-    let open = laboratory
-        .state
-        .bench
-        .section
-        .filter(|section| !section.is_settings() && leading != Some(Spot::Below(*section)));
+    // Old links name the messages as a section; they are always in the picture now.
+    let open = laboratory.state.bench.section.filter(|section| !section.is_settings() && *section != Section::Messages);
     let alone = open.filter(|section| LINES.iter().all(|line| !line.holds.contains(section)));
     let help = laboratory.act.on(|_: MouseEvent| Action::Help(true));
     html! {
@@ -103,13 +97,6 @@ fn folded(laboratory: &Laboratory, line: &'static Line, open: Option<Section>) -
     }
 }
 
-/// The view that stands in the place of the messages. A run that was found is compared with the visitor's by messages.
-pub fn in_picture(laboratory: &Laboratory) -> Option<&'static View> {
-    let frame = laboratory.state.frame;
-    let may_lead = (!frame.embedded || frame.only == Some(Picture::Panel)) && laboratory.state.bench.beside.is_none();
-    leading(&laboratory.stage()).filter(|_| may_lead)
-}
-
 /// What a line holds.
 fn unfolded(laboratory: &Laboratory, line: &'static Line, section: Section) -> Html {
     let stage = laboratory.stage();
@@ -135,11 +122,7 @@ fn unfolded(laboratory: &Laboratory, line: &'static Line, section: Section) -> H
 /// The same events in several forms: one press each.
 fn ways_to_see(laboratory: &Laboratory, line: &Line, open: Section) -> Html {
     let stage = laboratory.stage();
-    let leading = in_picture(laboratory).map(|view| view.spot);
-    let has = |section: &&Section| {
-        let spot = Spot::Below(**section);
-        leading != Some(spot) && VIEWS.iter().any(|view| view.spot == spot && (view.needs)(&stage))
-    };
+    let has = |section: &&Section| VIEWS.iter().any(|view| view.spot == Spot::Below(**section) && (view.needs)(&stage));
     let way = |section: &Section| {
         let section = *section;
         let onclick = laboratory.act.on(move |_: MouseEvent| Action::Open(Some(section)));
@@ -155,9 +138,7 @@ fn ways_to_see(laboratory: &Laboratory, line: &Line, open: Section) -> Html {
 /// How the nodes stand at the pen: the views that say that in words and tables.
 fn panels(laboratory: &Laboratory) -> Html {
     let stage = laboratory.stage();
-    let in_picture = in_picture(laboratory).filter(|view| matches!(view.spot, Spot::Beside { .. }));
     let shown = VIEWS.iter().filter(|view| matches!(view.spot, Spot::Beside { .. }) && (view.needs)(&stage));
-    let shown = shown.filter(|view| in_picture.is_none_or(|leading| !std::ptr::eq(*view, leading)));
     let shown: Vec<Html> = shown.map(|view| html! { <Part draw={Draw::View(laboratory.clone(), view)} /> }).collect();
     if shown.is_empty() {
         return Html::default();
@@ -178,13 +159,6 @@ pub fn content(laboratory: &Laboratory, section: Section) -> Html {
             }
             { for views.map(|view| (view.draw)(stage.clone())) }
         </>
-    }
-}
-
-fn events_told(laboratory: &Laboratory) -> Text {
-    match in_picture(laboratory) {
-        Some(_) => Text::new("as messages, a table or a network", "时序图、表格或拓扑"),
-        None => Text::new("as a table or a network", "表格或拓扑"),
     }
 }
 

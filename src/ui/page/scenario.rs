@@ -3,7 +3,7 @@
 
 use super::actions::actions;
 use super::drawer::Drawer;
-use super::lines::{in_picture, lines};
+use super::lines::lines;
 use super::opening::opening;
 use crate::ui::breaking::popover::Popover;
 use crate::ui::breaking::targets::FLOW_ID;
@@ -15,7 +15,9 @@ use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
 use crate::ui::player::step_bar::step_bar;
 use crate::ui::player::transport::{Timeline, embed_tools, transport};
+use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
+use faultline::scenario::link::Picture;
 use faultline::state::words;
 use yew::prelude::*;
 
@@ -84,18 +86,16 @@ fn picture(laboratory: &Laboratory) -> Html {
     let state = &laboratory.state;
     let breaking = state.bench.breaking;
     let found = state.bench.beside.is_some();
+    let has_room = !found && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
     html! {
         <div class="stage-body">
             if found { <Part draw={Draw::Still(laboratory.clone(), trial::above)} /> }
             <div id={FLOW_ID} class={classes!("flow", breaking.then_some("breaking"))} tabindex="0" role="group"
                 aria-label={laboratory.words(&words::FLOW)} aria-describedby="flow-keys"
                 onkeydown={keys::on_flow(laboratory)}>
-                if let Some(view) = in_picture(laboratory) {
-                    <div class="leads"><Part draw={Draw::View(laboratory.clone(), view)} /></div>
-                } else {
-                    <Flow stage={laboratory.stage()} {breaking} />
-                }
+                <Flow stage={laboratory.stage()} {breaking} />
             </div>
+            if has_room { <Companion laboratory={laboratory.clone()} /> }
             <p id="flow-keys" class="unseen">{ laboratory.words(&words::FLOW_HINT) }</p>
             if found { { trial::beneath(laboratory) } }
         </div>

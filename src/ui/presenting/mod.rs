@@ -7,8 +7,8 @@ use super::context::{Act, Laboratory, LaboratoryProps};
 use super::embedding::glide::Glide;
 use super::environment::{self, window};
 use super::icon::{self, icon};
+use super::views::companion::Companion;
 use super::views::flow::Flow;
-use super::views::{Stage, leading};
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::letters::is_long;
 use faultline::say;
@@ -92,18 +92,10 @@ pub fn Presenting(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             { style_sheet("presenting") }
             <h1 class={classes!(is_long(&sentence).then_some("long"))} aria-live="polite">{ sentence }</h1>
             <div class="shown">
-                if is_shown(state, presented) { { picture(stage) } }
+                if is_shown(state, presented) { <Flow {stage} /><Companion laboratory={laboratory.clone()} /> }
             </div>
             { foot(laboratory, presented) }
         </main>
-    }
-}
-
-/// What the run is about: its messages, or the view that tells more than they do.
-fn picture(stage: Stage) -> Html {
-    match leading(&stage) {
-        Some(view) => html! { <div class="leads">{ (view.draw)(stage) }</div> },
-        None => html! { <Flow {stage} /> },
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a run came to over its virtual time: charts on the scrubber's own axis, so that an instant stands at the same place
+//! What a run came to over its virtual time: charts on the scrubber's time axis, so that an instant is at the same place
 //! in all of them. Each is a slider of its own that moves the pen; faults stand on it as they do on the scrubber.
 
 mod plot;
@@ -7,7 +7,7 @@ mod ticks;
 pub use plot::{Drawn, TimeAxis, drawn, figure, percent, table, told_as};
 pub use ticks::evenly;
 
-use super::{Stage, StageProps};
+use super::Stage;
 use crate::ui::frames;
 use crate::ui::player::{keys, scrubber};
 use faultline::check::chart::Chart;
@@ -23,12 +23,6 @@ use yew::prelude::*;
 /// Whether the run is made into charts.
 pub fn needed(stage: &Stage) -> bool {
     stage.run.has_charts()
-}
-
-/// Whether it has so many events that charts tell more than its messages.
-pub fn leads(stage: &Stage) -> bool {
-    const EVENTS_LEAST: u32 = 60;
-    stage.run.len() >= EVENTS_LEAST
 }
 
 /// What stands still: the charts of a run, and how they are drawn along its axis.
@@ -49,8 +43,16 @@ fn still(stage: &Stage) -> Still {
     charts.map(|chart| (drawn(&chart, &time_axis), chart)).map(|(drawn, chart)| (chart, drawn)).collect()
 }
 
+#[derive(Clone, PartialEq, Properties)]
+pub struct ChartsProps {
+    pub stage: Stage,
+    /// Without the tables of numbers.
+    #[prop_or_default]
+    pub is_brief: bool,
+}
+
 #[component]
-pub fn Charts(StageProps { stage }: &StageProps) -> Html {
+pub fn Charts(ChartsProps { stage, is_brief }: &ChartsProps) -> Html {
     let holder = use_node_ref();
     let tables = use_state_eq(|| false);
     let deps = (stage.run.clone(), stage.axis.clone());
@@ -97,11 +99,11 @@ pub fn Charts(StageProps { stage }: &StageProps) -> Html {
         <div class="charts-over-time" ref={holder}>
             { for still.iter().map(|(chart, drawn)| figure(chart, drawn, stage.language, at, hand(chart))) }
             if still.is_empty() { <p>{ stage.words(&Text::new("Charts need a longer run.", "运行再长一些才能画出图表。")) }</p> }
-            <p hidden={still.is_empty()}>
+            if !is_brief && !still.is_empty() { <p>
                 <button type="button" class="button" id="charts-tables" aria-expanded={tables.to_string()} {onclick}>
                     { stage.words(&Text::new("The numbers as tables", "以表格显示")) }
                 </button>
-            </p>
+            </p> }
             if *tables { <div class="tables">{ for still.iter().map(|(chart, _)| table(chart, stage.language)) }</div> }
         </div>
     }

@@ -1,14 +1,13 @@
 //! What clients asked and were told, and whether one order explains it. What is drawn is said in `picture/history`.
 
 use super::marked::{marked, rem, use_space};
-use super::{Stage, has_panel, is_shown_best_by};
+use super::{Stage, has_panel};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::history::{Picture, Room, Shown, told};
 use faultline::picture::marks::Group;
 use faultline::picture::path::written;
-use faultline::protocols::ShownBy;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::{Explained, History, Panel};
 use faultline::state::verdict::Standing;
@@ -21,11 +20,6 @@ const FOCUS: f64 = 0.8;
 /// Whether the run has clients whose answers are judged.
 pub fn needed(stage: &Stage) -> bool {
     has_panel(stage, |panel| matches!(panel, Panel::History(_)))
-}
-
-/// Whether the run is asked about something that the clients' answers show best.
-pub fn leads(stage: &Stage) -> bool {
-    is_shown_best_by(stage, ShownBy::History)
 }
 
 /// The view.

@@ -2,12 +2,11 @@
 //! said in `picture/log`; a server's row is drawn again only when it has changed.
 
 use super::marked::{marked, rem, use_space};
-use super::{Stage, has_panel, is_shown_best_by};
+use super::{Stage, has_panel};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::log::{Picture, Room, Shown, told};
 use faultline::picture::path::written;
-use faultline::protocols::ShownBy;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::{Logs, Panel};
 use faultline::state::shared::Shared;
@@ -16,11 +15,6 @@ use yew::prelude::*;
 /// Whether the run has logs.
 pub fn needed(stage: &Stage) -> bool {
     has_panel(stage, |panel| matches!(panel, Panel::Logs(_)))
-}
-
-/// Whether the run is asked about something that logs show best.
-pub fn leads(stage: &Stage) -> bool {
-    is_shown_best_by(stage, ShownBy::Logs)
 }
 
 /// The view.

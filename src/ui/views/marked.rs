@@ -8,8 +8,8 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// What stands in the place of the messages has a height of its own, and so much room at its lower edge.
-const IN_PLACE: &str = ".leads";
+/// What is next to the messages has a height of its own, and so much room at its lower edge.
+const IN_PLACE: &str = ".companion";
 const MARGIN_PX: f64 = 12.0;
 
 /// A length that grows with the browser's text.

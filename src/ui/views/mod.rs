@@ -2,6 +2,7 @@
 //! whose needs a run meets. A view is drawn from its [`Stage`] alone.
 
 pub mod charts;
+pub mod companion;
 pub mod events;
 pub mod flow;
 pub mod history;
@@ -13,9 +14,7 @@ pub mod marked;
 pub mod measures;
 pub mod modelled;
 pub mod parameters;
-pub mod queue;
 pub mod ring;
-pub mod shards;
 pub mod side_by_side;
 mod sources;
 pub mod topology;
@@ -24,7 +23,6 @@ pub mod verdicts;
 use super::context::Act;
 use super::pen::Pen;
 use faultline::picture::axis::Axis;
-use faultline::protocols::ShownBy;
 use faultline::scenario::replay::Replay;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::Panel;
@@ -124,7 +122,7 @@ pub struct StageProps {
 /// Where a view stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spot {
-    /// Beside the flow (under it on a tablet, in the sheet on a phone). In pieces if what changes with the pen are parts of
+    /// With the events, below the picture; or as its [`companion`]. In pieces if what changes with the pen are parts of
     /// the view ([`super::following`]): all of a large one would take a frame too long.
     Beside { in_pieces: bool },
     /// Below, one open at a time.
@@ -134,8 +132,6 @@ pub enum Spot {
 /// A view of a run. It draws its own heading.
 pub struct View {
     pub spot: Spot,
-    /// Whether it tells more of a run that has it than the messages do, so that it stands in their place.
-    pub leads: fn(&Stage) -> bool,
     /// Whether the run has what the view shows.
     pub needs: fn(&Stage) -> bool,
     pub draw: fn(Stage) -> Html,
@@ -146,76 +142,38 @@ pub fn has_panel(stage: &Stage, is: fn(&Panel) -> bool) -> bool {
     stage.scene.panels.iter().any(is)
 }
 
-/// Whether the run is asked about something that this shows best.
-pub fn is_shown_best_by(stage: &Stage, best: ShownBy) -> bool {
-    let scenario = &stage.run.scenario;
-    scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == best)
-}
-
-/// The view that stands in the place of the messages, if one tells more of this run.
-pub fn leading(stage: &Stage) -> Option<&'static View> {
-    // In this order: the messages are needed where another view leads, which asks this again.
-    VIEWS.iter().find(|view| (view.leads)(stage) && (view.needs)(stage))
-}
-
-fn always(_: &Stage) -> bool {
-    true
-}
-
-fn never(_: &Stage) -> bool {
-    false
-}
-
 /// Every view, in the order in which they stand.
 pub static VIEWS: &[View] = &[
-    View { spot: Spot::Beside { in_pieces: true }, leads: never, needs: ledger::needed, draw: ledger::panels },
-    View { spot: Spot::Beside { in_pieces: false }, leads: queue::leads, needs: queue::needed, draw: queue::panels },
-    View { spot: Spot::Beside { in_pieces: false }, leads: logs::leads, needs: logs::needed, draw: logs::panels },
+    View { spot: Spot::Beside { in_pieces: true }, needs: ledger::needed, draw: ledger::panels },
+    View { spot: Spot::Beside { in_pieces: false }, needs: logs::needed, draw: logs::panels },
     View {
         spot: Spot::Beside { in_pieces: false },
-        leads: history::leads,
-        needs: history::needed,
+        needs: |stage| history::needed(stage) && !companion::is_history(stage),
         draw: history::panels,
     },
-    View { spot: Spot::Beside { in_pieces: false }, leads: never, needs: loads::needed, draw: loads::panels },
-    View { spot: Spot::Beside { in_pieces: false }, leads: always, needs: ring::needed, draw: ring::panels },
-    View { spot: Spot::Beside { in_pieces: false }, leads: shards::leads, needs: shards::needed, draw: shards::panels },
-    View { spot: Spot::Beside { in_pieces: false }, leads: never, needs: mailboxes::needed, draw: mailboxes::panels },
-    View {
-        spot: Spot::Below(Section::Events),
-        leads: never,
-        needs: |_| true,
-        draw: |stage| html! { <events::Events {stage} /> },
-    },
-    View {
-        spot: Spot::Below(Section::Messages),
-        leads: never,
-        needs: |stage| leading(stage).is_some(),
-        draw: |stage| html! { <div class="flow"><flow::Flow {stage} /></div> },
-    },
+    View { spot: Spot::Beside { in_pieces: false }, needs: loads::needed, draw: loads::panels },
+    View { spot: Spot::Beside { in_pieces: false }, needs: ring::needed, draw: ring::panels },
+    View { spot: Spot::Beside { in_pieces: false }, needs: mailboxes::needed, draw: mailboxes::panels },
+    View { spot: Spot::Below(Section::Events), needs: |_| true, draw: |stage| html! { <events::Events {stage} /> } },
     View {
         spot: Spot::Below(Section::Parameters),
-        leads: never,
         needs: |_| true,
         draw: |stage| html! { <parameters::Parameters {stage} /> },
     },
     View {
         spot: Spot::Below(Section::Topology),
-        leads: never,
         needs: |_| true,
         draw: |stage| html! { <topology::Topology {stage} /> },
     },
     View {
         spot: Spot::Below(Section::Charts),
-        leads: charts::leads,
         needs: charts::needed,
         draw: |stage| html! { <charts::Charts {stage} /> },
     },
     View {
         spot: Spot::Below(Section::Compare),
-        leads: never,
         needs: |_| true,
         draw: |stage| html! { <side_by_side::SideBySide {stage} /> },
     },
-    View { spot: Spot::Below(Section::Modelled), leads: never, needs: |_| true, draw: modelled::modelled },
+    View { spot: Spot::Below(Section::Modelled), needs: |_| true, draw: modelled::modelled },
 ];

@@ -12,7 +12,7 @@ import { record, slowDown, tell } from "../lib/record.mjs";
 import { browser, site } from "../lib/stage.mjs";
 
 const link =
-  "1/load-balancer?algorithm=dubbo-ring&providers=10&standby=1&keys=10000&requests=100&until=1200ms&do=p4@60ms:leave&do=p11@120ms:join&t=0ms";
+  "1/load-balancer?algorithm=dubbo-ring&providers=10&standby=1&keys=10000&requests=100&until=1200ms&do=p4@60ms:leave&do=p11@120ms:join&t=0ms&view=events";
 
 const points = (page) => page.$$eval(".ring > .scroll tbody tr", (rows) => rows.map((row) => Number(row.querySelector("td").textContent)));
 const keys = (page) => page.$$eval(".ring > .scroll tbody tr", (rows) => rows.reduce((sum, row) => sum + Number(row.querySelectorAll("td")[2].textContent), 0));

@@ -102,16 +102,9 @@ fn picked(picker: &mut Picker, fleet: &Fleet, keys: &Keys) -> Vec<Option<Index>>
     keys.names.iter().map(request).collect()
 }
 
-/// The arcs in order; neighbours of the same owner are one. The last one ends where the first begins: at the last point.
+/// One arc for each virtual node, in order. The last one ends where the first begins: at the last point.
 fn arcs(ring: &Ring) -> Vec<Arc> {
-    let mut arcs: Vec<Arc> = Vec::new();
-    for point in ring.points() {
-        match arcs.last_mut() {
-            Some(last) if last.owner == point.owner => last.until = point.position,
-            _ => arcs.push(Arc { until: point.position, owner: point.owner }),
-        }
-    }
-    arcs
+    ring.points().iter().map(|point| Arc { until: point.position, owner: point.owner }).collect()
 }
 
 /// What each owner has of the circle, no keys counted yet.

@@ -7,17 +7,19 @@ use super::lanes::{Area, Geometry, Orientation, Point};
 use super::ruler::{self, RULER_RIGHT_PX};
 use super::sheet::{LEAD_PX, Sheet};
 use crate::axis::Axis;
+use crate::panel::{Dock, Painter};
 use crate::path::written;
 use crate::svg;
 use faultline_scenario::run::{Run, Scene};
 
-/// Where the cards, the ruler and the lanes are in a picture, and which part of the axis is in view.
+/// Where the panel, the cards, the ruler and the lanes are in a picture, and which part of the axis is in view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Layout {
     pub geometry: Geometry,
     pub camera: Camera,
     /// The width of the column of cards, or the height of their row.
     pub cards: f64,
+    pub panel: Option<Dock>,
 }
 
 /// The contents of a picture's layers. The page starts with empty ones, and fills and moves them itself.
@@ -29,6 +31,7 @@ pub struct Layers {
     pub ruler: String,
     pub playhead: String,
     pub cards: String,
+    pub panel: String,
     /// How far the playhead is from the start of the view, and how much of the view is past, in pixels.
     pub playhead_px: f64,
     pub past_px: f64,
@@ -38,6 +41,19 @@ impl Layout {
     /// Fits a run into a picture of this size, so that its resting frame shows as much before the decisive event as can be
     /// read. `closer` multiplies the zoom. With too many lanes the picture grows.
     pub fn fit(run: &Run, axis: &Axis, flow: &Flow, orientation: Orientation, size: (f64, f64), closer: f64) -> Layout {
+        let panel = Dock::of(run, orientation, size);
+        Layout { panel, ..Layout::fit_flow(run, axis, flow, orientation, Dock::rest(panel, size), closer) }
+    }
+
+    /// The same without a panel.
+    pub fn fit_flow(
+        run: &Run,
+        axis: &Axis,
+        flow: &Flow,
+        orientation: Orientation,
+        size: (f64, f64),
+        closer: f64,
+    ) -> Layout {
         let lanes = run.topology.nodes.len();
         let (along, across) = match orientation {
             Orientation::Right => (size.0, size.1 - RULER_RIGHT_PX),
@@ -48,15 +64,21 @@ impl Layout {
         let (view, trail) = ((along - cards).max(1.0), flow.trail(orientation));
         let zoom = zoom(run, axis, orientation, view - trail) * closer;
         let camera = Camera::new(view / zoom, flow.length()).with_trail(trail / zoom);
-        Layout { geometry: geometry.zoomed(zoom), camera, cards }
+        Layout { geometry: geometry.zoomed(zoom), camera, cards, panel: None }
+    }
+
+    /// The top left corner of the flow with its cards.
+    fn origin(&self) -> Point {
+        self.panel.map_or(Point { x: 0.0, y: 0.0 }, |panel| panel.flow)
     }
 
     /// The part of the picture that shows the lanes.
     pub fn lanes(&self) -> Area {
         let Area { width, height, .. } = self.geometry.area(0.0, self.camera.view, 0.0, self.geometry.across);
+        let Point { x, y } = self.origin();
         match self.geometry.orientation {
-            Orientation::Right => Area { x: self.cards, y: RULER_RIGHT_PX, width, height },
-            Orientation::Down => Area { x: 0.0, y: self.cards, width, height },
+            Orientation::Right => Area { x: x + self.cards, y: y + RULER_RIGHT_PX, width, height },
+            Orientation::Down => Area { x, y: y + self.cards, width, height },
         }
     }
 
@@ -94,23 +116,25 @@ impl Layout {
             width: lanes.width - split.x,
             height: lanes.height - split.y,
         };
+        let Point { x, y } = self.origin();
         let (past, column) = match self.geometry.orientation {
             Orientation::Right => {
-                (Area { width: split.x, ..lanes }, Area { x: 0.0, y: 0.0, width: lanes.x, height: self.size().1 })
+                (Area { width: split.x, ..lanes }, Area { x, y, width: self.cards, height: self.size().1 - y })
             }
-            Orientation::Down => (Area { height: split.y, ..lanes }, Area { y: 0.0, height: lanes.y, ..lanes }),
+            Orientation::Down => (Area { height: split.y, ..lanes }, Area { y, height: self.cards, ..lanes }),
         };
         let mut text = String::new();
         svg::rect(&mut text, "column", column, 0.0);
         text += &viewport("ghost", lanes, unmoved, "");
         text += &viewport("ahead", future, self.along(-layers.past_px), &layers.future);
-        let ruler = Area { y: 0.0, height: if lanes.x > 0.0 { RULER_RIGHT_PX } else { 0.0 }, ..lanes };
+        let ruler = Area { y, height: if lanes.x > 0.0 { RULER_RIGHT_PX } else { 0.0 }, ..lanes };
         text += &viewport("ruler", ruler, unmoved, &layers.ruler);
         text +=
             &format!("<g class=\"pen\" transform=\"{}\">{}</g>", self.playhead_at(layers.playhead_px), layers.playhead);
         text += &viewport("gone", past, unmoved, &layers.past);
         text += &viewport("over", lanes, unmoved, &layers.labels);
-        text + &format!("<g class=\"heads\">{}</g>", layers.cards)
+        text.extend(self.panel.map(|panel| panel.group(&layers.panel)));
+        text + &format!("<g class=\"heads\" transform=\"{}\">{}</g>", translate(x, y), layers.cards)
     }
 
     /// The layers of a still frame: the view that begins at `start` along the axis, with the playhead at a scene.
@@ -132,6 +156,7 @@ impl Layout {
             future: if split < end { marks(split, end) } else { String::new() },
             playhead: ruler::playhead(&self.geometry, scene.at),
             cards: cards::draw(sheet, self.cards, scene).concat(),
+            panel: Painter::default().draw(self, sheet, scene).groups.concat(),
             playhead_px: (playhead - start) * zoom,
             past_px: (split - start) * zoom,
             ..Layers::default()

@@ -56,7 +56,7 @@ pub enum Theme {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Picture {
     Messages,
-    /// The view that tells most of the run: a ring, logs, a queue. The messages where it has none.
+    /// The messages together with the run's charts or history, if it has either.
     Panel,
 }
 

@@ -5,7 +5,7 @@ use crate::ui::views::measures::amount;
 use faultline::check::Unit;
 use faultline::check::chart::{Chart, Series, Shape};
 use faultline::picture::chart::{DASHES, Frame, WIDTH, rows};
-use faultline::say;
+use faultline::picture::panel::ring::colour;
 use faultline::scenario::fault_search::grouped;
 use faultline::scenario::words::instant;
 use faultline::sim::time::Instant;
@@ -19,7 +19,7 @@ const TRACK_PX: f64 = 32.0;
 const TRACK_LOW_PX: f64 = 24.0;
 const TRACKS_FEW: usize = 5;
 /// What is left free above the greatest value.
-const AIR_PX: f64 = 3.0;
+const AIR_PX: f64 = 6.0;
 /// The most rows of a table.
 const ROWS_MAX: usize = 24;
 
@@ -63,16 +63,34 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
         let area = (tracks && chart.shape == Shape::Steps).then(|| frame.area(&series.points));
         let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
         html! {
-            <>
+            <g class={colour(place)}>
                 if let Some(area) = area { <path class="area" d={area} /> }
                 <path class="line" d={frame.line(&series.points, chart.shape)} stroke-dasharray={dash} />
-            </>
+            </g>
         }
     };
     let bases = if tracks { chart.series.len() } else { 1 };
     let base = |number: usize| {
         let y = format!("{:.1}", height * number as f64 / bases as f64 - 0.5);
         html! { <line class="base" x1="0" x2="100%" y1={y.clone()} y2={y} /> }
+    };
+    // The value axis: the top of each track, or the top, the middle and the bottom of a shared plot.
+    let levels: Vec<(f64, u64)> = match tracks {
+        true => (0..bases).map(|track| (track_px(chart) * track as f64 + AIR_PX, most)).collect(),
+        false => {
+            let mut values = vec![most, most / 2, 0];
+            values.dedup();
+            values.into_iter().map(|value| (height - (height - AIR_PX) * value as f64 / most as f64, value)).collect()
+        }
+    };
+    let level = |(y, value): (f64, u64)| {
+        let y = format!("{y:.1}");
+        html! {
+            <g class="level">
+                <line x1="-3" x2={if tracks { "0" } else { "100%" }} y1={y.clone()} y2={y.clone()} />
+                <text x="-6" {y} dy="4">{ told_as(value, chart.unit) }</text>
+            </g>
+        }
     };
     let fault = |at: &Instant| {
         let x = percent((ground.place)(*at));
@@ -82,6 +100,7 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
     let picture = html! {
         <svg class="picture" width="100%" height={format!("{height}")} aria-hidden="true">
             { for ground.ticks.iter().map(tick) }
+            { for levels.into_iter().map(level) }
             { for ground.faults.iter().map(fault) }
             { for (1..=bases).map(base) }
             <svg viewBox={format!("0 0 {WIDTH} {height}")} width="100%" height={format!("{height}")} preserveAspectRatio="none">
@@ -108,30 +127,24 @@ pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, han
     let words = |text: &Text| text.in_language(language).to_owned();
     let tracks = has_tracks(chart);
     let value = |(place, series): (usize, &Series)| {
-        let dash = DASHES[place % DASHES.len()];
+        let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
         html! {
             <div class="value">
                 <dt>
-                    if !tracks {
-                        <svg class="sample" aria-hidden="true"><line class="line" x1="0" x2="24" y1="6" y2="6" stroke-dasharray={dash} /></svg>
-                    }
+                    <svg class={classes!("sample", colour(place))} aria-hidden="true">
+                        <line class="line" x1="0" x2="24" y1="6" y2="6" stroke-dasharray={dash} />
+                    </svg>
                     { words(&series.name) }
                 </dt>
                 <dd>{ written(chart, series, at) }</dd>
             </div>
         }
     };
-    let most = told_as(chart.greatest(), chart.unit);
-    let scale = match tracks {
-        true => say!("each up to {most}", "每条最高 {most}"),
-        false => say!("up to {most}", "最高 {most}"),
-    };
     let low = tracks && track_px(chart) < TRACK_PX;
     html! {
         <figure class={classes!("timed", tracks.then_some("tracks"), low.then_some("low"))} key={chart.id.clone()} data-chart={chart.id.clone()}>
             <figcaption>
                 <h3>{ words(&chart.title) }</h3>
-                if chart.greatest() > 0 { <span class="muted">{ words(&scale) }</span> }
                 <p class="muted">{ words(&chart.note) }</p>
             </figcaption>
             <div class="plot">

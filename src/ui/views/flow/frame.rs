@@ -30,6 +30,7 @@ pub struct Parts {
     pub ruler: Element,
     pub pen: Element,
     pub heads: Element,
+    pub panel: Option<Element>,
 }
 
 /// The empty frame: where the paper lies, what it is clipped by, and how many pixels of the viewport one of its own is.
@@ -76,6 +77,7 @@ pub fn set_up(holder: &Element, stage: &Stage, layout: &Layout, scale: f64) -> O
         pen: part(".pen")?,
         band_labels: part(".bands")?,
         heads: part(".heads")?,
+        panel: part(".inset"),
         root,
     })
 }

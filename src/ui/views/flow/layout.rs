@@ -8,6 +8,7 @@ use faultline::picture::flow::labels::Page;
 use faultline::picture::flow::place::Placing;
 use faultline::picture::flow::ruler::Tick;
 use faultline::picture::flow::{self, Flow, Orientation, Sheet};
+use faultline::picture::panel::{Drawing, Painter};
 use faultline::picture::svg;
 use faultline::scenario::run::Run;
 use faultline::sorted::SortedMap;
@@ -24,6 +25,7 @@ struct Ghost {
 pub struct Layout {
     pub flow: Flow,
     pub picture: flow::Layout,
+    painter: Painter,
     ghost: Option<Ghost>,
     /// The pages whose words are placed.
     pub pages: SortedMap<usize, (Page, Vec<Tick>)>,
@@ -37,7 +39,7 @@ impl Layout {
         let orientation = if stage.breadth == Breadth::Phone { Orientation::Down } else { Orientation::Right };
         let flow = Flow::of(&stage.run, &stage.axis);
         let picture = flow::Layout::fit(&stage.run, &stage.axis, &flow, orientation, size, closer);
-        Layout { flow, picture, ghost: None, pages: SortedMap::new(), placing: None }
+        Layout { flow, picture, painter: Painter::default(), ghost: None, pages: SortedMap::new(), placing: None }
     }
 
     /// The ghost: what a verb would lead to, or else the run before the last edit.
@@ -64,6 +66,14 @@ impl Layout {
     pub fn sheet<'a>(&'a self, stage: &'a Stage) -> Sheet<'a> {
         let (run, axis, language) = (&*stage.run, &*stage.axis, stage.language);
         Sheet { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
+    }
+
+    /// The panel in the stage's scene.
+    pub fn panel(&mut self, stage: &Stage) -> Drawing {
+        let mut painter = std::mem::take(&mut self.painter);
+        let drawing = painter.draw(&self.picture, &self.sheet(stage), &stage.scene);
+        self.painter = painter;
+        drawing
     }
 
     /// The page next to be placed of those in view, which reaches from one place along the axis to another.

@@ -20,11 +20,14 @@ impl Renderer {
         }
     }
 
-    /// A point of the viewport as a point of the sheet.
+    /// A point of the viewport as a point of the sheet; none on the panel.
     pub fn locate(&self, x: f64, y: f64) -> Option<Point> {
         let (layout, parts) = (self.layout.as_ref()?, self.parts.as_ref()?);
         let rect = parts.root.get_bounding_client_rect();
         let (x, y) = ((x - rect.left()) / self.scale, (y - rect.top()) / self.scale);
+        if layout.picture.panel.is_some_and(|panel| x < panel.area.width && y < panel.area.height) {
+            return None;
+        }
         let offset = self.offset(layout);
         Some(Point { x: x - offset.x, y: y - offset.y })
     }

@@ -58,6 +58,22 @@ fn measure(holder: &Element, stage: Option<&Stage>) -> ((f64, f64), f64) {
     ((width / scale, height / scale), scale)
 }
 
+/// Replaces those children of an element that have changed: laying out text is the costliest part of a frame.
+fn update(parent: &Element, shown: &mut Vec<String>, children: Vec<String>) {
+    if shown.is_empty() {
+        parent.set_inner_html(&children.concat());
+    }
+    let mut next = parent.first_element_child();
+    for (child, shown) in children.iter().zip(&*shown) {
+        let Some(element) = next else { break };
+        next = element.next_element_sibling();
+        if child != shown {
+            element.set_outer_html(child);
+        }
+    }
+    *shown = children;
+}
+
 /// The flow in the document.
 pub struct Renderer {
     pub(super) holder: Option<Element>,
@@ -81,8 +97,9 @@ pub struct Renderer {
     conjured: bool,
     moved: Option<Moved>,
     pub(super) written: Option<Written>,
-    /// The cards and the band labels that are in the document.
+    /// The cards, the panel and the band labels that are in the document.
     cards: Vec<String>,
+    panel: Vec<String>,
     pub(super) band_labels: String,
     /// Whether the pointer says that there is something to point at.
     pub(super) beckons: bool,
@@ -118,6 +135,7 @@ impl Default for Renderer {
             moved: None,
             written: None,
             cards: Vec::new(),
+            panel: Vec::new(),
             band_labels: String::new(),
             beckons: false,
             closer: 1.0,
@@ -185,6 +203,7 @@ impl Renderer {
         (self.window, self.complete, self.beckons) = (None, false, false);
         self.pending = None;
         self.cards.clear();
+        self.panel.clear();
         self.band_labels.clear();
         self.conjure();
         self.show_scene();
@@ -202,23 +221,19 @@ impl Renderer {
         (self.goal, self.conjured) = (None, true);
     }
 
-    /// Updates the playhead's time and those cards that have changed: laying out text is the costliest part of a frame.
+    /// Updates the playhead's time, the cards and the panel.
     fn show_scene(&mut self) {
-        let (Some(stage), Some(layout), Some(parts)) = (&self.stage, &self.layout, &self.parts) else { return };
+        let (Some(stage), Some(layout), Some(parts)) = (&self.stage, &mut self.layout, &self.parts) else { return };
         parts.pen.set_inner_html(&ruler::playhead(&layout.picture.geometry, stage.scene.at));
         let cards = cards::draw(&layout.sheet(stage), layout.picture.cards, &stage.scene);
-        if self.cards.is_empty() {
-            parts.heads.set_inner_html(&cards.concat());
-        }
-        let mut next = parts.heads.first_element_child();
-        for (card, shown) in cards.iter().zip(&self.cards) {
-            let Some(element) = next else { break };
-            next = element.next_element_sibling();
-            if card != shown {
-                element.set_outer_html(card);
+        update(&parts.heads, &mut self.cards, cards);
+        if let Some(element) = &parts.panel {
+            let panel = layout.panel(stage);
+            if panel.groups != self.panel {
+                set(&parts.root, "aria-description", &panel.description);
+                update(element, &mut self.panel, panel.groups);
             }
         }
-        self.cards = cards;
     }
 
     /// The sheet of the stage's run.

@@ -4,9 +4,9 @@
 use super::super::Stage;
 use super::balance::multiple;
 use super::lookup::lookup;
-use super::picture::ink;
 use super::{By, HashRing};
 use crate::ui::frames::{self, Cost, Priority};
+use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::Placement;
 use faultline::protocols::{ParameterKind, Value, Values};
 use faultline::text::Text;
@@ -105,13 +105,13 @@ fn table(stage: &Stage, by: By, ring: &HashRing, names: &[&'static str], columns
             html! {
                 <td class="number">
                     { keys }
-                    <svg class={classes!("length", ink(place))} aria-hidden="true"><rect {width} height="3" /></svg>
+                    <svg class={classes!("length", colour(place))} aria-hidden="true"><rect {width} height="3" /></svg>
                 </td>
             }
         };
         html! {
             <tr class={classes!(gone.then_some("gone"))}>
-                <th scope="row"><i class={classes!("owner", ink(place))} />{ *name }</th>
+                <th scope="row"><i class={classes!("owner", colour(place))} />{ *name }</th>
                 { for columns.iter().map(cell) }
             </tr>
         }

@@ -1,7 +1,7 @@
 //! The table in which keys are looked up: its entries in order, each with its owner; a changed one is framed.
 
 use super::super::Stage;
-use super::picture::ink;
+use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::Lookup;
 use faultline::say;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub fn lookup(stage: &Stage, names: &[&'static str], table: &Lookup) -> Html {
         let changed = has_changed((entry, owner));
         let said = was(entry).filter(|_| changed).map(|was| format!("{entry}: {} → {}", name_of(was), name_of(*owner)));
         html! {
-            <li key={entry} class={classes!(ink(usize::from(*owner)), changed.then_some("changed"))} title={said}>
+            <li key={entry} class={classes!(colour(usize::from(*owner)), changed.then_some("changed"))} title={said}>
                 <span>{ entry }</span>{ name_of(*owner) }
             </li>
         }

@@ -5,16 +5,15 @@
 
 mod balance;
 mod beside;
-mod circle;
 mod lookup;
 mod owners;
-mod picture;
 mod walk;
 
 use super::{Stage, has_panel};
 use balance::Balance;
 use beside::Beside;
-use circle::Circle;
+use faultline::picture::flow::Area;
+use faultline::picture::panel::ring::{Circle, Placed};
 use faultline::protocols::placement::{Hashing, Keys, Placement, Points};
 use faultline::protocols::{Value, Values};
 use faultline::scenario::replay::Replay;
@@ -24,7 +23,6 @@ use faultline::sim::trace::EventIndex;
 use faultline::state::{Action, Change};
 use faultline::text::Text;
 use owners::Owners;
-use picture::Picture;
 use std::rc::Rc;
 use walk::Walk;
 use web_sys::Element;
@@ -86,8 +84,7 @@ fn Ring(RingProps { stage, by, ring }: &RingProps) -> Html {
         let place = usize::from(place);
         Some((*names.get(place)?, ring.owners.get(place)?.available))
     });
-    let drawn = (!placement.arcs.is_empty()).then(|| picture::how_moved_are_drawn(keys.positions.len()));
-    let told = owners::moved(placement.moved(&shown), would_told, keys.names.len(), drawn);
+    let told = owners::moved(placement.moved(&shown), would_told, keys.names.len());
     let table = Owners {
         stage,
         by: *by,
@@ -204,18 +201,23 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
         faultline::sorted::sort_by_key(&mut along, |key| keys.positions[*key as usize]);
         along
     });
-    let circle = Circle::of(ring.owners.len(), stage.breadth.is_phone());
+    let side = if stage.breadth.is_phone() { 288.0 } else { 352.0 };
+    let placed = Placed { ring, keys, placement };
+    let circle = Circle::fit(Area { x: 0.0, y: 0.0, width: side, height: side }, placed);
+    let figure = use_memo((ring.clone(), keys.clone(), placement.clone(), circle), |_| {
+        Html::from_html_unchecked(format!("<svg>{}</svg>", circle.draw(&stage.run, placed)).into())
+    });
     let key = pointed.unwrap_or(*chosen).min(keys.positions.len().saturating_sub(1));
     let walk = keys.positions.get(key).and_then(|position| Walk::of(placement, &keys.names[key], *position, key));
     let told = walk.as_ref().map(|walk| stage.words(&walk.told(names)));
     let place = along.iter().position(|other| *other as usize == key).unwrap_or(0);
     let find = {
-        let (keys, placement, place_of) = (keys.clone(), placement.clone(), drawn.clone());
+        let (keys, place_of) = (keys.clone(), drawn.clone());
         move |event: &PointerEvent| {
             let bounds = place_of.cast::<Element>()?.get_bounding_client_rect();
-            let scale = circle.size() / bounds.width().max(1.0);
+            let scale = side / bounds.width().max(1.0);
             let (x, y) = (f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y());
-            circle.nearest(&keys, &placement.now, x * scale, y * scale)
+            circle.key_near(&keys, x * scale, y * scale)
         }
     };
     let onpointermove = {
@@ -263,18 +265,18 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
             }
         })
     };
-    let size = circle.size().to_string();
+    let size = side.to_string();
     // It grows with the browser's text, and so do its names.
-    let width = format!("{}rem", circle.size() / 16.0);
+    let width = format!("{}rem", side / 16.0);
     let full = stage.words(&owners::FULL);
     html! {
         <div class="walking">
             <div ref={drawn} class="circle" tabindex="0" role="slider" aria-label={stage.words(&Text::new("Key", "键"))} aria-valuemin="1"
                 aria-valuemax={along.len().to_string()} aria-valuenow={(place + 1).to_string()} aria-valuetext={told.clone()}
                 {onpointermove} {onpointerdown} {onpointerleave} {onkeydown}>
-                <svg {width} viewBox={format!("0 0 {size} {size}")} aria-hidden="true">
-                    <Picture ring={ring.clone()} names={names.clone()} keys={keys.clone()} placement={placement.clone()} {circle} />
-                    { for walk.iter().map(|walk| walk::on_circle(&circle, walk)) }
+                <svg class="paper" {width} viewBox={format!("0 0 {size} {size}")} aria-hidden="true">
+                    { (*figure).clone() }
+                    { Html::from_html_unchecked(format!("<svg>{}</svg>", circle.lookup(placed, key)).into()) }
                 </svg>
             </div>
             <p class="told">{ told }</p>

@@ -2,7 +2,7 @@
 
 use super::super::Stage;
 use super::By;
-use super::picture::ink;
+use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::{Keys, Moved, Placement};
 use faultline::say;
 use faultline::sim::fault::{Fault, Place};
@@ -47,7 +47,7 @@ pub fn owners(table: &Owners) -> Html {
         let gained = if table.placement.before.is_some() && gained != 0 { signed(gained) } else { String::new() };
         html! {
             <tr key={node} class={classes!((!owner.available).then_some("gone"))}>
-                <th scope="row"><i class={classes!("owner", ink(place.into()))} />{ node }
+                <th scope="row"><i class={classes!("owner", colour(place.into()))} />{ node }
                     if owner.full { <span class="muted">{ " " }{ table.stage.words(&FULL) }</span> }
                 </th>
                 if on_a_ring {
@@ -124,12 +124,10 @@ fn button(table: &Owners, place: u16, owner: &Owner) -> Html {
 }
 
 /// How many keys moved, or would if that owner came or went, against how few could have.
-pub fn moved(moved: Option<Moved>, would: Option<(&str, bool)>, keys: usize, drawn: Option<Text>) -> Text {
+pub fn moved(moved: Option<Moved>, would: Option<(&str, bool)>, keys: usize) -> Text {
     let Some(Moved { keys: moved, ideal }) = moved else {
         return say!("{keys} keys; nobody has come or gone so far", "共 {keys} 个键；至今没有提供者加入或离开");
     };
-    let drawn = drawn.filter(|_| moved > 0).unwrap_or(Text::same(""));
-    let (en, zh) = (&drawn.en, &drawn.zh);
     // Chance may leave a newcomer less than its share.
     let enough = match moved < ideal {
         true => say!("its fair share is {ideal}", "平均应得 {ideal} 个"),
@@ -138,16 +136,16 @@ pub fn moved(moved: Option<Moved>, would: Option<(&str, bool)>, keys: usize, dra
     let (enough, enough_zh) = (enough.en, enough.zh);
     match would {
         Some((name, true)) => say!(
-            "Removing {name} would move {moved} of {keys} keys{en}; {enough}",
-            "移除 {name} 会迁移 {keys} 个键中的 {moved} 个{zh}；{enough_zh}"
+            "Removing {name} would move {moved} of {keys} keys; {enough}",
+            "移除 {name} 会迁移 {keys} 个键中的 {moved} 个；{enough_zh}"
         ),
         Some((name, false)) => say!(
-            "Adding {name} would move {moved} of {keys} keys{en}; {enough}",
-            "加入 {name} 会迁移 {keys} 个键中的 {moved} 个{zh}；{enough_zh}"
+            "Adding {name} would move {moved} of {keys} keys; {enough}",
+            "加入 {name} 会迁移 {keys} 个键中的 {moved} 个；{enough_zh}"
         ),
         None => say!(
-            "The last change moved {moved} of {keys} keys{en}; {enough}",
-            "最近一次变动迁移了 {keys} 个键中的 {moved} 个{zh}；{enough_zh}"
+            "The last change moved {moved} of {keys} keys; {enough}",
+            "最近一次变动迁移了 {keys} 个键中的 {moved} 个；{enough_zh}"
         ),
     }
 }

@@ -1,19 +1,16 @@
 //! A key's walk: from where it stands clockwise to the point of its owner, past those that have no room. On the circle it
 //! is as long as it is; below it the same stretch is unrolled, because among a thousand points a walk is shorter than a pixel.
 
-use super::circle::Circle;
-use super::picture::ink;
-use faultline::picture::path::written;
+use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::{Arc, Placement};
 use faultline::say;
 use faultline::text::Text;
-use std::f64::consts::TAU;
 use yew::prelude::*;
 
 /// A key on its walk.
 pub struct Walk<'a> {
-    pub name: &'a str,
-    pub position: u64,
+    name: &'a str,
+    position: u64,
     /// The arcs that it comes to, the last one its owner's.
     arcs: Vec<Arc>,
     /// What comes behind its owner's.
@@ -21,8 +18,6 @@ pub struct Walk<'a> {
     was: Option<u16>,
 }
 
-/// The size of an arrow's head, in pixels; a walk not much longer than it has none.
-const HEAD: f64 = 6.0;
 /// More arcs than these are not told apart.
 const ARCS_MAX: usize = 12;
 /// Where the walk begins and ends in the unrolled stretch, in parts of its width.
@@ -84,37 +79,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// The walk on the circle, outside of all lanes, with a line to its ends.
-pub fn on_circle(circle: &Circle, walk: &Walk) -> Html {
-    let (rail, end) = (circle.outer + 9.0, walk.ends());
-    let lane = circle.radius(end.owner);
-    let from = circle.angle(walk.position);
-    let sweep = (circle.angle(end.until) - from).rem_euclid(TAU);
-    let mut path = String::new();
-    circle.arc(&mut path, rail, from, from + sweep.max(0.5 / rail));
-    if sweep * rail > 2.0 * HEAD {
-        circle.head(&mut path, from + sweep, rail, HEAD);
-    }
-    let mut ends = String::new();
-    circle.across(&mut ends, from, lane, rail);
-    circle.across(&mut ends, from + sweep, rail, lane);
-    let mut passed = String::new();
-    for arc in walk.arcs.iter().take(walk.arcs.len() - 1).take(ARCS_MAX) {
-        circle.across(&mut passed, circle.angle(arc.until), rail - 4.0, rail + 4.0);
-    }
-    let ((x, y), (to_x, to_y)) = (circle.point(from, lane), circle.point(from + sweep, lane));
-    html! {
-        <g class="walk">
-            <path class="ends" d={ends} />
-            <path class="rail" d={path} />
-            <path class="passed" d={passed} />
-            <circle cx={written(x)} cy={written(y)} r="6" />
-            <rect x={written(to_x - 4.0)} y={written(to_y - 4.0)} width="8" height="8" />
-        </g>
-    }
-}
-
-/// The same stretch of the ring as a line, as wide as the panel.
+/// The walk as a line, as wide as the panel.
 pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
     let far = walk.as_far_as(walk.ends().until).max(1.0);
     let at = |until: u64| BEGINS + (ENDS - BEGINS) * walk.as_far_as(until) / far;
@@ -137,7 +102,7 @@ pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
     let piece = |(from, to, owner, class): (f64, f64, u16, &'static str)| {
         let owner = usize::from(owner);
         html! {
-            <g class={classes!(class, ink(owner))}>
+            <g class={classes!(class, colour(owner))}>
                 <line class="stretch" x1={percent(from)} x2={percent(to)} y1="20" y2="20" />
                 <line class="point" x1={percent(to)} x2={percent(to)} y1="14" y2="26" />
                 if to - from >= NAMED || class == "reached" {

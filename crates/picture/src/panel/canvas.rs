@@ -1,0 +1,45 @@
+//! SVG text for a panel, with a copy of its words for screen readers.
+
+use crate::flow::Sheet;
+use crate::letters::BOLD;
+use crate::svg::Style;
+use faultline_protocol::protocol::display_name;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Language, Text};
+
+pub(super) const MUTED: Style = Style { class: "key tiny", size: 11.0 };
+pub(super) const STRONG: Style = Style { class: "name small", size: 12.0 * BOLD };
+
+pub(super) struct Canvas<'a> {
+    pub run: &'a Run,
+    pub language: Language,
+    pub svg: String,
+    pub said: Vec<String>,
+}
+
+impl<'a> Canvas<'a> {
+    pub fn new(sheet: &Sheet<'a>) -> Canvas<'a> {
+        Canvas { run: sheet.run, language: sheet.language, svg: String::new(), said: Vec::new() }
+    }
+
+    pub fn name(&self, node: NodeId) -> Text {
+        display_name(&self.run.topology, node)
+    }
+
+    pub fn width(&self, style: Style, text: &Text) -> f64 {
+        style.width(text.in_language(self.language))
+    }
+
+    /// Writes text at a point of its baseline, in so many pixels.
+    pub fn say(&mut self, style: Style, point: (f64, f64), text: &Text, room: f64) {
+        let words = text.in_language(self.language);
+        style.write(&mut self.svg, point, words, room);
+        self.said.push(words.to_owned());
+    }
+
+    /// The long wording if it fits, or else the short one.
+    pub fn fitting<'t>(&self, style: Style, [long, short]: &'t [Text; 2], room: f64) -> &'t Text {
+        if self.width(style, long) <= room { long } else { short }
+    }
+}

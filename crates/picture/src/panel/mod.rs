@@ -1,0 +1,167 @@
+//! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, or a ledger's conserved sum.
+
+mod canvas;
+mod queue;
+pub mod ring;
+mod shards;
+mod sum;
+
+use crate::flow::lanes::LANE_GAP_PX_MIN;
+use crate::flow::ruler::RULER_RIGHT_PX;
+use crate::flow::{Area, Layout, Orientation, Point, Sheet};
+use canvas::Canvas;
+use faultline_protocol::ShownBy;
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::{ConditionKind, LockState, Panel};
+use faultline_sim::trace::StretchKind;
+use faultline_text::Text;
+
+/// What a run's panel shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A lock whose service keeps its waiters in order.
+    Queue,
+    /// A lock whose waiters compete for it.
+    Lock,
+    Ring,
+    Shards {
+        count: usize,
+    },
+    Sum,
+}
+
+impl Kind {
+    /// The panel of a run, if it has one.
+    pub fn of(run: &Run) -> Option<Kind> {
+        // By then every node has started, and the first holder of a lock has its place in the queue.
+        let started = (run.topology.nodes.len() as u32).min(run.len().checked_sub(1)?);
+        let first_hold = run.trace.stretches.iter().find(
+            |stretch| matches!(&stretch.what, StretchKind::Condition(lasting) if lasting.kind == ConditionKind::Holds),
+        );
+        run.scene(first_hold.map_or(started, |stretch| stretch.from)).panels.iter().find_map(|panel| match panel {
+            Panel::Queue(queue) => match &queue.lock {
+                LockState::Held(holder) if holder.entry.is_some() => Some(Kind::Queue),
+                _ => Some(Kind::Lock),
+            },
+            Panel::Ring(_) => Some(Kind::Ring),
+            Panel::Shards(shards) => Some(Kind::Shards { count: shards.shards.len() }),
+            Panel::Ledger(ledger) => ledger.sum.as_ref().map(|_| Kind::Sum),
+            _ => None,
+        })
+    }
+
+    fn key(self) -> &'static str {
+        match self {
+            Kind::Queue | Kind::Lock => "queue",
+            Kind::Ring => "ring",
+            Kind::Shards { .. } => "shards",
+            Kind::Sum => "sum",
+        }
+    }
+}
+
+/// The room for a run's panel, at the top left of its picture. It is the same throughout the run.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Dock {
+    pub kind: Kind,
+    pub area: Area,
+    /// Where the flow begins: to the right of the panel, or below it.
+    pub flow: Point,
+}
+
+impl Dock {
+    /// The room in a picture of this size; none if the flow would be left with too little.
+    pub fn of(run: &Run, orientation: Orientation, (width, height): (f64, f64)) -> Option<Dock> {
+        let kind = Kind::of(run)?;
+        let is_down = orientation == Orientation::Down;
+        if kind == Kind::Ring && !is_down {
+            let side = (0.4 * width).min(height).floor();
+            let area = Area { x: 0.0, y: 0.0, width: side, height };
+            return (side >= 200.0).then_some(Dock { kind, area, flow: Point { x: side, y: 0.0 } });
+        }
+        let strip = match kind {
+            Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
+            Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
+            Kind::Shards { count } => shards::height(count, width),
+            Kind::Sum => sum::HEIGHT_PX,
+        };
+        let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
+        let scenario = &run.scenario;
+        let is_about_waiting =
+            scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == ShownBy::Queue);
+        // These add little to the cards, so a small picture does without them.
+        let is_optional = kind == Kind::Sum || (kind == Kind::Lock && !is_about_waiting);
+        let least = match (is_down, is_optional) {
+            (true, true) => 424.0,
+            (true, false) => strip + 200.0,
+            (false, true) => (strip + lanes).max(460.0),
+            (false, false) => strip + lanes,
+        };
+        let area = Area { x: 0.0, y: 0.0, width, height: strip };
+        (height >= least && width >= 280.0).then_some(Dock { kind, area, flow: Point { x: 0.0, y: strip } })
+    }
+
+    /// The size that is left for the flow in a picture of this size.
+    pub fn rest(dock: Option<Dock>, (width, height): (f64, f64)) -> (f64, f64) {
+        dock.map_or((width, height), |dock| (width - dock.flow.x, height - dock.flow.y))
+    }
+
+    /// The panel's SVG group, with its border and these contents.
+    pub(crate) fn group(&self, contents: &str) -> String {
+        let Area { width, height, .. } = self.area;
+        let mut border = crate::path::Path::default();
+        match self.flow.x > 0.0 {
+            true => border.stroke((width - 0.5, 0.0), (width - 0.5, height)),
+            false => border.stroke((0.0, height - 0.5), (width, height - 0.5)),
+        };
+        let mut text = String::new();
+        crate::svg::path(&mut text, "hatch", border);
+        text + &format!("<g class=\"inset\" data-panel=\"{}\">{contents}</g>", self.kind.key())
+    }
+}
+
+/// A panel in one scene.
+#[derive(Default)]
+pub struct Drawing {
+    /// SVG groups, always as many for one run, so that the page can replace only those that change.
+    pub groups: Vec<String>,
+    /// The panel's text, for screen readers.
+    pub description: String,
+}
+
+/// Draws the panel of one run in one layout and language. It keeps the ring's placement between scenes.
+#[derive(Default)]
+pub struct Painter {
+    ring: ring::Cache,
+}
+
+impl Painter {
+    pub fn draw(&mut self, layout: &Layout, sheet: &Sheet, scene: &Scene) -> Drawing {
+        let Some(Dock { kind, area, .. }) = layout.panel else { return Drawing::default() };
+        let mut canvas = Canvas::new(sheet);
+        // A strip's title lines up with the column of cards, where there is one.
+        let column = if layout.geometry.orientation == Orientation::Right { layout.cards } else { 0.0 };
+        let mut background = Canvas::new(sheet);
+        let drawn = scene.panels.iter().find_map(|panel| {
+            match (panel, kind) {
+                (Panel::Queue(queue), Kind::Queue | Kind::Lock) => {
+                    queue::draw(&mut canvas, (area, column), (queue, kind), scene);
+                }
+                (Panel::Ring(ring), Kind::Ring) => self.ring.draw([&mut background, &mut canvas], area, ring, scene),
+                (Panel::Shards(shards), Kind::Shards { .. }) => shards::draw(&mut canvas, area, shards),
+                (Panel::Ledger(ledger), Kind::Sum) => sum::draw(&mut canvas, area, ledger.sum.as_ref()?),
+                _ => return None,
+            }
+            Some(())
+        });
+        if drawn.is_none() {
+            let words = Text::new("Not available at this step", "此步骤无法显示");
+            canvas.say(canvas::MUTED, (12.0, area.height / 2.0 + 4.0), &words, area.width - 24.0);
+        }
+        let layers = [background, canvas];
+        Drawing {
+            description: layers.iter().flat_map(|layer| &layer.said).cloned().collect::<Vec<_>>().join(", "),
+            groups: layers.iter().map(|layer| format!("<g>{}</g>", layer.svg)).collect(),
+        }
+    }
+}

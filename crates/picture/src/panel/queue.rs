@@ -1,0 +1,167 @@
+//! A lock as a strip of tiles: clients that wrongly believe they hold it, its holder, and its waiters in order.
+
+use super::Kind;
+use super::canvas::{Canvas, MUTED, STRONG};
+use crate::flow::Area;
+use crate::flow::cards::value_text;
+use crate::path::Path;
+use crate::svg::{self, Style};
+use faultline_protocol::card::FieldValue;
+use faultline_scenario::run::Scene;
+use faultline_sim::recorder::Status;
+use faultline_sim::show::{Holder, Lease, LockState, Queue, Waiter, WaitsOn};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
+
+pub(super) const HEIGHT_PX: f64 = 64.0;
+/// The least and the greatest distance from one tile to the next.
+const PITCH_PX: (f64, f64) = (66.0, 232.0);
+
+struct Tile {
+    class: &'static str,
+    node: Option<NodeId>,
+    name: Text,
+    /// Its entry in the service's queue, or its fencing token.
+    tag: Option<String>,
+    /// In full, and for a narrow tile.
+    state: [Text; 2],
+    lease: Option<Lease>,
+    watches: Option<NodeId>,
+}
+
+const CRASHED: Text = Text::new("crashed", "已宕机");
+
+fn both(text: Text) -> [Text; 2] {
+    [text.clone(), text]
+}
+
+fn token(token: Option<u64>) -> Option<String> {
+    token.map(|token| format!("token {token}"))
+}
+
+impl Tile {
+    fn plain(name: Text, state: [Text; 2]) -> Tile {
+        Tile { class: "idle", node: None, name, tag: None, state, lease: None, watches: None }
+    }
+
+    fn of(canvas: &Canvas, node: NodeId, class: &'static str, state: [Text; 2]) -> Tile {
+        Tile { class, node: Some(node), ..Tile::plain(canvas.name(node), state) }
+    }
+
+    fn holder(canvas: &Canvas, holder: &Holder, is_down: bool) -> Tile {
+        let (class, state) = match (is_down, holder.believes) {
+            (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍占着锁"), CRASHED]),
+            (false, true) => ("held", [Text::new("holds the lock", "持有锁"), Text::new("holder", "持有锁")]),
+            (false, false) => {
+                ("held", [Text::new("owner, but unaware", "已获锁，但不知情"), Text::new("owner", "已获锁")])
+            }
+        };
+        let tag = holder.entry.clone().or_else(|| token(holder.fencing_token));
+        Tile { tag, lease: holder.lease, ..Tile::of(canvas, holder.node, class, state) }
+    }
+
+    fn waiter(canvas: &Canvas, waiter: &Waiter, is_down: bool) -> Tile {
+        let (waiting, watching) = (Text::new("waiting", "等待中"), Text::new("watches", "监听中"));
+        let (class, state) = match &waiter.waits_on {
+            _ if is_down => ("lost", both(CRASHED)),
+            WaitsOn::Nothing => ("lost", [Text::new("no longer waiting", "已不再等待"), Text::new("gone", "已离开")]),
+            WaitsOn::Reply { .. } => ("waiting", [Text::new("awaits a response", "等待响应"), waiting]),
+            WaitsOn::Poll { .. } => ("waiting", [Text::new("will retry", "稍后重试"), Text::new("polls", "轮询")]),
+            WaitsOn::Subscription { .. } => ("waiting", [Text::new("awaits the release", "等待释放通知"), waiting]),
+            WaitsOn::Watch { entry, of } => {
+                let Text { en, zh } = of.map_or_else(|| say!("{entry}", "{entry} "), |of| canvas.name(of));
+                ("waiting", [say!("watches {en}", "监听{zh}"), watching])
+            }
+        };
+        let watches = if let WaitsOn::Watch { of, .. } = waiter.waits_on { of } else { None };
+        Tile { tag: waiter.entry.clone(), watches, ..Tile::of(canvas, waiter.node, class, state) }
+    }
+
+    fn draw(&self, canvas: &mut Canvas, area: Area, now: Instant) {
+        svg::rect(&mut canvas.svg, &format!("place {}", self.class), area, 8.0);
+        let margin = if area.width < 110.0 { 4.0 } else { 10.0 };
+        let (left, room, middle) = (area.x + margin, area.width - 2.0 * margin, area.y + area.height / 2.0);
+        let classes = ["name small", "tiny", "tiny end"].map(|class| format!("{class} {}", self.class));
+        let [name, state, aside] = &classes;
+        let (name, state) = (Style { class: name, ..STRONG }, Style { class: state, ..MUTED });
+        let time_left = self.lease.map(|lease| value_text(&FieldValue::Lease(lease), now));
+        let lines = [
+            (name, middle - 4.0, &self.name, self.tag.as_ref().map(|tag| say!("{tag}", "{tag}"))),
+            (state, middle + 11.0, canvas.fitting(state, &self.state, room), time_left),
+        ];
+        for (style, y, text, beside) in lines {
+            canvas.say(style, (left, y), text, room);
+            let free = room - canvas.width(style, text) - 6.0;
+            if let Some(beside) = beside.filter(|beside| canvas.width(MUTED, beside) <= free) {
+                canvas.say(Style { class: aside, ..MUTED }, (left + room, y), &beside, free);
+            }
+        }
+        if let Some(Lease { ends, length }) = self.lease {
+            let share = ends.max(now).since(now).as_micros() as f64 / length.as_micros().max(1) as f64;
+            let bar = Area { x: left, y: area.y + area.height - 5.0, width: room * share.min(1.0), height: 2.5 };
+            svg::rect(&mut canvas.svg, if self.class == "held" { "ground" } else { "lease" }, bar, 1.0);
+        }
+    }
+}
+
+fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
+    let is_down = |node: NodeId| scene.nodes.get(node.index()).is_some_and(|node| node.status == Status::Down);
+    let mut tiles = Vec::new();
+    for believer in &queue.believers {
+        let state = [Text::new("thinks it holds the lock", "误以为持有锁"), Text::new("stale", "已失效")];
+        tiles.push(Tile { tag: token(believer.fencing_token), ..Tile::of(canvas, believer.node, "wrong", state) });
+    }
+    let (holder, tile) = match &queue.lock {
+        LockState::Held(holder) => (Some(holder.node), Tile::holder(canvas, holder, is_down(holder.node))),
+        LockState::Free => (None, Tile::plain(Text::new("Free", "空闲"), both(Text::new("no holder", "无人持有")))),
+        LockState::Unknown => {
+            let state = [Text::new("the lock service is down", "锁服务已宕机"), Text::new("no service", "服务宕机")];
+            (None, Tile::plain(Text::new("Unknown", "未知"), state))
+        }
+    };
+    tiles.push(tile);
+    // A client that has not heard of its grant yet is shown once, as the holder.
+    let waiters = queue.waiters.iter().filter(|waiter| Some(waiter.node) != holder || waiter.entry.is_some());
+    tiles.extend(waiters.map(|waiter| Tile::waiter(canvas, waiter, is_down(waiter.node))));
+    tiles
+}
+
+/// With a `column` of some width the title is to the left of the tiles, and otherwise above them.
+pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kind): (&Queue, Kind), scene: &Scene) {
+    let (title, subtitle) = match kind {
+        Kind::Queue => {
+            (Text::new("Lock queue", "锁的等待队列"), Text::new("Holder first, then in order", "持有者在前，依次排队"))
+        }
+        _ => (Text::new("Lock", "锁"), Text::new("Holder and waiters", "持有者与等待者")),
+    };
+    let row = if column > 0.0 {
+        svg::rect(&mut canvas.svg, "column", Area { width: column, height: area.height - 1.0, ..area }, 0.0);
+        canvas.say(Style::NAME, (14.0, 28.0), &title, column - 20.0);
+        canvas.say(MUTED, (14.0, 45.0), &subtitle, column - 20.0);
+        Area { x: column + 12.0, y: 9.0, width: area.width - column - 12.0, height: 46.0 }
+    } else {
+        canvas.say(MUTED, (6.0, 13.0), &title, area.width);
+        Area { x: 4.0, y: 18.0, width: area.width - 2.0, height: 41.0 }
+    };
+    let mut tiles = tiles(canvas, queue, scene);
+    let fitting = ((row.width / PITCH_PX.0) as usize).max(2);
+    if tiles.len() > fitting {
+        let more = tiles.split_off(fitting - 1).len();
+        tiles.push(Tile::plain(say!("+{more}", "+{more}"), both(Text::new("more", "个"))));
+    }
+    let pitch = (row.width / tiles.len() as f64).min(PITCH_PX.1).floor();
+    let gap = if pitch < 120.0 { 8.0 } else { 26.0 };
+    let mut previous = None;
+    for (tile, place) in tiles.iter().zip(0u32..) {
+        let area = Area { x: row.x + f64::from(place) * pitch, width: pitch - gap, ..row };
+        tile.draw(canvas, area, scene.at);
+        if tile.watches.is_some() && tile.watches == previous {
+            let (tip, y) = (area.x - gap + 1.0, area.y + area.height / 2.0);
+            let mut arrow = Path::default();
+            arrow.stroke((area.x, y), (tip, y)).to(tip + 4.0, y - 4.0).line(tip, y).line(tip + 4.0, y + 4.0);
+            svg::path(&mut canvas.svg, "edge", arrow);
+        }
+        previous = tile.node;
+    }
+}

@@ -1,0 +1,213 @@
+//! Which server owns which key: a hash ring, or a row of keys for each server where the algorithm has no ring. Around either
+//! are the number of keys that moved and the latest lookup.
+
+mod circle;
+mod rows;
+
+pub use circle::Circle;
+
+use super::canvas::{Canvas, MUTED, STRONG};
+use crate::flow::Area;
+use crate::letters::BOLD;
+use crate::path::Path;
+use crate::svg::{self, Style};
+use faultline_protocol::placement::{Keys, Placement};
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::{HashRing, Owner};
+use faultline_sim::trace::StepKind;
+use faultline_text::{Text, say};
+
+/// More keys than these are drawn as ticks or bars.
+const KEYS_MAX: usize = 40;
+const KEY_RADIUS_PX: f64 = 9.5;
+const LINE_PX: f64 = 15.0;
+/// The width of a column of the legend.
+const LEGEND_PX: f64 = 128.0;
+
+/// The class that has the colour of an owner, or of a chart's line.
+pub fn colour(owner: usize) -> String {
+    format!("owner{}", owner % 8)
+}
+
+/// Who owns the keys in one state of the ring.
+#[derive(Clone, Copy)]
+pub struct Placed<'a> {
+    pub ring: &'a HashRing,
+    pub keys: &'a Keys,
+    pub placement: &'a Placement,
+}
+
+/// Placing thousands of keys takes longer than a frame, so it is done only when the owners change.
+#[derive(Default)]
+pub(super) struct Cache {
+    keys: Option<Keys>,
+    drawn: Option<Drawn>,
+}
+
+struct Drawn {
+    ring: HashRing,
+    placement: Placement,
+    svg: String,
+    said: Vec<String>,
+}
+
+impl Cache {
+    /// Draws what changes with the owners on the first canvas, and the lookup on the second.
+    pub fn draw(&mut self, [background, canvas]: [&mut Canvas; 2], area: Area, ring: &HashRing, scene: &Scene) {
+        let scenario = &canvas.run.scenario;
+        let Some(hashing) = scenario.protocol.hashing() else { return };
+        let keys = &*self.keys.get_or_insert_with(|| (hashing.keys)(&scenario.values));
+        let drawn = self.drawn.take().filter(|drawn| drawn.ring == *ring).unwrap_or_else(|| {
+            let placement = (hashing.place)(&scenario.values, ring, keys);
+            let placed = Placed { ring, keys, placement: &placement };
+            Frame::of(area, placed).draw(background, placed);
+            Drawn { ring: ring.clone(), placement, svg: background.svg.clone(), said: background.said.clone() }
+        });
+        (background.svg, background.said) = (drawn.svg.clone(), drawn.said.clone());
+        let placed = Placed { ring, keys, placement: &drawn.placement };
+        Frame::of(area, placed).lookup(canvas, placed, scene);
+        self.drawn = Some(drawn);
+    }
+}
+
+/// The parts of the panel.
+struct Frame {
+    figure: Area,
+    circle: Option<Circle>,
+    /// Four lines: the headline's two, and the lookup's two.
+    text: Area,
+    legend: Area,
+}
+
+impl Frame {
+    fn of(area: Area, placed: Placed) -> Frame {
+        let has_ring = !placed.placement.arcs.is_empty();
+        let Area { width, height, .. } = area;
+        let lines = |x: f64, y: f64, width: f64| Area { x, y, width, height: 76.0 };
+        let (figure, text, legend) = if width > 1.2 * height {
+            let side = if has_ring { height.min(0.46 * width) } else { 0.58 * width };
+            let text = lines(side + 2.0, 0.0, width - side - 6.0);
+            (Area { width: side, ..area }, text, Area { y: text.height, height: height - text.height - 4.0, ..text })
+        } else {
+            let columns = (((width - 16.0) / LEGEND_PX) as usize).max(2);
+            let rows = if has_ring { placed.ring.owners.len().div_ceil(columns) + 2 } else { 1 };
+            let legend_px = (rows as f64 * LINE_PX).min(0.4 * height);
+            let legend = Area { x: 14.0, y: height - legend_px - 6.0, width: width - 22.0, height: legend_px };
+            let whole = Area { height: legend.y, ..area };
+            if has_ring && width.min(legend.y) >= 380.0 {
+                (whole, lines(width / 2.0 - 85.0, legend.y / 2.0 - 42.0, 170.0), legend)
+            } else {
+                (Area { y: 80.0, height: legend.y - 80.0, ..area }, lines(8.0, 4.0, width - 16.0), legend)
+            }
+        };
+        Frame { figure, circle: has_ring.then(|| Circle::fit(figure, placed)), text, legend }
+    }
+
+    fn line(&self, canvas: &mut Canvas, style: Style, y: f64, text: &Text) {
+        let style = Style { class: &format!("{} middle", style.class), ..style };
+        canvas.say(style, (self.text.x + self.text.width / 2.0, self.text.y + y), text, self.text.width);
+    }
+
+    fn draw(&self, canvas: &mut Canvas, placed: Placed) {
+        let all = placed.keys.names.len();
+        let (number, words) = match placed.placement.moved(placed.ring).map(|moved| moved.keys) {
+            Some(moved) => (say!("{moved} of {all}", "{moved} / {all}"), Text::new("keys moved", "个 key 迁移")),
+            None => (say!("{all} keys", "{all} 个 key"), Text::new("none moved", "尚无迁移")),
+        };
+        self.line(canvas, Style { class: "tally", size: 22.0 * BOLD }, 23.0, &number);
+        self.line(canvas, Style::KEY, 39.0, &words);
+        let mut notes = Vec::new();
+        match self.circle {
+            Some(circle) => {
+                canvas.svg += &circle.draw(canvas.run, placed);
+                notes.push(Text::new(
+                    "A key belongs to the next virtual node clockwise",
+                    "key 归顺时针方向的第一个虚拟节点",
+                ));
+            }
+            None => rows::draw(canvas, self.figure, placed),
+        }
+        notes.push(match (all > KEYS_MAX, self.circle) {
+            (false, _) => Text::new("○ client’s key   ● moved key", "○ 客户端的 key   ● 迁移的 key"),
+            (true, Some(_)) => Text::new("Long ticks are moved keys", "长刻度是迁移的 key"),
+            (true, None) => Text::new("Solid: moved keys", "实心部分是迁移的 key"),
+        });
+        let mut y = self.legend.y + if self.circle.is_some() { self.owners(canvas, placed) } else { 0.0 };
+        for note in notes {
+            if y + LINE_PX <= self.legend.y + self.legend.height && canvas.width(MUTED, &note) <= self.legend.width {
+                MUTED.write(&mut canvas.svg, (self.legend.x, y + 11.0), note.in_language(canvas.language), f64::MAX);
+                y += LINE_PX;
+            }
+        }
+    }
+
+    /// Lists the owners with their colours, and returns the height of the list.
+    fn owners(&self, canvas: &mut Canvas, placed: Placed) -> f64 {
+        let (area, owners) = (self.legend, &placed.ring.owners);
+        let lines_max = ((area.height / 12.0) as usize).max(1);
+        let columns = ((area.width / LEGEND_PX) as usize).max(owners.len().div_ceil(lines_max)).max(1);
+        let lines = owners.len().div_ceil(columns) as f64;
+        let (width, pitch) = (area.width / columns as f64, (area.height / lines).min(LINE_PX));
+        for (place, (owner, share)) in owners.iter().zip(&placed.placement.shares).enumerate() {
+            let (x, y) = (area.x + (place % columns) as f64 * width, area.y + (place / columns) as f64 * pitch);
+            let chip = Area { x, y: y + 2.0, width: 9.0, height: 9.0 };
+            svg::rect(&mut canvas.svg, &if owner.available { colour(place) } else { "track".to_owned() }, chip, 2.0);
+            let (name, Text { en: has, zh: has_zh }) = (canvas.name(owner.node), holding(owner, share.keys));
+            let Text { en, zh } = &name;
+            let wordings = [say!("{en}: {has}", "{zh}：{has_zh}"), name.clone()];
+            canvas.say(MUTED, (x + 12.0, y + 11.0), canvas.fitting(MUTED, &wordings, width - 14.0), width - 14.0);
+        }
+        lines * pitch
+    }
+
+    fn lookup(&self, canvas: &mut Canvas, placed: Placed, scene: &Scene) {
+        let Some((key, owner)) = latest_lookup(canvas.run, placed, scene) else { return };
+        let name = |place: u16| placed.ring.owners.get(usize::from(place)).map(|owner| canvas.name(owner.node));
+        let was = placed.placement.moved_from(key).and_then(name);
+        let Some(Text { en, zh }) = name(owner) else { return };
+        self.line(canvas, STRONG, 56.0, &say!("key {key} → {en}", "key {key} → {zh}"));
+        if let Some(Text { en, zh }) = was {
+            self.line(canvas, MUTED, 70.0, &say!("was on {en}", "原在{zh}"));
+        }
+        if let Some(circle) = self.circle {
+            canvas.svg += &circle.lookup(placed, key);
+        }
+    }
+}
+
+/// How many keys an owner has, or why it gets none.
+fn holding(owner: &Owner, keys: u32) -> Text {
+    match owner {
+        Owner { available: false, .. } => Text::new("out", "不可用"),
+        Owner { full: true, .. } => Text::new("full", "已满"),
+        _ if keys == 1 => Text::new("1 key", "1 个 key"),
+        _ => say!("{keys} keys", "{keys} 个 key"),
+    }
+}
+
+/// The key of the latest request to an owner, and that owner, unless the key has gone to another since. A request's short
+/// label ends in the number of its key.
+fn latest_lookup(run: &Run, placed: Placed, scene: &Scene) -> Option<(usize, u16)> {
+    const EVENTS_MAX: usize = 64;
+    let events = (0..=scene.event).rev().take(EVENTS_MAX);
+    let (key, owner) = events.flat_map(|event| run.trace.steps_of(event)).find_map(|step| {
+        let StepKind::Send(message) = step.kind else { return None };
+        let to = run.trace.message(message).name.to;
+        let owner = placed.ring.owners.iter().position(|owner| owner.node == to)?;
+        let label = &run.story().arrows.get(message as usize)?.label.short.en;
+        Some((label.rsplit(' ').next()?.parse::<usize>().ok()?, owner as u16))
+    })?;
+    (placed.placement.now.get(key) == Some(&Some(owner))).then_some((key, owner))
+}
+
+/// A key as a dot in its owner's colour, filled if it has moved, and numbered if it is large enough.
+fn dot(text: &mut String, placement: &Placement, key: usize, (x, y): (f64, f64), radius: f64) {
+    let Some(Some(owner)) = placement.now.get(key) else { return };
+    let (colour, has_moved) = (colour(usize::from(*owner)), placement.moved_from(key).is_some());
+    let mut path = Path::default();
+    path.circle(x, y, radius);
+    svg::path(text, &format!("dot {colour}{}", if has_moved { " moved" } else { "" }), path);
+    if radius >= KEY_RADIUS_PX {
+        svg::words(text, &format!("tiny middle {}", if has_moved { "held" } else { "" }), x, y + 4.0, &key.to_string());
+    }
+}

@@ -1,0 +1,145 @@
+//! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
+
+use faultline::picture::flow::{Area, Flow, Layout, Orientation, Sheet};
+use faultline::picture::letters;
+use faultline::picture::panel::{Drawing, Painter};
+use faultline::picture::{Axis, Scale};
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::scenario::run::Run;
+use faultline::sim::show::Panel;
+use faultline::text::Language;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0));
+const PHONE: (Orientation, (f64, f64)) = (Orientation::Down, (366.0, 430.0));
+
+fn run(id: &str) -> Run {
+    Run::of(KNOWN.entry(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+}
+
+/// The layout of a run, and its panel at some events.
+fn drawn(
+    run: &Run,
+    (orientation, size): (Orientation, (f64, f64)),
+    language: Language,
+    events: impl IntoIterator<Item = u32>,
+) -> (Layout, Vec<Drawing>) {
+    let axis = Axis::of(run, Scale::Folded);
+    let flow = Flow::of(run, &axis);
+    let layout = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
+    let sheet = Sheet { run, axis: &axis, flow: &flow, geometry: layout.geometry, language };
+    let mut painter = Painter::default();
+    (layout, events.into_iter().map(|event| painter.draw(&layout, &sheet, &run.scene(event))).collect())
+}
+
+/// The panel's text after each event.
+fn descriptions(id: &str) -> Vec<String> {
+    let run = run(id);
+    drawn(&run, DESKTOP, Language::English, 0..run.len()).1.into_iter().map(|panel| panel.description).collect()
+}
+
+/// Each text of a panel, with the box of its letters.
+fn texts(svg: &str) -> Vec<(&str, Area)> {
+    let texts = svg.split("<text").skip(1).map(|element| {
+        let (tag, rest) = element.split_once('>').unwrap();
+        let attribute = |name: &str| tag.split(&format!(" {name}=\"")).nth(1)?.split('"').next();
+        let number = |name: &str| attribute(name).map(|value| value.parse::<f64>().unwrap());
+        let has = |class: &str| attribute("class").unwrap().split(' ').any(|own| own == class);
+        let sizes = [("tally", 22.0), ("tiny", 11.0), ("status", 11.0), ("small", 12.0)];
+        let size = sizes.into_iter().find(|(class, _)| has(class)).map_or(13.0, |(_, size)| size);
+        let weight = if has("name") || has("status") || has("tally") { letters::BOLD } else { 1.0 };
+        let words = rest.split('<').next().unwrap();
+        let width = number("textLength").unwrap_or(letters::width(words) * weight * size / letters::LABEL_PX);
+        let before = [("middle", 0.5), ("end", 1.0)].into_iter().find(|(class, _)| has(class));
+        let x = number("x").unwrap() - before.map_or(0.0, |(_, share)| share * width);
+        (words, Area { x, y: number("y").unwrap() - 0.8 * size, width, height: size })
+    });
+    texts.collect()
+}
+
+/// What is wrong with the panel in a run's resting frame; nothing if the run needs no panel and has none.
+fn flaws(run: &Run) -> Vec<String> {
+    let rest = run.story().decisive;
+    let is_needed = |panel: &Panel| matches!(panel, Panel::Queue(_) | Panel::Ring(_) | Panel::Shards(_));
+    let needs_panel = run.scene(rest).panels.iter().any(is_needed);
+    let mut flaws = Vec::new();
+    for picture in [DESKTOP, PHONE] {
+        for language in [Language::English, Language::SimplifiedChinese] {
+            let mut flaw = |flaw: String| flaws.push(format!("{:?}, {language:?}: {flaw}", picture.0));
+            let (layout, panels) = drawn(run, picture, language, [rest]);
+            let Some(dock) = layout.panel else {
+                if needs_panel {
+                    flaw("no panel".to_owned());
+                }
+                continue;
+            };
+            let (room, svg) = (dock.area, panels[0].groups.concat());
+            if room.width > picture.1.0 || room.height > picture.1.1 || room.meets(&layout.lanes()) {
+                flaw(format!("the panel is at {room:?}"));
+            }
+            let texts = texts(&svg);
+            if texts.len() < 2 {
+                flaw(format!("only {texts:?}"));
+            }
+            for (place, (words, area)) in texts.iter().enumerate() {
+                let is_outside = area.x + area.width > room.width || area.y + area.height > room.height;
+                if words.contains('…') || area.x < 0.0 || area.y < 0.0 || is_outside {
+                    flaw(format!("“{words}” is cut"));
+                }
+                for (other, _) in texts[..place].iter().filter(|(_, other)| other.meets(area)) {
+                    flaw(format!("“{words}” overlaps “{other}”"));
+                }
+            }
+        }
+    }
+    flaws
+}
+
+#[test]
+fn a_stale_holder_is_shown_next_to_the_real_one() {
+    let shows_both =
+        |text: &String| text.contains("thinks it holds the lock") && text.matches("holds the lock").count() == 2;
+    assert!(descriptions("redis-lock-pause").iter().any(shows_both));
+}
+
+#[test]
+fn a_small_picture_keeps_only_a_real_queue() {
+    let small = (Orientation::Right, (962.0, 440.0));
+    let has_panel = |id| drawn(&run(id), small, Language::English, []).0.panel.is_some();
+    assert!(!has_panel("redis-lock-pause") && has_panel("zookeeper-lock-middle-dies"));
+    assert!(
+        descriptions("zookeeper-lock-middle-dies")
+            .iter()
+            .any(|text| text.starts_with("Lock queue") && text.contains("watches Client"))
+    );
+}
+
+#[test]
+fn the_ring_shows_the_keys_that_moved_and_the_latest_lookup() {
+    let id = "load-balancer-ring-gains-a-provider";
+    let run = run(id);
+    let (hashing, values) = (run.scenario.protocol.hashing().unwrap(), &run.scenario.values);
+    let scene = run.scene(run.len() - 1);
+    let Some(Panel::Ring(ring)) = scene.panels.last() else { panic!("no ring") };
+    let keys = (hashing.keys)(values);
+    let moved = (hashing.place)(values, ring, &keys).moved(ring).unwrap().keys;
+    let (_, panels) = drawn(&run, DESKTOP, Language::English, [scene.event]);
+    assert!(moved > 0 && panels[0].description.starts_with(&format!("{moved} of {}, keys moved", keys.names.len())));
+    assert_eq!(panels[0].groups[0].matches(" moved\"").count(), moved as usize);
+    assert!(descriptions(id).iter().any(|text| text.contains("→ Provider 4, was on Provider")));
+}
+
+mod full {
+    use super::*;
+
+    #[test]
+    fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
+        let mut found = Vec::new();
+        for listed in KNOWN.entries() {
+            let flaws = flaws(&Run::of(listed.scenario()));
+            found.extend(flaws.into_iter().map(|flaw| format!("{}: {flaw}", listed.entry.id)));
+        }
+        assert!(found.is_empty(), "{}", found.join("\n"));
+    }
+}
