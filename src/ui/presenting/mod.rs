@@ -7,6 +7,7 @@ use super::context::{Act, Laboratory, LaboratoryProps};
 use super::embedding::glide::Glide;
 use super::environment::{self, window};
 use super::icon::{self, icon};
+use super::views::Stage;
 use super::views::companion::Companion;
 use super::views::flow::Flow;
 use crate::ui::style_sheet::style_sheet;
