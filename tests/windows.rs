@@ -30,12 +30,12 @@ const EVENTS_MAX: u32 = 3_000;
 /// How many events more than it shows a run is watched for.
 const EVENTS_MORE: u32 = 3_000;
 
-/// What a suggestion leads to when it is pressed where the scenario's first play comes to rest.
+/// What a suggestion leads to when it is pressed while the scenario rests on its decisive event.
 fn suggested(run: &Run, change: &Change) -> Option<Scenario> {
     let mut scenario = run.scenario.clone();
     match change {
         Change::Fault(text) => {
-            let rest = run.beats.last().map_or(run.trace.end(), |beat| run.trace.event(beat.event).at);
+            let rest = run.trace.event(run.story().decisive).at;
             let notation = Notation::new(scenario.protocol, &run.topology).with_now(rest);
             scenario.faults.push(notation.fault(text).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
         }

@@ -11,8 +11,7 @@ use faultline_text::Text;
 use maud::{Markup, PreEscaped};
 
 /// Attributes that repeat SVG's initial value or what the root sets.
-const DEFAULTS: [&str; 4] =
-    ["fill=\"none\"", "stroke=\"none\"", "stroke-width=\"1\"", "rx=\"0\""];
+const DEFAULTS: [&str; 4] = ["fill=\"none\"", "stroke=\"none\"", "stroke-width=\"1\"", "rx=\"0\""];
 
 /// The picture of a run, for light and dark themes.
 pub(crate) fn picture(run: &Run, link: &Link) -> Result<String, Text> {

@@ -1,5 +1,5 @@
-//! The strip under the scrubber: from each beat on, how few faults suffice to break a property. The later the beat the
-//! more it takes, so neighbouring beats that take the same share a piece, and there are few pieces.
+//! The strip under the scrubber: from each key step on, how few faults suffice to break a property. The later the step the
+//! more it takes, so neighbouring steps that take the same share a piece, and there are few pieces.
 
 use super::form::asked;
 use crate::ui::context::Laboratory;
@@ -15,22 +15,22 @@ use faultline::text::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// More instants than this are not asked for: of the beats that many, spread evenly.
+/// More instants than this are not asked for: of the key steps that many, spread evenly.
 const INSTANTS_MAX: usize = 120;
 
-/// From the start and from each beat of the run on the screen: any safety property, crashes and lost messages.
+/// From the start and from each key step of the run on the screen: any safety property, crashes and lost messages.
 pub fn asked_for_strip(bench: &Bench) -> Option<Asked> {
     let asked = asked(bench, false);
     let Task::SearchFaults(question) = asked.task else { return None };
-    let beats = bench.run.beats.iter().map(|beat| bench.run.trace.event(beat.event).at);
-    let mut instants: Vec<Instant> = [Instant::START].into_iter().chain(beats).collect();
+    let steps = bench.run.story().steps.iter().map(|step| bench.run.trace.event(*step).at);
+    let mut instants: Vec<Instant> = [Instant::START].into_iter().chain(steps).collect();
     instants.dedup();
     let every = instants.len().div_ceil(INSTANTS_MAX).max(1);
     let instants = instants.into_iter().step_by(every).collect();
     Some(Asked { task: Task::Reach(question, instants), ..asked })
 }
 
-/// What beats next to each other have in common.
+/// What key steps next to each other have in common.
 struct Piece {
     reached: Reached,
     from: Instant,
@@ -73,7 +73,7 @@ pub fn strip(laboratory: &Laboratory) -> Html {
         _ => &[],
     };
     html! {
-        <div class="reach" role="group" aria-label={word("How few faults suffice, from each beat on", "从每个关键步开始，最少几个故障就够")}
+        <div class="reach" role="group" aria-label={word("How few faults suffice, from each key step on", "从每个关键步开始，最少几个故障就够")}
             aria-busy={inquiry.is_under_way().to_string()}>
             <div class="rail">
                 { for pieces(reached).iter().map(|piece| draw(laboratory, piece)) }
