@@ -74,15 +74,11 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
         let y = format!("{:.1}", height * number as f64 / bases as f64 - 0.5);
         html! { <line class="base" x1="0" x2="100%" y1={y.clone()} y2={y} /> }
     };
-    // The value axis: the top of each track, or the top, the middle and the bottom of a shared plot.
-    let levels: Vec<(f64, u64)> = match tracks {
-        true => (0..bases).map(|track| (track_px(chart) * track as f64 + AIR_PX, most)).collect(),
-        false => {
-            let mut values = vec![most, most / 2, 0];
-            values.dedup();
-            values.into_iter().map(|value| (height - (height - AIR_PX) * value as f64 / most as f64, value)).collect()
-        }
-    };
+    // Tracks share one scale, so only the first has a value axis.
+    let (bottom, mut values) =
+        if tracks { (track_px(chart), vec![most, 0]) } else { (height, vec![most, most / 2, 0]) };
+    values.dedup();
+    let levels = values.into_iter().map(|value| (bottom - (bottom - AIR_PX) * value as f64 / most as f64, value));
     let level = |(y, value): (f64, u64)| {
         let y = format!("{y:.1}");
         html! {
@@ -100,7 +96,7 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
     let picture = html! {
         <svg class="picture" width="100%" height={format!("{height}")} aria-hidden="true">
             { for ground.ticks.iter().map(tick) }
-            { for levels.into_iter().map(level) }
+            { for levels.map(level) }
             { for ground.faults.iter().map(fault) }
             { for (1..=bases).map(base) }
             <svg viewBox={format!("0 0 {WIDTH} {height}")} width="100%" height={format!("{height}")} preserveAspectRatio="none">
