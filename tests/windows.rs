@@ -35,7 +35,7 @@ fn suggested(run: &Run, change: &Change) -> Option<Scenario> {
     let mut scenario = run.scenario.clone();
     match change {
         Change::Fault(text) => {
-            let rest = run.trace.event(run.story().decisive).at;
+            let rest = faultline::state::breaking::offers::suggested_at(run, run.story().decisive);
             let notation = Notation::new(scenario.protocol, &run.topology).with_now(rest);
             scenario.faults.push(notation.fault(text).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
         }

@@ -54,7 +54,7 @@ test("without scripts every chapter says all of it, and leads nowhere that is no
     await page.goto(`${site.url}learn/${path}`);
     const steps = await page.locator(".steps li:visible").count();
     assert.ok(steps >= 8, path);
-    assert.equal(await page.locator("img:visible").count(), steps + 2, `${path}: a picture for each step, the cure and the task`);
+    assert.equal(await page.locator("img:visible").count(), 4, `${path}: a picture for each stage`);
     const han = /\p{Script=Han}/u.test(await page.locator("main").innerText());
     assert.equal(han, path.endsWith("zh/"), `${path} is in the other language`);
     for (const address of await page.locator("a, img, link").evaluateAll((all) => all.map((it) => it.href || it.src).filter(Boolean))) {

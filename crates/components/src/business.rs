@@ -239,7 +239,7 @@ impl Business {
         let expected = rows * (self.schema(1).initially * PRICE_YUAN + self.schema(2).initially);
         let now = expected + Self::imbalance_yuan(shelf.stored, till.stored);
         Some(ConservedSum {
-            name: Text::new("Value on the shelf + money in the till (yuan)", "货架价值 + 收款（元）"),
+            name: Text::new("Total value (¥)", "总价值（元）"),
             expected,
             now,
             under_way: Self::under_way(&sites[..2]),

@@ -6,7 +6,7 @@ use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
 use faultline_picture::flow::{Area, Layout, Sheet, cards};
 use faultline_picture::letters::wrapped;
-use faultline_picture::pace::{PX_PER_SECOND, reading_ms};
+use faultline_picture::pace::{PX_PER_SECOND, rest_ms};
 use faultline_picture::path::written;
 use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, View};
 use faultline_sim::trace::EventIndex;
@@ -78,7 +78,7 @@ impl Play {
                 let sentence = sentence.in_language(export.language);
                 play.sentences.push((at_ms, wrapped(sentence, width - 2.0 * MARGIN_PX, SENTENCE_PX)));
                 play.events.push(reached);
-                at_ms += reading_ms(sentence);
+                at_ms += rest_ms(run, reached, sentence);
                 play.pen.push((at_ms, px(reached)));
             }
             if play.sentences.len() > RESTS_MAX {

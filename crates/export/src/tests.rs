@@ -159,16 +159,18 @@ fn every_mark_of_a_picture_says_itself_how_it_is_painted() {
 fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise() {
     let width =
         |text: &str| -> f64 { text.split(" width=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap() };
-    let mut without_cause = Vec::new();
+    let (mut with_faults, mut without_cause) = (0, Vec::new());
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
         let (link, id) = (Link::of_entry(listed), listed.entry.id);
         let part = picture::Laid::out(&Export::of(run, &link).unwrap()).unwrap().part;
         assert_eq!(part.last, run.story().decisive, "{id}");
-        if !part.contains(run.story().cause) {
+        with_faults += usize::from(!run.scenario.faults.is_empty());
+        if !run.scenario.faults.is_empty() && !part.contains(run.story().cause) {
             without_cause.push(id);
         }
     }
-    assert!(without_cause.len() < 20, "{} pictures lack their cause: {without_cause:?}", without_cause.len());
+    println!("{} of {with_faults} pictures begin after their first fault", without_cause.len());
+    assert!(without_cause.len() * 10 <= with_faults, "these pictures lack their first fault: {without_cause:?}");
     let picture = written("1/raft-leader-cut-off", Form::Picture);
     assert!(width(&picture) < 1_400.0);
     assert!(picture.contains("<text class=\"caption\"") && picture.contains(">Server 1<"), "a title and node names");

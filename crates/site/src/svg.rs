@@ -24,18 +24,11 @@ fn compact(exported: &str) -> String {
     let mut previous = "";
     for piece in exported.split('<').skip(1) {
         let (tag, content) = piece.split_once('>').unwrap_or((piece, ""));
-        let (name, attributes) = tag.split_once(' ').unwrap_or((tag, ""));
+        let name = tag.split(' ').next().unwrap_or(tag);
         match name {
             "path" | "rect" | "text" => {
-                svg.extend(["<", name]);
-                for attribute in attributes.trim_end_matches('/').split_inclusive("\" ").map(str::trim_end) {
-                    if let Some(path) = attribute.strip_prefix("d=\"") {
-                        svg.extend([" d=\"", &short_path(path.trim_end_matches('"')), "\""]);
-                    } else if !is_redundant(attribute) {
-                        svg.extend([" ", attribute]);
-                    }
-                }
-                svg.extend(if name == "text" { [">", content] } else { ["/>", ""] });
+                let content = if name == "text" { content } else { "" };
+                svg.extend(["<", &shortened(tag, is_redundant), ">", content]);
             }
             "style" => svg.extend(["<style>", &dark_rules(exported)]),
             "svg" if svg.is_empty() => svg.extend(["<", tag, " fill=\"none\">"]),
@@ -47,6 +40,16 @@ fn compact(exported: &str) -> String {
         previous = name;
     }
     svg + "\n"
+}
+
+/// An attribute with its position or length in whole pixels: the digits after the point are most of what does not compress.
+fn rounded(attribute: &str) -> String {
+    let length =
+        attribute.split_once("=\"").filter(|(name, _)| ["x", "y", "width", "height", "textLength"].contains(name));
+    match length.and_then(|(name, value)| Some((name, value.trim_end_matches('"').parse::<f64>().ok()?))) {
+        Some((name, value)) => format!("{name}=\"{}\"", value.round()),
+        None => attribute.to_owned(),
+    }
 }
 
 /// Uses `h` and `v` for axis-parallel lines, and drops the zero before a decimal point.
@@ -66,11 +69,12 @@ fn short_path(path: &str) -> String {
     short.replace(" 0.", " .").replace("-0.", "-.")
 }
 
-/// An SVG picture for an HTML document, where values of one word or number need no quotes. The DOM is the same.
+/// An SVG picture for an HTML document, where values of one word or number need no quotes.
 pub(crate) fn inline(picture: &str) -> Markup {
     let mut html = String::with_capacity(picture.len());
     for piece in picture.split('<').skip(1) {
         let (tag, content) = piece.split_once('>').unwrap_or((piece, ""));
+        let tag = &shortened(tag, |attribute| attribute.starts_with("data-"));
         html.push('<');
         let parts: Vec<&str> = tag.split('"').collect();
         for (place, part) in parts.iter().enumerate() {
@@ -84,6 +88,20 @@ pub(crate) fn inline(picture: &str) -> Markup {
         html.extend([">", content]);
     }
     PreEscaped(html)
+}
+
+/// A mark's tag without some attributes, and with shorter numbers.
+fn shortened(tag: &str, is_dropped: fn(&str) -> bool) -> String {
+    let Some((name @ ("path" | "rect" | "text"), attributes)) = tag.split_once(' ') else { return tag.to_owned() };
+    let mut short = name.to_owned();
+    for attribute in attributes.trim_end_matches('/').split_inclusive("\" ").map(str::trim_end) {
+        match attribute.strip_prefix("d=\"") {
+            Some(path) => short.extend([" d=\"", &short_path(path.trim_end_matches('"')), "\""]),
+            None if is_dropped(attribute) => {}
+            None => short.extend([" ", &rounded(attribute)]),
+        }
+    }
+    short + if tag.ends_with('/') { "/" } else { "" }
 }
 
 /// The dark theme selects by colour, and no script runs in an image.

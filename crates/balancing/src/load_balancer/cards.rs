@@ -58,9 +58,10 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
         }
         Looks::AtKey if Picks::follows_keys(settings) => {
+            // The ring counts every key that has a new owner; this counts those that have come back since.
             let moved = picks.map(|Picks { moved, .. }| moved.len()).zip(picks.map(Picks::keys_seen));
-            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen} clients", "{moved} / {seen} 个客户端"));
-            card.optional(Text::new("moved", "换节点"), moved)
+            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen} so far", "目前 {moved} / {seen}"));
+            card.optional(Text::new("rerouted", "已改派"), moved)
         }
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());

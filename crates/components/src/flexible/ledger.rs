@@ -15,7 +15,7 @@ pub enum Account {
 
 /// What of the sum is at no service just now, as the protocol knows it.
 pub struct Elsewhere {
-    /// Where: "in messages under way".
+    /// Where: "in flight".
     pub name: Text,
     pub yuan: i64,
 }
@@ -61,11 +61,8 @@ fn sum(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) 
     let at_first = |site: &Site| i64::from(site.schema.rows) * site.schema.initially;
     let expected = at_first(shelf) * PRICE_YUAN + at_first(till);
     let mut parts = vec![
-        SumPart {
-            name: Text::new("on the shelf", "货架上"),
-            amount: PRICE_YUAN * total(shelf, |levels| levels.available),
-        },
-        SumPart { name: Text::new("in the till", "已收款"), amount: total(till, |levels| levels.available) },
+        SumPart { name: Text::new("stock", "库存"), amount: PRICE_YUAN * total(shelf, |levels| levels.available) },
+        SumPart { name: Text::new("payments", "已收款"), amount: total(till, |levels| levels.available) },
     ];
     if account == Account::Reserving {
         let frozen = PRICE_YUAN * total(shelf, |levels| levels.frozen);
@@ -73,7 +70,7 @@ fn sum(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) 
     }
     parts.extend(elsewhere.into_iter().map(|Elsewhere { name, yuan }| SumPart { name, amount: yuan }));
     Some(ConservedSum {
-        name: Text::new("Value on the shelf + money in the till (yuan)", "货架价值 + 收款（元）"),
+        name: Text::new("Total value (¥)", "总价值（元）"),
         expected,
         now: parts.iter().map(|part| part.amount).sum(),
         under_way: open,

@@ -57,7 +57,7 @@ pub fn ledger<S, R>(
     let under_way = half_done.is_some_and(in_hands);
     let missing_yuan = -(shelf.books.net_change() * PRICE_YUAN + till.books.net_change());
     let elsewhere = Elsewhere {
-        name: Text::new("in messages under way", "在途消息中"),
+        name: Text::new("in flight", "在途消息中"),
         yuan: if under_way { missing_yuan.max(0) } else { 0 },
     };
     let sites = [sender.site(business, SENDER), receiver.site(business, RECEIVER)];

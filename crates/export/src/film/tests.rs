@@ -70,7 +70,7 @@ fn a_file_has_every_frame_and_shows_in_the_end_what_was_painted() {
         (read, hundredths) = (read + 1, hundredths + u32::from(frame.delay));
     }
     assert_eq!(read, frames);
-    assert!((1_000..4_000).contains(&hundredths), "{hundredths}");
+    assert!((1_000..5_000).contains(&hundredths), "{hundredths}");
     let lanes_bytes = 4 * width * lanes;
     assert_eq!(screen[..lanes_bytes], pixels[..lanes_bytes]);
     let said = lanes_bytes + last_said * 4 * width * sentence;
@@ -82,7 +82,7 @@ fn a_part_is_shorter_and_what_is_too_long_gets_a_sentence() {
     let frames = |link| film(link).map(|film| film.frames());
     assert!(frames("1/2pc-all-yes?play=1ms-3ms").unwrap() < frames("1/2pc-all-yes").unwrap());
     assert!(frames("1/2pc?orders=40&until=60s").unwrap() < 1_000, "of a long run the telling part");
-    let sentence = frames("1/2pc?orders=40&until=60s&play=0us-").expect_err("nobody watches that");
+    let sentence = frames("1/2pc?orders=800&until=10000s&play=0us-").expect_err("nobody watches that");
     assert!(sentence.en.contains("choose a shorter part"), "{sentence}");
 }
 

@@ -3,6 +3,7 @@
 use super::Flow;
 use super::camera::{Camera, FIT_MAX, NIB_PX};
 use super::cards;
+use super::draw::Drawn;
 use super::lanes::{Area, Geometry, Orientation, Point};
 use super::ruler::{self, RULER_RIGHT_PX};
 use super::sheet::{LEAD_PX, Sheet};
@@ -143,17 +144,18 @@ impl Layout {
         let (zoom, end) = (self.geometry.zoom, (start + self.camera.view).min(sheet.end()));
         let playhead = sheet.axis.px(scene.at);
         let split = (playhead + NIB_PX / zoom).min(end).max(start);
-        let marks = |from: f64, to: f64| {
+        let marks = |layers: &[Vec<Drawn>]| {
             let mut text = String::new();
-            let (lasting, points) = (sheet.draw_lasting(from, to), sheet.draw_points(from, to));
-            for layer in [lasting, sheet.draw_entering(from), sheet.draw_arrows(from, to), points] {
-                svg::marks(&mut text, &layer);
-            }
+            layers.iter().for_each(|layer| svg::marks(&mut text, layer));
             text
         };
+        let (lasting, points) = (sheet.draw_lasting(start, split), sheet.draw_points(start, split));
+        // Of the future, a still frame shows only lifelines, bands, walls and messages in flight.
+        let mut ahead = if split < end { sheet.draw_lasting(split, end) } else { Vec::new() };
+        ahead.retain(|mark| matches!(mark.class, "lifeline" | "band" | "wall"));
         let mut layers = Layers {
-            past: marks(start, split),
-            future: if split < end { marks(split, end) } else { String::new() },
+            past: marks(&[lasting, sheet.draw_entering(start), sheet.draw_arrows(start, split), points]),
+            future: marks(&[ahead, sheet.draw_entering(split)]),
             playhead: ruler::playhead(&self.geometry, scene.at),
             cards: cards::draw(sheet, self.cards, scene).concat(),
             panel: Painter::default().draw(self, sheet, scene).groups.concat(),

@@ -11,6 +11,8 @@ const STEPS_MIN: usize = 5;
 const STEPS_MAX: usize = 10;
 /// The score that makes an event a key step once a run has the minimum.
 const SCORE_MIN: u32 = 170;
+/// How many events after the last novelty still belong to it: the response to a request, say.
+const AFTERMATH_EVENTS: u32 = 6;
 /// What a fault and a violation add to an event's score.
 const FAULT: u32 = 2_000;
 const VIOLATION: u32 = 1_000;
@@ -49,17 +51,18 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
         return at;
     }
     let Some(observation) = observation else { return run.beats.last().map_or(last, |beat| beat.event) };
-    let news = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
     // A liveness failure is established long after its cause, which is where the state went wrong.
-    match failure {
-        Some((_, at)) => observation.last_alert(at).map_or(news.min(at), |alert| alert.from),
-        // Without a fault there is no incident, and the result is the final state.
-        None if run.scenario.faults.is_empty() => {
-            let last_change = observation.changes.iter().rfind(|change| change.fields != 0);
-            last_change.map_or(news, |change| change.event.max(news))
-        }
-        None => news,
+    if let Some((_, at)) = failure {
+        return observation.last_alert(at).map_or(at, |alert| alert.from);
     }
+    let news = fault_events(run).into_iter().fold(observation.last_novelty, EventIndex::max);
+    let mut later = observation.changes.iter().filter(|change| change.event > news);
+    let outcome = match run.scenario.faults.is_empty() {
+        // Without a fault there is no incident, and the result is the final state.
+        true => later.rfind(|change| change.fields != 0),
+        false => later.rfind(|change| !change.is_routine && change.event <= news + AFTERMATH_EVENTS),
+    };
+    outcome.map_or(news, |change| change.event)
 }
 
 /// The events that tell most, at most one for each instant.

@@ -11,20 +11,19 @@ use maud::{Markup, html};
 impl Page<'_> {
     pub(super) fn calm(&self) -> Markup {
         let (staged, story) = (&self.runs.calm, &self.chapter.calm);
-        let told = self.steps(staged, story, &html! {}, &self.say("What can go wrong?", "它会出什么错？"));
+        let told = self.steps(story, &html! {}, &self.say("What can go wrong?", "它会出什么错？"));
         self.stage(staged, &self.say("How it goes", "正常流程"), &told, &staged.bare(), story.steps[0].event)
     }
 
     /// The steps of a story, what goes `beneath` them, and the button that leads through them and then `onward`.
-    fn steps(&self, staged: &Staged, story: &Story, beneath: &Markup, onward: &str) -> Markup {
+    fn steps(&self, story: &Story, beneath: &Markup, onward: &str) -> Markup {
         let next = self.say("Next step", "下一步");
         html! {
             ol.steps {
-                @for (place, step) in story.steps.iter().enumerate() {
+                @for step in story.steps.iter() {
                     @let button = step.button.as_ref().map_or_else(|| next.clone(), |button| self.words(button));
                     li data-step=(step.event + 1) data-button=(button) {
                         (self.words(&step.words))
-                        noscript { img src={ (staged.id) "-" (place) ".svg" } alt=""; }
                     }
                 }
             }
@@ -66,7 +65,7 @@ impl Page<'_> {
                     " "
                     button.quiet data-again { (self.say("Guess again", "重猜")) }
                 }
-                (self.steps(staged, &guess.story, &because, &self.say("How is it cured?", "怎么修？")))
+                (self.steps(&guess.story, &because, &self.say("How is it cured?", "怎么修？")))
             }
         };
         let title = self.say("What do you think?", "你猜会怎样？");

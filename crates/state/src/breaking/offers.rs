@@ -34,7 +34,7 @@ pub fn offers(bench: &Bench, purposes: &[Purpose]) -> Vec<Offer> {
     let mut offers: Vec<Offer> = Vec::new();
     for (suggestion, purpose) in suggestions.iter().zip(purposes) {
         let done = bench.history.has(&suggestion.name);
-        let change = read(&bench.run, bench.at(), suggestion).filter(|_| !done);
+        let change = read(&bench.run, suggested_at(&bench.run, bench.cursor), suggestion).filter(|_| !done);
         if done || change.is_some() {
             offers.push(Offer { name: suggestion.name.clone(), purpose: *purpose, change });
         }
@@ -61,6 +61,16 @@ fn is_same(one: &Change, other: &Change) -> bool {
     let struck = |fault: &Fault| (std::mem::discriminant(fault), fault.node(), fault.message());
     let strikes_one = one.node().is_some() || one.message().is_some();
     if strikes_one { struck(one) == struck(other) } else { one == other }
+}
+
+/// The instant that `now` means in a suggested fault. A run rests on its decisive event, which is often the crash itself, so
+/// there it means the instant by which the consequences have played out.
+pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
+    match run.beats.last() {
+        _ if playhead != run.story().decisive => run.trace.event(playhead).at,
+        Some(last) => run.trace.event(last.event).at,
+        None => run.trace.end(),
+    }
 }
 
 /// What a suggestion does to a run at an instant; none if that would change nothing.

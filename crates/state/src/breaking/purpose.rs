@@ -1,7 +1,7 @@
 //! Groups suggestions by what they do to the run on screen. Unless a suggestion injects a fault or switches the protocol,
 //! its own run decides that.
 
-use super::offers::read;
+use super::offers::{read, suggested_at};
 use crate::edit::edit;
 use crate::verdict::{Standing, at_end, changes, fails};
 use crate::{Bench, EntryHandle, beginning, moving, words};
@@ -99,7 +99,7 @@ fn evident(suggestion: &Suggestion) -> Option<Purpose> {
 
 /// What a suggestion does when it is applied where playback comes to rest.
 fn tried(run: &Run, suggestion: &Suggestion) -> Purpose {
-    let at = run.trace.event(moving::resting_place(run)).at;
+    let at = suggested_at(run, moving::resting_place(run));
     let edited = read(run, at, suggestion).and_then(|change| edit(run, &change).ok());
     edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &beginning::begin(edited.scenario)))
 }

@@ -73,7 +73,7 @@ pub fn words_stand_in_both_languages(catalogue: Catalogue) {
             in_both_languages(term.kind, &term.gloss);
         }
         let topology = protocol.topology(&Values::defaults(protocol.parameters()));
-        topology.nodes.iter().for_each(|node| in_both_languages(node.name, &node.title));
+        topology.nodes.iter().for_each(|node| named(node.name, &node.title));
     }
     for Listed { entry, .. } in catalogue.entries() {
         in_both_languages(entry.id, &entry.question);

@@ -32,7 +32,7 @@ impl Renderer {
         Some(Point { x: x - offset.x, y: y - offset.y })
     }
 
-    /// Where the sheet's origin is in the picture.
+    /// Where the origin of the axis is in the picture.
     fn offset(&self, layout: &Layout) -> Point {
         let (lanes, start) = (layout.picture.lanes(), layout.picture.camera.start(self.seen));
         let start = layout.picture.geometry.point(start, 0.0);

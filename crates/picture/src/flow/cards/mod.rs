@@ -84,12 +84,15 @@ impl CardPainter<'_> {
         let (name, id) = (self.text(&name), topology.name(self.node));
         let width = extent - 20.0;
         let (name_px, pill_px) = (letters::width(name) * BOLD, Style::PILL.width(word) + 12.0);
-        let mut rows = (((geometry.lane_gap - 6.0 - HEADER_PX) / ROW_PX) as usize).min(3);
+        // Among many lanes a card gives up its padding before its first field.
+        let padding = if geometry.lane_gap < HEADER_PX + ROW_PX + 6.0 { 0.0 } else { 3.0 };
+        let header = HEADER_PX - 6.0 + 2.0 * padding;
+        let mut rows = (((geometry.lane_gap - 2.0 - padding - header) / ROW_PX) as usize).min(3);
         // A narrow card gives its status a line of its own.
         let is_stacked = rows > 1 && name_px + pill_px > (width - 42.0) * 1.15;
         rows = (rows - usize::from(is_stacked)).min(self.card.fields.len());
         let lines = (rows + usize::from(is_stacked)) as f64;
-        let height = HEADER_PX + lines * ROW_PX + if lines > 0.0 { 3.0 } else { 0.0 };
+        let height = header + lines * ROW_PX + if lines > 0.0 { padding } else { 0.0 };
         let lane = RULER_RIGHT_PX + geometry.lane(self.node);
         let area = Area { x: 10.0, y: (lane - height / 2.0).round(), width, height };
         let mut stub = Path::default();
@@ -97,6 +100,7 @@ impl CardPainter<'_> {
         svg::path(text, "line", stub);
         self.frame(text, area, area.x + 8.0);
 
+        let area = Area { y: area.y + padding - 3.0, ..area };
         self.icon(text, area.x + 8.0, area.y + 6.0);
         let pill_px = pill_px.min(if is_stacked { width - 16.0 } else { (width - 42.0 - name_px).max(width * 0.42) });
         let room = width - 36.0 - if is_stacked { 0.0 } else { pill_px + 6.0 };
@@ -110,7 +114,7 @@ impl CardPainter<'_> {
             false => (area.x + width - 6.0 - pill_px, area.y + 5.0),
         };
         self.pill(text, self.badge.class, word, Area { x, y, width: pill_px, height: 18.0 });
-        let top = area.y + HEADER_PX - 1.0 + if is_stacked { ROW_PX } else { 0.0 };
+        let top = area.y + HEADER_PX - 4.0 + padding + if is_stacked { ROW_PX } else { 0.0 };
         self.fields().rows(text, Area { x: area.x + 9.0, y: top, width: width - 18.0, height: ROW_PX }, rows);
     }
 
