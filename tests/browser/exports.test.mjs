@@ -144,8 +144,9 @@ test("a GIF has as many frames as it is said to be cut into, and ends with the w
     assert.ok(film.frameCount > 10, `${film.frameCount} frames`);
     for (const of of film.said) assert.equal(of, film.frameCount);
     assert.equal(film.repetitionCount, 0);
+    // The first frame already has the title and the cards.
     const [first, last] = film.seen;
-    assert.ok(last.ink > first.ink * 2, JSON.stringify(film.seen));
+    assert.ok(last.ink > first.ink * 1.25, JSON.stringify(film.seen));
     assert.ok(bytes.length < 1_000_000, `${bytes.length} bytes`);
     // It may be told to repeat.
     await page.locator("#repeats").check();
@@ -163,7 +164,7 @@ test("a GIF has as many frames as it is said to be cut into, and ends with the w
   }));
 
 test("a long run's film shows the telling part; all of it is too long, which says so and leaves the panel alone", () =>
-  shared("1/2pc?orders=40&until=60s", async (page) => {
+  shared("1/2pc?orders=640&until=10000s", async (page) => {
     await share(page, "gif");
     await page.locator("#whole").check();
     await said(page, "choose a shorter part").waitFor();

@@ -126,7 +126,7 @@ function watchPaper() {
 }
 
 test("however far and fast the pen is dragged, no blank paper is seen", async () => {
-  const link = "1/2pc?orders=48&at-once=32&rows=64&until=100000s&t=0ms";
+  const link = "1/2pc?orders=640&at-once=32&rows=64&until=100000s&t=0ms";
   const visit = await laboratory(browser, site, link, { reducedMotion: "no-preference" });
   const { page } = visit;
   const box = await page.locator("#scrubber").boundingBox();
@@ -286,9 +286,10 @@ for (const [name, written] of messages) {
 
 /** Clicks an arrow between the coordinator's lifeline and the first database's: a datagram, which can be lost. */
 async function clickDatagram(page) {
-  const box = await page.locator("#flow").boundingBox();
-  for (let x = 180; x < 400; x += 12) {
-    await page.mouse.click(box.x + x, box.y + box.height * 0.38);
+  const [coordinator, database] = await Promise.all([1, 2].map((lane) => page.locator("#flow .head").nth(lane).boundingBox()));
+  const y = (coordinator.y + coordinator.height / 2 + database.y + database.height / 2) / 2;
+  for (let x = 100; x < 600; x += 12) {
+    await page.mouse.click(coordinator.x + coordinator.width + x, y);
     if ((await page.locator(".popover").count()) === 0) continue;
     if ((await page.locator("[role=menuitem]", { hasText: "Lose it" }).count()) > 0) return;
     await page.keyboard.press("Escape");

@@ -11,7 +11,7 @@ async function visiting(link, options, story) {
   const visit = await open(browser, site.url + link, { viewport: { width: 1440, height: 900 }, locale: "en", ...options });
   try {
     await started(visit.page);
-    await visit.page.waitForSelector(".section > *");
+    await visit.page.waitForSelector(":is(.section, #drawer) > *");
     await story(visit.page);
     visit.assertQuiet();
   } finally {

@@ -49,6 +49,7 @@ pub struct Axis {
     scale: Scale,
     unit_micros: u64,
     gap_px_min: f64,
+    is_shared: bool,
     /// The instants that matter, ascending, and where each stands.
     instants: Vec<Instant>,
     pixels: Vec<f64>,
@@ -66,6 +67,7 @@ impl Axis {
         let mut axis = Axis {
             scale,
             gap_px_min,
+            is_shared: false,
             unit_micros: unit.as_micros().max(1),
             instants: vec![Instant::START],
             pixels: vec![0.0],
@@ -101,6 +103,7 @@ impl Axis {
             instants.into_iter().filter(|at| repeat.is_none_or(|folded| *at <= folded.from || *at >= folded.to));
         let has_stories = runs.iter().all(|run| run.story().is_detailed);
         let mut axis = Axis::spaced(&mut kept, unit, scale, if has_stories { STORY_GAP_PX_MIN } else { GAP_PX_MIN });
+        axis.is_shared = runs.len() > 1;
         if let (Some(repeat), [run]) = (repeat, runs) {
             if axis.end() == repeat.from {
                 axis.instants.push(run.scenario.until.max_instant(run.trace.end()));
@@ -214,6 +217,11 @@ impl Axis {
     /// The whole length in pixels.
     pub fn length(&self) -> f64 {
         self.pixels[self.pixels.len() - 1]
+    }
+
+    /// Whether several runs are compared on it. Their pictures then have the same zoom, whatever their stories are.
+    pub fn is_shared(&self) -> bool {
+        self.is_shared
     }
 
     pub fn scale(&self) -> Scale {

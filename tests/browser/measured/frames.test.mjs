@@ -1,4 +1,4 @@
-// What playing and scrubbing cost the main thread, for runs of 1,000, 10,000 and 100,000 events. Printed, not asserted:
+// What playing and scrubbing cost the main thread, for runs of 1,000, 15,000 and 100,000 events. Printed, not asserted:
 // machines differ. What is asserted is that each sample shows the step that was asked for, with the marks of the trace
 // as the command line has it, so that an empty or stale picture cannot pass.
 
@@ -14,7 +14,7 @@ import { serve } from "../lib/server.mjs";
 import { browser, site } from "../lib/stage.mjs";
 
 /** About so many events each: 21 an order. */
-const runs = [[1_000, 48], [10_000, 476], [100_000, 4_762]];
+const runs = [[1_000, 48], [15_000, 714], [100_000, 4_762]];
 
 /** For each event of a run, how many messages had been sent before it and how many with it: messages are numbered so. */
 async function messagesOf(link) {
@@ -169,7 +169,9 @@ for (const [events, orders] of runs) {
           assert.equal(seen.drawn, String(step - 1));
           assert.ok(Math.abs(seen.at - share) < 0.1, `asked for ${share}, the scrubber stands at ${seen.at}: ${told}`);
           assert.ok(step >= 1 && step <= of && of === sent.length, told);
-          assertDrawn(sent, step - 1, seen.messages);
+          // A short run folds its workload; tests/look_flow.rs checks exactly which of its messages are drawn.
+          if (events > 12_000) assertDrawn(sent, step - 1, seen.messages);
+          else assert.ok(seen.messages.length > 0 && Math.max(...seen.messages) < sent.at(-1).after, `${seen.messages}`);
         }
         await sample(page, shares.length);
         await hand.release();

@@ -183,7 +183,7 @@ fn translate(x: f64, y: f64) -> String {
 fn zoom(run: &Run, axis: &Axis, orientation: Orientation, room: f64) -> f64 {
     let story = run.story();
     let whole = room / (LEAD_PX + axis.length());
-    if !story.is_detailed {
+    if !story.is_detailed || axis.is_shared() {
         return whole.clamp(1.0, FIT_MAX);
     }
     // Labels are legible down to these zooms, and arrows look too flat above those.

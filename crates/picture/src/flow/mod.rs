@@ -69,6 +69,7 @@ pub struct Flow {
     /// Whether routine messages are folded and disk writes left out.
     is_summary: bool,
     folds: Vec<Fold>,
+    /// Whether room is kept for a note.
     has_note: bool,
     walls: Vec<Wall>,
     /// Where what is asked about breaks.
@@ -106,7 +107,7 @@ impl Flow {
             ),
             is_summary,
             folds: if is_summary { folds::folds(run, axis) } else { Vec::new() },
-            has_note: story.note.is_some(),
+            has_note: story.note.is_some() || axis.is_shared(),
             walls: walls::walls(run, axis),
             broken,
             first: first_appearances(run),
