@@ -83,7 +83,7 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await tears(page, "guess").waitFor();
   await page.getByRole("button", { name: "How is it cured?" }).click();
 
-  await frame(page, "cure").getByText("write #2").waitFor();
+  await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
   assert.equal(await tears(page, "cure").count(), 0);
   await page.getByRole("button", { name: "Without numbers" }).click();
   await tears(page, "cure").waitFor();

@@ -51,7 +51,7 @@ test("without scripts, and in feeds, the picture stands and leads to the run", a
   for (const options of [{ element: false }, { javaScriptEnabled: false }]) {
     await posted(named("run"), options, async ({ page }) => {
       const picture = page.locator("#run img");
-      assert.equal(await picture.evaluate((image) => image.complete && image.naturalWidth), 888);
+      assert.equal(await picture.evaluate((image) => image.complete && image.naturalWidth), 1040);
       assert.equal(await page.locator("#run a").getAttribute("href"), `${site.url}#${dies}`);
       assert.equal(await page.locator("iframe").count(), 0);
     });

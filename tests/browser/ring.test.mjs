@@ -136,6 +136,7 @@ test("the number of virtual nodes is dragged: the ring follows at once, the link
 
     const points = () => page.$$eval(".ring > .scroll tbody tr", (rows) => rows.map((row) => Number(row.querySelector("td").textContent)));
     assert.deepEqual(await points(), [160, 0, 160, 160]);
+    await slider.scrollIntoViewIfNeeded();
     const box = await slider.boundingBox();
     await page.mouse.move(box.x + box.width * 0.6, box.y + box.height / 2);
     await page.mouse.down();

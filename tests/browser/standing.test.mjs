@@ -56,7 +56,7 @@ test("a setting without effect is disabled, and a choice that is refused or undo
 
 test("a click on a message's label opens its fault menu", () =>
   visiting("1/2pc-all-yes?t=6ms", async (page) => {
-    const { x, y, width, height } = await page.locator("#flow text.label", { hasText: "prepare" }).first().boundingBox();
+    const { x, y, width, height } = await page.locator("#flow text.label.request", { hasText: "prepare" }).first().boundingBox();
     for (const share of [0.1, 0.9]) {
       await page.mouse.click(x + width * share, y + height / 2);
       await page.locator(".popover [role=menuitem]:focus", { hasText: "Lose it" }).waitFor();
