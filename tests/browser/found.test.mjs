@@ -109,7 +109,7 @@ test("what a mistake of consensus breaks is found from the untouched start, and 
       await isViolated(page);
       assert.ok(await trial.isVisible());
       await page.locator("#leave-found").click();
-      await section(page, "explore");
+      await page.locator(".trial").waitFor({ state: "detached" });
     }
   });
 });
