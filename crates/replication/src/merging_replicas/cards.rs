@@ -89,6 +89,14 @@ fn bare(value: &Value) -> Text {
 
 /// Local updates have no arrow, so the band says what led to the value.
 fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Band {
+    // The list alone does not show what left it.
+    let short = match cause {
+        Cause::Update(Update::Remove(item)) if !has_converged => {
+            let item = item.text();
+            say!("−{item}", "−{}", item.zh)
+        }
+        _ => value.text(),
+    };
     let cause = match cause {
         _ if has_converged => Text::new("converged", "已收敛"),
         Cause::Update(update) => update.phrase(),
@@ -96,7 +104,7 @@ fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Ban
         Cause::Blank => Text::new("data wiped", "数据清空"),
     };
     let (kind, value) = (if is_wrong { BandKind::Wrong } else { BandKind::Value }, value.text());
-    Band::new(kind, say!("{cause} → {value}", "{} → {}", cause.zh, value.zh), value)
+    Band::new(kind, say!("{cause} → {value}", "{} → {}", cause.zh, value.zh), short)
 }
 
 /// Adds what the state keeps in order to merge.
