@@ -25,6 +25,18 @@ const places = ["s/2pc-coordinator-dies/", "", "#1/2pc-coordinator-dies"];
 const devices = [["a phone", 360, 740], ["a laptop", 1440, 900]];
 for (const [path, [what, width, height]] of places.flatMap((path) => devices.map((device) => [path, device]))) {
   test(`on ${what} the first frame of ${path || "the front page"} is there before the module, and when is printed`, async (context) => {
+    const painted = () =>
+      performance.getEntriesByName("first-contentful-paint").length > 0 &&
+      [...document.querySelectorAll(".flow svg.paper")].some((svg) => svg.getBoundingClientRect().width > 200);
+
+    // The module is held back, so that the assertion does not depend on the speed of the machine.
+    const held = await open(browser, "about:blank", { origins: [site.origin, "null"], viewport: { width, height } });
+    await held.page.route("**/*.wasm", () => {});
+    await held.page.goto(site.url + path, { waitUntil: "commit" });
+    await held.page.waitForFunction(painted);
+    assert.equal(await held.page.locator("[data-written]").count(), 0);
+    await held.close();
+
     const seen = [];
     for (let number = 0; number < visits; number += 1) {
       const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], viewport: { width, height } });
@@ -32,15 +44,8 @@ for (const [path, [what, width, height]] of places.flatMap((path) => devices.map
       await control.send("Network.emulateNetworkConditions", { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 100_000 });
       await slowDown(control, 4);
       await visit.page.goto(site.url + path, { waitUntil: "commit" });
-      await visit.page.waitForFunction(() => performance.getEntriesByName("first-contentful-paint").length > 0 && document.querySelector(".flow svg.paper"));
-      const first = await visit.page.evaluate(() => ({
-        paint: performance.getEntriesByName("first-contentful-paint")[0].startTime,
-        // Nothing of Rust's had come yet.
-        module: Math.min(...performance.getEntriesByType("resource").filter(({ name, responseEnd }) => /_bg\.wasm$/.test(name) && responseEnd > 0).map(({ responseEnd }) => responseEnd), Infinity),
-        drawn: [...document.querySelectorAll(".flow svg.paper")].some((svg) => svg.getBoundingClientRect().width > 200),
-      }));
-      assert.ok(first.drawn && first.paint < first.module, JSON.stringify(first));
-      seen.push(Math.round(first.paint));
+      await visit.page.waitForFunction(painted);
+      seen.push(await visit.page.evaluate(() => Math.round(performance.getEntriesByName("first-contentful-paint")[0].startTime)));
       await visit.close();
     }
     context.diagnostic(`first frame after ${seen.join(", ")} ms; the goal: ${goalMs} ms`);
