@@ -71,6 +71,13 @@
     for (const type of ["pointerdown", "pointermove", "focusin"]) addEventListener(type, wake, { once: true });
   }
 
+  // A chapter's search link leads here. Shared links must not inherit its query.
+  if (location.search === "?search") {
+    history.replaceState(history.state, "", location.pathname + location.hash);
+    wake();
+    whenPresent("#search", (field) => field.focus());
+  }
+
   // The fragment holds the app's state, so links to the front page's sections name their target in `data-jump`.
   addEventListener("click", (event) => {
     const id = event.target.closest?.("[data-jump]")?.dataset.jump;

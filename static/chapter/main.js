@@ -36,6 +36,19 @@ function offerFrame() {
   text.onfocus = () => text.select();
 }
 
+/** Opens the system's share sheet, or else copies the link; plain HTTP has neither. */
+async function share({ currentTarget: button }) {
+  const url = new URL("./", location).href;
+  // The reader may close the sheet without choosing.
+  if (navigator.share) return navigator.share({ title: document.title, url }).catch(() => {});
+  try {
+    await navigator.clipboard.writeText(url);
+    button.textContent = button.dataset.copied;
+  } catch {
+    prompt(document.title, url);
+  }
+}
+
 const alone = stageOf(new URLSearchParams(location.search).get("stage"));
 if (alone) showAlone(alone);
 for (const stage of stages()) ({ calm: story, guess, cure, table, search, task })[stage.id]?.(stage);
@@ -44,5 +57,6 @@ if (!alone) {
   keepPlace();
   offerFrame();
 }
+document.getElementById("share").onclick = share;
 document.querySelector(".bar [hreflang]").onclick = ({ currentTarget }) => void store("language", currentTarget.hreflang);
 if (isFramed) document.addEventListener("click", ({ target }) => target.closest("a")?.setAttribute("target", "_blank"));

@@ -27,11 +27,15 @@ impl Page<'_> {
                     header.bar {
                         a.mark href=(self.edition.up()) { "Faultline" }
                         span.place { (number(self.chapter)) " " (self.words(name)) }
+                        a.quiet href={ (self.edition.up()) "?search" } { (self.say("Search", "搜索")) }
+                        button.quiet.scripted id="share" aria-live="polite"
+                            data-copied=(self.say("Link copied", "链接已复制")) { (self.say("Share", "分享")) }
                         a.quiet href=(other_path) hreflang=(other_tag) { (other_name) }
                     }
                     main.page.chapter {
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
+                        (self.contents())
                         (self.calm())
                         (self.guess())
                         (self.cure())
@@ -83,6 +87,29 @@ impl Page<'_> {
                 script src={ (up) "chapter/first.js" } {}
                 script src={ (up) "fault-line.js" } defer {}
                 script src={ (up) "chapter/main.js" } type="module" {}
+            }
+        }
+    }
+
+    /// Links to the sections. They are named by kind, since their titles would give away the guess.
+    fn contents(&self) -> Markup {
+        let table = self.chapter.table.as_ref().map(|_| ("table", self.say("Compare", "对比")));
+        let before = [
+            ("calm", self.say("How it goes", "正常流程")),
+            ("guess", self.say("The failure", "故障")),
+            ("cure", self.say("The fix", "修复")),
+        ];
+        let after = [
+            ("search", self.say("Counterexamples", "搜索反例")),
+            ("task", self.say("Your turn", "轮到你了")),
+            ("answer", self.say("In thirty seconds", "三十秒讲清楚")),
+            ("follow-ups", self.say("What they ask next", "接着会问")),
+        ];
+        html! {
+            nav.chapter-contents aria-label=(self.say("Contents", "目录")) {
+                @for (id, name) in before.into_iter().chain(table).chain(after) {
+                    a href={ "#" (id) } { (name) }
+                }
             }
         }
     }
