@@ -174,6 +174,24 @@ test("the run judges a task, the search solves it, and the solution is a link", 
   await Promise.all([visit.close(), friend.close()]);
 });
 
+test("the top of a chapter leads to its sections, shares its link and opens the search", async () => {
+  const visit = await chapter("tcc", { ...phone, permissions: ["clipboard-read", "clipboard-write"] });
+  const { page } = visit;
+  const missing = (links) => links.map(({ hash }) => hash).filter((hash) => !document.querySelector(hash));
+  assert.deepEqual(await page.locator(".chapter-contents a").evaluateAll(missing), []);
+  await page.getByRole("link", { name: "In thirty seconds" }).tap();
+  await page.waitForFunction(() => document.querySelector("#answer").getBoundingClientRect().top < innerHeight / 2);
+
+  await page.getByRole("button", { name: "Share", exact: true }).tap();
+  await page.getByRole("button", { name: "Link copied" }).waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${site.url}learn/tcc/`);
+
+  await page.getByRole("link", { name: "Search", exact: true }).tap();
+  await page.locator("input#search:focus").waitFor();
+  assert.equal(await page.evaluate(() => location.search), "");
+  await visit.close();
+});
+
 test("on a phone the search's solution is scrolled into view", async () => {
   const visit = await chapter("tcc", phone);
   const { page } = visit;
