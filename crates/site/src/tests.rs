@@ -93,7 +93,7 @@ fn a_chapter_is_written_alone_with_all_its_pictures() {
     for folder in ["learn/2pc/", "learn/2pc/zh/"] {
         let page = built.read(&format!("{folder}index.html"));
         let pictures: Vec<_> = page.split("<img src=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-        assert_eq!(pictures.len(), 4 + chapter.calm.steps.len() + chapter.guess.story.steps.len());
+        assert_eq!(pictures.len(), 4, "one for each stage with a run");
         assert!(pictures.iter().all(|picture| built.read(&format!("{folder}{picture}")).starts_with("<svg ")));
         assert_eq!(page.matches("class=\"proof\"").count(), chapter.follow_ups.len());
         assert!(page.contains("data-order=\"{&quot;"), "JSON in an attribute is escaped");
