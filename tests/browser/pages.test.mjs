@@ -169,7 +169,7 @@ test("without scripts the front page lists the subjects, and leads to their chap
   const led = await lines.evaluateAll((all) => all.map(({ href }) => href).filter((href) => !href.includes("#")));
   for (const to of led) assert.equal((await fetch(to)).status, 200, to);
   await lines.first().click();
-  await visit.page.locator(".steps img").first().waitFor();
+  await visit.page.locator("#calm img").waitFor();
   await visit.close();
 });
 
