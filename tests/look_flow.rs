@@ -3,6 +3,7 @@
 use faultline::picture::flow::camera::{Camera, TILE_PX, tile_start};
 use faultline::picture::flow::lanes::Area;
 use faultline::picture::flow::marks::Shape;
+use faultline::picture::flow::recap::Recap;
 use faultline::picture::flow::sheet::LEAD_PX;
 use faultline::picture::flow::{Flow, Layout, Orientation, Sheet, Target, cards};
 use faultline::picture::svg::{Inks, TOKENS, View, write};
@@ -80,7 +81,8 @@ fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note()
             let start = camera.start(laid.px(story.decisive));
             let end = start + camera.view;
             assert!((start..end).contains(&laid.px(story.decisive)), "{id}, {place:?}");
-            let seen = sheet.still_labels(story.decisive, (start, end));
+            let recap = Recap::of(&laid.layout(place), &sheet, start, story.decisive);
+            let seen = sheet.still_labels(story.decisive, (recap.labels_from, end));
             let has_note = seen.iter().any(|label| label.points_at.is_some());
             assert_eq!(has_note, story.note.is_some(), "{id}, {place:?}, {language:?}: the note");
             labels_seen += seen.len();
@@ -128,6 +130,29 @@ fn a_typical_run_has_five_to_twelve_key_steps_and_its_cause_in_view() {
     let all = CATALOGUE_LAID_OUT.len();
     println!("of {all} scenarios, {typical} have 5 to 12 key steps and {with_cause} their cause in view on a desktop");
     assert!(typical * 10 >= all * 9 && with_cause * 10 >= all * 9, "{typical} and {with_cause} of {all}");
+}
+
+#[test]
+fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap() {
+    for place in PLACES {
+        let mut recaps = 0;
+        for (listed, laid) in &*CATALOGUE_LAID_OUT {
+            let (id, story, layout) = (listed.entry.id, laid.run.story(), laid.layout(place));
+            let (sheet, start) = (laid.sheet(place, Language::English).0, layout.camera.start(laid.px(story.decisive)));
+            let recap = Recap::of(&layout, &sheet, start, story.decisive);
+            for (event, fault) in story.faults.iter().filter(|(event, _)| *event <= story.decisive) {
+                assert!(laid.px(*event) >= recap.labels_from || recap.faults.contains(fault), "{id}, {place:?}");
+            }
+            let frame = layout.compose(&layout.still(&sheet, start, &laid.run.scene(story.decisive)));
+            assert_eq!(frame.contains(">Earlier: "), !recap.faults.is_empty(), "{id}, {place:?}");
+            recaps += usize::from(!recap.faults.is_empty());
+        }
+        println!("{place:?}: {recaps} resting frames have a recap");
+    }
+    let laid = Laid::of("redis-lock-pause");
+    let (layout, last) = (laid.layout(PHONE), laid.run.len() - 1);
+    let recap = Recap::of(&layout, &laid.sheet(PHONE, Language::English).0, laid.px(last), last);
+    assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1)"), "{}", recap.svg);
 }
 
 #[test]

@@ -1,10 +1,9 @@
 //! The message flow as an SVG that plays once, without a script: a cover slides off the run and stops at each key step, whose
-//! cards and sentence are shown meanwhile. With reduced motion, or without support for animation, the last frame is shown.
+//! cards, panel and sentence are shown meanwhile. With reduced motion, or without support for animation, the last frame is shown.
 
-use super::picture::Laid;
+use super::picture::{Laid, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
-use faultline_picture::flow::{Area, Layout, Sheet, cards};
 use faultline_picture::letters::wrapped;
 use faultline_picture::pace::{PX_PER_SECOND, rest_ms};
 use faultline_picture::path::written;
@@ -25,7 +24,7 @@ pub(super) struct Play {
     /// In pixels from the start of the window, between which it moves evenly.
     pub pen: Vec<(f64, f64)>,
     pub sentences: Vec<(f64, Vec<String>)>,
-    /// The events whose cards are shown: before the first sentence, and with each.
+    /// The events whose state is shown: before the first sentence, and with each.
     pub events: Vec<EventIndex>,
     pub lasting_ms: f64,
 }
@@ -34,27 +33,22 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
     let laid = Laid::out(export)?;
     let (sheet, play, title) = (laid.sheet(export.run, export.language), Play::of(export, &laid)?, export.title());
     let view = laid.view(export.inks, &title, &export.address);
-    let layout = view.layout(&sheet);
-    let [left, wide, high] = [layout.cards, layout.lanes().width, layout.size().1].map(written);
+    let layout = with_panel(&sheet, &view);
+    let (lanes, column) = (layout.lanes(), layout.column());
+    let [left, top, wide, high] = [lanes.x, column.y, lanes.width, column.height].map(written);
     let mut over = format!(
-        "<svg x=\"{left}\" width=\"{wide}\" height=\"{high}\"><g class=\"cover\" transform=\"translate({wide} 0)\">\
+        "<svg x=\"{left}\" y=\"{top}\" width=\"{wide}\" height=\"{high}\"><g class=\"cover\" transform=\"translate({wide} 0)\">\
          <rect class=\"ground\" width=\"{wide}\" height=\"{high}\"/><path class=\"edge\" d=\"M1 0V{high}\"/></g></svg>"
     );
-    // The cards of the last sentence are those of the picture itself.
+    // The state of the last sentence is that of the picture itself.
     for (number, event) in play.events.iter().enumerate().take(play.sentences.len().max(1)) {
         let class = number.checked_sub(1).map_or("opening".to_owned(), |number| format!("said{number}"));
-        over += &format!("<g class=\"said {class}\" opacity=\"0\">{}</g>", column(&sheet, &layout, *event));
+        let state = layout.state(&sheet, view.window.0, &export.run.scene(*event));
+        let state: String = state.into_iter().map(|(_, svg)| svg).collect();
+        over += &format!("<g class=\"said {class}\" opacity=\"0\">{state}</g>");
     }
-    let extras =
-        Extras { style: play.style(layout.lanes().width), over, beneath: (play.sentences(), play.sentence_px()) };
-    Ok(svg::write(&sheet, &View { extras, ..view }))
-}
-
-/// The column of cards after an event.
-pub(super) fn column(sheet: &Sheet, layout: &Layout, event: EventIndex) -> String {
-    let mut text = String::new();
-    svg::rect(&mut text, "column", Area { x: 0.0, y: 0.0, width: layout.cards, height: layout.size().1 }, 0.0);
-    text + &cards::draw(sheet, layout.cards, &sheet.run.scene(event)).concat()
+    let extras = Extras { style: play.style(lanes.width), over, beneath: (play.sentences(), play.sentence_px()) };
+    Ok(svg::write_in(&layout, &sheet, &View { extras, ..view }))
 }
 
 impl Play {

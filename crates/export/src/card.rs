@@ -3,8 +3,10 @@
 
 use super::picture::Laid;
 use faultline_picture::Orientation;
+use faultline_picture::flow::Layout;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
 use faultline_picture::letters::wrapped;
+use faultline_picture::panel::Dock;
 use faultline_picture::svg::{self, Inks, TOKENS};
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
@@ -68,9 +70,12 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
 
 /// The run's resting frame in a room of so many pixels, and the scale at which it fills that.
 fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
-    let scale = SCALE_MAX.min(high / (RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
-    let laid = Laid::resting(run, Orientation::Right, (wide / scale, high / scale));
-    (svg::write(&laid.sheet(run, language), &laid.view(Inks::Light, "", "")), scale)
+    let dock = |scale: f64| Dock::of(run, Orientation::Right, (wide / scale, high / scale));
+    let above_px = dock(1.0).map_or(0.0, |dock| dock.flow.y) + RULER_RIGHT_PX;
+    let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
+    let laid = Laid::resting(run, Orientation::Right, Dock::rest(dock(scale), (wide / scale, high / scale)));
+    let (sheet, view) = (laid.sheet(run, language), laid.view(Inks::Light, "", ""));
+    (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&sheet) }, &sheet, &view), scale)
 }
 
 /// The same picture with the colours themselves in the places of their names.
@@ -82,6 +87,7 @@ fn plain(picture: &str) -> String {
 mod tests {
     use super::*;
     use faultline_catalogue::CATALOGUE;
+    use faultline_picture::panel::Kind;
     use faultline_scenario::catalogue::Catalogue;
 
     #[test]
@@ -95,6 +101,8 @@ mod tests {
                 let is_named = |token: &str| card.contains(&format!("var(--{token})"));
                 assert!(!TOKENS.iter().any(|(token, ..)| is_named(token)), "{id}: a colour is only named");
                 assert!(card.matches("<path ").count() > 3, "{id}: no run is drawn");
+                let has_panel = matches!(Kind::of(run), Some(Kind::Queue | Kind::Ring | Kind::Shards { .. }));
+                assert!(!has_panel || card.contains("data-panel"), "{id}: the panel is missing");
             }
         }
     }

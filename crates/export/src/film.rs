@@ -1,14 +1,15 @@
 //! The message flow as a GIF: the same play as the picture that plays by itself ([`super::animated`]), for places that show
-//! neither SVG nor scripts. The browser paints one picture, of the whole run with its sentences and cards beneath;
+//! neither SVG nor scripts. The browser paints one picture, of the whole run with its sentences and states beneath;
 //! every frame is cut from it.
 
-use super::animated::{Play, SENTENCE_PX, column, write_sentence};
+use super::animated::{Play, SENTENCE_PX, write_sentence};
 use super::carrier::is_picture;
 use super::palette::{Colour, Palette};
-use super::picture::Laid;
+use super::picture::{Laid, with_panel};
 use super::{Export, too_long};
+use faultline_picture::flow::Area;
 use faultline_picture::flow::camera::NIB_PX;
-use faultline_picture::svg::{self, Extras, HEADS_RIGHT_PX, Inks, TOKENS, View};
+use faultline_picture::svg::{self, Extras, Inks, TOKENS, View};
 use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
@@ -31,15 +32,43 @@ pub struct Film {
     sheet: String,
     width: u32,
     height: u32,
-    /// The heights of the title, of the title with the flow, and of each sentence, in pixels.
-    title: usize,
+    /// In pixels: where the ruler begins, where the lanes end, and the height of each sentence.
+    ruler: usize,
     lanes: usize,
     sentence: usize,
-    /// The corner of each column of cards: before the first sentence, and with each.
-    columns: Vec<(usize, usize)>,
+    /// The cards and the panel: before the first sentence, and with each.
+    states: Vec<Vec<Patch>>,
     moments: Vec<Moment>,
     ground: Colour,
     ink: Colour,
+}
+
+/// A rectangle that a frame copies from one place in the painted picture to another, in pixels.
+struct Patch {
+    from: (usize, usize),
+    to: (usize, usize),
+    size: (usize, usize),
+}
+
+/// Packs patches into rows below the picture.
+struct Atlas {
+    width: f64,
+    /// Where the next patch goes, and where the lowest one ends.
+    next: (f64, f64),
+    bottom: f64,
+    svg: String,
+}
+
+impl Atlas {
+    /// Adds an area of some SVG, and returns its corner.
+    fn add(&mut self, Area { x, y, width, height }: Area, svg: &str) -> (f64, f64) {
+        let (left, top) = if self.next.0 + width > self.width { (0.0, self.bottom) } else { self.next };
+        self.svg += &format!(
+            "<svg x=\"{left}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" viewBox=\"{x} {y} {width} {height}\">{svg}</svg>"
+        );
+        (self.next, self.bottom) = ((left + width, top), self.bottom.max(top + height));
+        (left, top)
+    }
 }
 
 /// What a frame shows.
@@ -59,13 +88,24 @@ impl Film {
         let laid = Laid::out(export)?;
         let (sheet, play, title) = (laid.sheet(export.run, export.language), Play::of(export, &laid)?, export.title());
         let view = laid.view(inks, &title, &export.address);
-        let layout = view.layout(&sheet);
+        let layout = with_panel(&sheet, &view);
         let (width, flow_px) = (layout.size().0.round(), layout.size().1);
         let (title_px, sentences_px) = (view.title_px(width), play.sentences.len() as f64 * play.sentence_px());
-        let per_row = (width / layout.cards) as usize;
-        let beneath_px = sentences_px + play.events.len().div_ceil(per_row) as f64 * flow_px;
-        let height = title_px + flow_px + beneath_px;
-        let moments = moments(&play, width - layout.cards);
+        let mut atlas = Atlas { width, next: (0.0, sentences_px), bottom: sentences_px, svg: String::new() };
+        let mut states = Vec::new();
+        for event in &play.events {
+            let patch = |(area, svg): (Area, String)| {
+                let area = Area { width: area.width.min(width), ..area };
+                let (x, y) = atlas.add(area, &svg);
+                let pixel = |x: f64, y: f64| (x as usize, y as usize);
+                let (from, to) = (pixel(x, title_px + flow_px + y), pixel(area.x, title_px + area.y));
+                Patch { from, to, size: pixel(area.width, area.height) }
+            };
+            states
+                .push(layout.state(&sheet, view.window.0, &export.run.scene(*event)).into_iter().map(patch).collect());
+        }
+        let height = title_px + flow_px + atlas.bottom;
+        let moments = moments(&play, layout.lanes().x, width);
         if width > WIDTH_PX_MAX || width * height > PIXELS_MAX || moments.len() > FRAMES_MAX {
             return Err(too_long("a GIF", " GIF ", FRAMES_MAX, "frames", "帧"));
         }
@@ -73,21 +113,15 @@ impl Film {
         for (number, (_, lines)) in play.sentences.iter().enumerate() {
             write_sentence(&mut beneath, lines, number as f64 * play.sentence_px());
         }
-        beneath.push_str("</g>");
-        let mut columns = Vec::new();
-        for (number, event) in play.events.iter().enumerate() {
-            let (x, y) = ((number % per_row) as f64 * layout.cards, sentences_px + (number / per_row) as f64 * flow_px);
-            beneath += &format!("<g transform=\"translate({x} {y})\">{}</g>", column(&sheet, &layout, *event));
-            columns.push((x as usize, (title_px + flow_px + y) as usize));
-        }
-        let view = View { extras: Extras { beneath: (beneath, beneath_px), ..Extras::default() }, ..view };
+        let beneath = (beneath + "</g>" + &atlas.svg, atlas.bottom);
+        let view = View { extras: Extras { beneath, ..Extras::default() }, ..view };
         Ok(Film {
-            sheet: svg::write(&sheet, &view),
+            sheet: svg::write_in(&layout, &sheet, &view),
             width: width as u32,
             height: height as u32,
-            title: title_px as usize,
+            ruler: (title_px + layout.column().y) as usize,
             lanes: (title_px + flow_px) as usize,
-            columns,
+            states,
             sentence: play.sentence_px() as usize,
             moments,
             ground: colour("surface", inks),
@@ -133,12 +167,13 @@ impl Film {
         let width = self.width as usize;
         let mut seen = picture[..width * self.lanes].to_vec();
         if let Some(bare) = moment.bare.filter(|bare| *bare < width) {
-            let (left, top) = self.columns[moment.said.map_or(0, |said| said + 1)];
-            let cards = HEADS_RIGHT_PX as usize;
-            for (row, source) in
-                seen.chunks_exact_mut(width).skip(self.title).zip(picture.chunks_exact(width).skip(top))
-            {
-                row[..cards].copy_from_slice(&source[left..left + cards]);
+            for Patch { from, to, size } in &self.states[moment.said.map_or(0, |said| said + 1)] {
+                for row in 0..size.1 {
+                    let source = &picture[(from.1 + row) * width + from.0..][..size.0];
+                    seen[(to.1 + row) * width + to.0..][..size.0].copy_from_slice(source);
+                }
+            }
+            for row in seen.chunks_exact_mut(width).skip(self.ruler) {
                 row[bare] = INK;
                 row[bare + 1..].fill(GROUND);
             }
@@ -207,13 +242,14 @@ fn colour(name: &str, inks: Inks) -> Colour {
     [(value >> 16) as u8, (value >> 8) as u8, value as u8]
 }
 
-/// The moments of a play whose flow is so long, in pixels: one for each step of the pen, one for each of its rests, and the
-/// end.
-fn moments(play: &Play, along: f64) -> Vec<Moment> {
+/// The frames of a play whose lanes reach from `left` to `right`: one for each step of the playhead, one for each of its
+/// rests, and the end.
+fn moments(play: &Play, left: f64, right: f64) -> Vec<Moment> {
+    let along = right - left;
     let mut moments: Vec<Moment> = Vec::new();
     let said = |at_ms: f64| play.sentences.partition_point(|(from, _)| *from <= at_ms).checked_sub(1);
     let mut add = |at_ms: f64, px: f64| {
-        let bare = HEADS_RIGHT_PX + (px + NIB_PX).min(along - 1.0).max(0.0);
+        let bare = left + (px + NIB_PX).min(along - 1.0).max(0.0);
         moments.push(Moment { at_ms, bare: Some(bare.round() as usize), said: said(at_ms) });
     };
     let end = (play.lasting_ms, along);

@@ -97,5 +97,11 @@ pub(super) fn write_small(export: &Export) -> Result<String, Text> {
 fn drawn(export: &Export, laid: &Laid) -> String {
     let (sheet, title) = (laid.sheet(export.run, export.language), export.title());
     let view = laid.view(export.inks, &title, &export.address);
-    svg::write_with_panel(&sheet, &view, Dock::of(export.run, laid.geometry.orientation, view.layout(&sheet).size()))
+    svg::write_in(&with_panel(&sheet, &view), &sheet, &view)
+}
+
+/// A view's layout, enlarged by the run's panel.
+pub(super) fn with_panel(sheet: &Sheet, view: &View) -> Layout {
+    let layout = view.layout(sheet);
+    Layout { panel: Dock::of(sheet.run, sheet.geometry.orientation, layout.size()), ..layout }
 }

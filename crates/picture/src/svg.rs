@@ -8,7 +8,6 @@ use super::flow::sheet::{LEAD_PX, Sheet};
 use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
 use super::inked::inked;
 use super::letters::{self, BOLD};
-use super::panel::Dock;
 use super::path::{Path, written};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
@@ -121,12 +120,11 @@ impl View<'_> {
 
 /// A sheet as a file of its own, under its title.
 pub fn write(sheet: &Sheet, view: &View) -> String {
-    write_with_panel(sheet, view, None)
+    write_in(&view.layout(sheet), sheet, view)
 }
 
-/// The same with the run's panel, which makes the picture larger.
-pub fn write_with_panel(sheet: &Sheet, view: &View, panel: Option<Dock>) -> String {
-    let layout = Layout { panel, ..view.layout(sheet) };
+/// The same in the view's layout with a panel added.
+pub fn write_in(layout: &Layout, sheet: &Sheet, view: &View) -> String {
     let last = sheet.run.trace.event_at(sheet.axis.instant(view.window.1));
     let mut layers = layout.still(sheet, view.window.0, &sheet.run.scene(view.at.unwrap_or(last)));
     if view.at.is_none() {

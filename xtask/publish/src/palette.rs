@@ -8,7 +8,7 @@ use png::{BitDepth, ColorType, Encoder, EncodingError, chunk};
 
 /// The palette: theme colours, each with its opacities over the background in percent. The greys come first;
 /// each further one would add about 8% to every card.
-pub const RAMPS: [(&str, &[u32]); 14] = [
+pub const RAMPS: [(&str, &[u32]); 16] = [
     ("surface", &[100]),
     ("ground", &[100]),
     ("rule", &[50]),
@@ -23,6 +23,8 @@ pub const RAMPS: [(&str, &[u32]); 14] = [
     ("violation", &[100]),
     ("violation-tint", &[100]),
     ("flash", &[100]),
+    ("orange", &[100]),
+    ("teal", &[100]),
 ];
 
 /// The lookup table ignores this many low bits of each channel.
@@ -115,14 +117,14 @@ mod tests {
     #[test]
     fn flat_colours_survive_exactly() {
         let palette = Palette::new();
-        assert_eq!(palette.colours.len(), 14);
+        assert_eq!(palette.colours.len(), 16);
         let mut opaque = RAMPS.iter().filter(|(_, opacities)| opacities.contains(&100));
         assert!(opaque.all(|(name, _)| palette.colours.contains(&token(name))));
         let pixels = palette.colours.iter().flat_map(|&[red, green, blue]| [red, green, blue, 255]).collect();
-        let png = palette.encode(&Pixmap::from_vec(pixels, IntSize::from_wh(2, 7).unwrap()).unwrap()).unwrap();
+        let png = palette.encode(&Pixmap::from_vec(pixels, IntSize::from_wh(2, 8).unwrap()).unwrap()).unwrap();
         let mut decoder = Decoder::new(Cursor::new(png));
         decoder.set_transformations(Transformations::EXPAND);
-        let mut decoded = [0; 42];
+        let mut decoded = [0; 48];
         decoder.read_info().unwrap().next_frame(&mut decoded).unwrap();
         assert_eq!(decoded, palette.colours.as_flattened());
     }

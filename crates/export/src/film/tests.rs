@@ -78,6 +78,15 @@ fn a_file_has_every_frame_and_shows_in_the_end_what_was_painted() {
 }
 
 #[test]
+fn every_key_step_has_its_own_cards_and_panel() {
+    for link in ["1/zookeeper-lock-middle-dies", "1/2pc-all-yes"] {
+        let film = film(link).unwrap();
+        assert!(film.states.len() > 5 && film.states.iter().all(|patches| patches.len() == 2), "{link}");
+        assert_eq!(film.sheet().matches("data-panel").count(), film.states.len() + 1, "{link}");
+    }
+}
+
+#[test]
 fn a_part_is_shorter_and_what_is_too_long_gets_a_sentence() {
     let frames = |link| film(link).map(|film| film.frames());
     assert!(frames("1/2pc-all-yes?play=1ms-3ms").unwrap() < frames("1/2pc-all-yes").unwrap());

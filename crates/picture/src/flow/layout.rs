@@ -5,6 +5,7 @@ use super::camera::{Camera, FIT_MAX, NIB_PX};
 use super::cards;
 use super::draw::Drawn;
 use super::lanes::{Area, Geometry, Orientation, Point};
+use super::recap::Recap;
 use super::ruler::{self, RULER_RIGHT_PX};
 use super::sheet::{LEAD_PX, Sheet};
 use crate::axis::Axis;
@@ -33,6 +34,7 @@ pub struct Layers {
     pub playhead: String,
     pub cards: String,
     pub panel: String,
+    pub recap: String,
     /// How far the playhead is from the start of the view, and how much of the view is past, in pixels.
     pub playhead_px: f64,
     pub past_px: f64,
@@ -83,6 +85,15 @@ impl Layout {
         }
     }
 
+    /// The part of the picture that shows the cards.
+    pub fn column(&self) -> Area {
+        let Point { x, y } = self.origin();
+        match self.geometry.orientation {
+            Orientation::Right => Area { x, y, width: self.cards, height: self.size().1 - y },
+            Orientation::Down => Area { y, height: self.cards, ..self.lanes() },
+        }
+    }
+
     /// The width and the height of the picture.
     pub fn size(&self) -> (f64, f64) {
         let lanes = self.lanes();
@@ -117,25 +128,43 @@ impl Layout {
             width: lanes.width - split.x,
             height: lanes.height - split.y,
         };
-        let Point { x, y } = self.origin();
-        let (past, column) = match self.geometry.orientation {
-            Orientation::Right => {
-                (Area { width: split.x, ..lanes }, Area { x, y, width: self.cards, height: self.size().1 - y })
-            }
-            Orientation::Down => (Area { height: split.y, ..lanes }, Area { y, height: self.cards, ..lanes }),
+        let past = match self.geometry.orientation {
+            Orientation::Right => Area { width: split.x, ..lanes },
+            Orientation::Down => Area { height: split.y, ..lanes },
         };
         let mut text = String::new();
-        svg::rect(&mut text, "column", column, 0.0);
+        svg::rect(&mut text, "column", self.column(), 0.0);
         text += &viewport("ghost", lanes, unmoved, "");
         text += &viewport("ahead", future, self.along(-layers.past_px), &layers.future);
-        let ruler = Area { y, height: if lanes.x > 0.0 { RULER_RIGHT_PX } else { 0.0 }, ..lanes };
+        let ruler = Area { y: self.origin().y, height: if lanes.x > 0.0 { RULER_RIGHT_PX } else { 0.0 }, ..lanes };
         text += &viewport("ruler", ruler, unmoved, &layers.ruler);
         text +=
             &format!("<g class=\"pen\" transform=\"{}\">{}</g>", self.playhead_at(layers.playhead_px), layers.playhead);
         text += &viewport("gone", past, unmoved, &layers.past);
         text += &viewport("over", lanes, unmoved, &layers.labels);
         text.extend(self.panel.map(|panel| panel.group(&layers.panel)));
-        text + &format!("<g class=\"heads\" transform=\"{}\">{}</g>", translate(x, y), layers.cards)
+        text + &self.cards_group(&layers.cards, &layers.recap)
+    }
+
+    fn cards_group(&self, cards: &str, recap: &str) -> String {
+        let Point { x, y } = self.origin();
+        format!("<g class=\"heads\" transform=\"{}\">{cards}</g><g class=\"recap\">{recap}</g>", translate(x, y))
+    }
+
+    /// What shows state rather than time, in one scene: the cards and the panel, each opaque and with its area.
+    /// Animations lay these over a still frame.
+    pub fn state(&self, sheet: &Sheet, start: f64, scene: &Scene) -> Vec<(Area, String)> {
+        let opaque = |class: &str, area: Area, contents: String| {
+            let mut text = String::new();
+            svg::rect(&mut text, class, area, 0.0);
+            (area, text + &contents)
+        };
+        let cards = cards::draw(sheet, self.cards, scene).concat();
+        let cards = self.cards_group(&cards, &Recap::of(self, sheet, start, scene.event).svg);
+        let panel = self.panel.map(|panel| {
+            opaque("ground", panel.area, panel.group(&Painter::default().draw(self, sheet, scene).groups.concat()))
+        });
+        [opaque("column", self.column(), cards)].into_iter().chain(panel).collect()
     }
 
     /// The layers of a still frame: the view that begins at `start` along the axis, with the playhead at a scene.
@@ -153,7 +182,9 @@ impl Layout {
         // Of the future, a still frame shows only lifelines, bands, walls and messages in flight.
         let mut ahead = if split < end { sheet.draw_lasting(split, end) } else { Vec::new() };
         ahead.retain(|mark| matches!(mark.class, "lifeline" | "band" | "wall"));
+        let recap = Recap::of(self, sheet, start, scene.event);
         let mut layers = Layers {
+            recap: recap.svg,
             past: marks(&[lasting, sheet.draw_entering(start), sheet.draw_arrows(start, split), points]),
             future: marks(&[ahead, sheet.draw_entering(split)]),
             playhead: ruler::playhead(&self.geometry, scene.at),
@@ -163,11 +194,12 @@ impl Layout {
             past_px: (split - start) * zoom,
             ..Layers::default()
         };
-        for label in sheet.still_labels(scene.event, (start, end)) {
+        for label in sheet.still_labels(scene.event, (recap.labels_from, end)) {
             svg::label(&mut layers.labels, &label);
         }
         for page in sheet.page_at(start)..=sheet.page_at(end) {
-            for tick in sheet.ruler(page).iter().filter(|tick| tick.is_visible((start, end), playhead, zoom)) {
+            for tick in sheet.ruler(page).iter().filter(|tick| tick.is_visible((recap.ticks_from, end), playhead, zoom))
+            {
                 svg::tick(&mut layers.ruler, &sheet.geometry, tick);
             }
         }

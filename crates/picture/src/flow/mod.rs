@@ -20,6 +20,7 @@ pub(crate) mod note;
 pub mod pending;
 pub mod place;
 mod places;
+pub mod recap;
 pub mod ruler;
 pub mod sheet;
 mod walls;

@@ -92,20 +92,19 @@ impl Gathering<'_> {
         let kind = ("label fault", Priority::Fault);
         for (nth, (leg, step)) in arrow.legs.iter().zip(&message.ends).enumerate() {
             let (event, at) = (run.trace.event_of(*step), (leg.at, geometry.at_lane(leg.lane)));
-            let delay = run.scenario.faults.iter().find_map(|fault| match fault {
-                Fault::Delay { message: delayed, by } if *delayed == message.name => Some(by.short()),
-                _ => None,
-            });
+            let mut faults = run.scenario.faults.iter();
+            let delay =
+                faults.find(|fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name));
             match (leg.end, delay) {
                 (End::Lost(Loss::Dropped), _) => self.add(event, at, Spot::Beside, &MarkKind::Dropped.word(), kind),
                 (End::Lost(loss), _) if self.sheet.flow.first.get(&loss.into()) == Some(&arrow.message) => {
                     self.add(event, at, Spot::Beside, &MarkKind::from(loss).word(), ("label event", Priority::Timer));
                 }
                 (End::Delivered, _) if nth > 0 => self.add(event, at, Spot::Point, &MarkKind::Duplicated.word(), kind),
-                (End::Delivered, Some(by)) => {
+                (End::Delivered, Some(delay)) => {
                     let (start, end) = self.sheet.segment(arrow, leg);
                     let sent = (arrow.sent, at.1);
-                    self.add(event, sent, Spot::Line { start, end }, &say!("Delayed {by}", "延迟 {by}"), kind);
+                    self.add(event, sent, Spot::Line { start, end }, &fault_label(run, delay), kind);
                 }
                 _ => {}
             }

@@ -4,6 +4,7 @@ use super::marks::{MarkKind, struck_kind};
 use faultline_protocol::Protocol;
 use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
+use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_text::{Language, Text, say};
 
@@ -88,7 +89,7 @@ impl MarkKind {
     }
 }
 
-/// The label of a fault on a node or a link: "Paused for 40 s".
+/// The label of a fault: "Paused for 40 s".
 pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
     match fault {
         Fault::Pause { lasting, .. } => {
@@ -99,6 +100,12 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
             let (sign, by) = (if *by_micros < 0 { '−' } else { '+' }, Span::micros(by_micros.unsigned_abs()).short());
             say!("Clock {sign}{by}", "时钟 {sign}{by}")
         }
+        Fault::Delay { by, .. } => {
+            let by = by.short();
+            say!("Delayed {by}", "延迟 {by}")
+        }
+        Fault::Drop { .. } => MarkKind::Dropped.word(),
+        Fault::Duplicate { .. } => MarkKind::Duplicated.word(),
         Fault::SlowLink { by, .. } => {
             let by = by.short();
             say!("Slow link +{by}", "链路变慢 +{by}")
@@ -109,6 +116,15 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
             Text { en: en.into(), zh: faultline_text::without_gloss(&zh).to_owned().into() }
         }
         _ => struck_kind(fault).map_or(Text::NONE, MarkKind::word),
+    }
+}
+
+/// The short label of a message's arrow.
+pub(super) fn message_word(run: &Run, name: &MessageName) -> Text {
+    let index = run.trace.messages.iter().position(|message| message.name == *name);
+    match index.and_then(|index| run.story().arrows.get(index)) {
+        Some(arrow) => arrow.label.short.clone(),
+        None => Text::same(name.kind),
     }
 }
 

@@ -1,20 +1,21 @@
 //! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, or a ledger's conserved sum.
 
 mod canvas;
+mod painter;
 mod queue;
 pub mod ring;
 mod shards;
 mod sum;
 
+pub use painter::{Drawing, Painter};
+
 use crate::flow::lanes::LANE_GAP_PX_MIN;
 use crate::flow::ruler::RULER_RIGHT_PX;
-use crate::flow::{Area, Layout, Orientation, Point, Sheet};
-use canvas::Canvas;
+use crate::flow::{Area, Orientation, Point};
 use faultline_protocol::ShownBy;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Run;
 use faultline_sim::show::{ConditionKind, LockState, Panel};
 use faultline_sim::trace::StretchKind;
-use faultline_text::Text;
 
 /// What a run's panel shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,51 +118,5 @@ impl Dock {
         let mut text = String::new();
         crate::svg::path(&mut text, "hatch", border);
         text + &format!("<g class=\"inset\" data-panel=\"{}\">{contents}</g>", self.kind.key())
-    }
-}
-
-/// A panel in one scene.
-#[derive(Default)]
-pub struct Drawing {
-    /// SVG groups, always as many for one run, so that the page can replace only those that change.
-    pub groups: Vec<String>,
-    /// The panel's text, for screen readers.
-    pub description: String,
-}
-
-/// Draws the panel of one run in one layout and language. It keeps the ring's placement between scenes.
-#[derive(Default)]
-pub struct Painter {
-    ring: ring::Cache,
-}
-
-impl Painter {
-    pub fn draw(&mut self, layout: &Layout, sheet: &Sheet, scene: &Scene) -> Drawing {
-        let Some(Dock { kind, area, .. }) = layout.panel else { return Drawing::default() };
-        let mut canvas = Canvas::new(sheet);
-        // A strip's title lines up with the column of cards, where there is one.
-        let column = if layout.geometry.orientation == Orientation::Right { layout.cards } else { 0.0 };
-        let mut background = Canvas::new(sheet);
-        let drawn = scene.panels.iter().find_map(|panel| {
-            match (panel, kind) {
-                (Panel::Queue(queue), Kind::Queue | Kind::Lock) => {
-                    queue::draw(&mut canvas, (area, column), (queue, kind), scene);
-                }
-                (Panel::Ring(ring), Kind::Ring) => self.ring.draw([&mut background, &mut canvas], area, ring, scene),
-                (Panel::Shards(shards), Kind::Shards { .. }) => shards::draw(&mut canvas, area, shards),
-                (Panel::Ledger(ledger), Kind::Sum) => sum::draw(&mut canvas, area, ledger.sum.as_ref()?),
-                _ => return None,
-            }
-            Some(())
-        });
-        if drawn.is_none() {
-            let words = Text::new("Not available at this step", "此步骤无法显示");
-            canvas.say(canvas::MUTED, (12.0, area.height / 2.0 + 4.0), &words, area.width - 24.0);
-        }
-        let layers = [background, canvas];
-        Drawing {
-            description: layers.iter().flat_map(|layer| &layer.said).cloned().collect::<Vec<_>>().join(", "),
-            groups: layers.iter().map(|layer| format!("<g>{}</g>", layer.svg)).collect(),
-        }
     }
 }

@@ -5,7 +5,7 @@ use crate::run::Run;
 use faultline_check::{PropertyKind, Verdict};
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{sort_by, sort_by_key};
-use faultline_sim::trace::{EventIndex, StepKind};
+use faultline_sim::trace::{EventIndex, StepIndex, StepKind};
 
 const STEPS_MIN: usize = 5;
 const STEPS_MAX: usize = 10;
@@ -17,26 +17,24 @@ const AFTERMATH_EVENTS: u32 = 6;
 const FAULT: u32 = 2_000;
 const VIOLATION: u32 = 1_000;
 
-/// The events at which injected faults take effect or end. A message fault takes effect where the message ends, and a
+/// The events at which each injected fault takes effect or ends. A message fault takes effect where the message ends, and a
 /// delay also where it is sent.
-pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
+pub(super) fn effects(run: &Run) -> Vec<Vec<EventIndex>> {
     let trace = &run.trace;
-    let mut events = Vec::new();
-    for (fault, steps) in run.scenario.faults.iter().zip(&trace.struck) {
-        match fault {
-            Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
-                let sent = trace.messages.iter().find(|sent| sent.name == *message);
-                let Some(sent) = sent else { continue };
-                if matches!(fault, Fault::Delay { .. }) {
-                    events.push(trace.event_of(sent.sent));
-                }
-                events.push(trace.event_of(sent.ends.last().copied().unwrap_or(sent.sent)));
-            }
-            Fault::First { .. } => {}
-            _ => events.extend(steps.iter().map(|step| trace.event_of(*step))),
+    let of = |(fault, steps): (&Fault, &Vec<StepIndex>)| match fault {
+        Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
+            let Some(sent) = trace.messages.iter().find(|sent| sent.name == *message) else { return Vec::new() };
+            let end = trace.event_of(sent.ends.last().copied().unwrap_or(sent.sent));
+            if matches!(fault, Fault::Delay { .. }) { vec![trace.event_of(sent.sent), end] } else { vec![end] }
         }
-    }
-    events
+        Fault::First { .. } => Vec::new(),
+        _ => steps.iter().map(|step| trace.event_of(*step)).collect(),
+    };
+    run.scenario.faults.iter().zip(&trace.struck).map(of).collect()
+}
+
+pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
+    effects(run).concat()
 }
 
 /// The event that causes the failure which the run is asked about; without one, the last event that tells something new.

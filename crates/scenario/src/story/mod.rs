@@ -10,8 +10,9 @@ mod observation;
 use crate::run::Run;
 use faultline_check::Verdict;
 use faultline_protocol::card::{Band, MessageLabel};
+use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, NodeId};
 use faultline_text::Text;
 use observation::Observation;
 
@@ -21,7 +22,7 @@ pub const EVENTS_MAX: EventIndex = 12_000;
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
 pub struct Story {
-    /// Whether the run was replayed. If not, only `steps`, `decisive`, `cause` and `note` are filled in.
+    /// Whether the run was replayed. If not, `bands`, `expiries`, `arrows` and `changes` are empty.
     pub is_detailed: bool,
     /// The key steps in ascending order; the decisive event is one of them.
     pub steps: Vec<EventIndex>,
@@ -29,6 +30,8 @@ pub struct Story {
     pub decisive: EventIndex,
     /// The first injected fault before the decisive event, or else the first key step.
     pub cause: EventIndex,
+    /// The injected faults that took effect, by the event at which they did.
+    pub faults: Vec<(EventIndex, FaultIndex)>,
     pub note: Option<Note>,
     pub bands: Vec<BandSpan>,
     pub expiries: Vec<ExpiryMark>,
@@ -104,10 +107,13 @@ impl Story {
             Some(observation) => key_steps::select(run, observation, decisive),
             None => key_steps::from_trace(run, decisive),
         };
-        let first_fault = key_steps::fault_events(run).into_iter().min().filter(|event| *event <= decisive);
+        let effects = key_steps::effects(run).into_iter().zip(0..=FaultIndex::MAX);
+        let mut faults: Vec<_> = effects.filter_map(|(events, fault)| Some((*events.first()?, fault))).collect();
+        sort_by_key(&mut faults, |fault| *fault);
+        let first_fault = faults.first().map(|(event, _)| *event).filter(|event| *event <= decisive);
         let cause = first_fault.or(steps.first().copied()).unwrap_or(decisive);
         let note = note(run, observation.as_ref(), decisive);
-        let story = Story { steps, decisive, cause, note, ..Story::default() };
+        let story = Story { steps, decisive, cause, faults, note, ..Story::default() };
         let Some(observation) = observation else { return story };
         let folded = folding::folded(run, &observation, &story);
         let Observation { mut arrows, bands, expiries, changes, .. } = observation;

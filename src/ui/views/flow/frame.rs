@@ -30,6 +30,7 @@ pub struct Parts {
     pub ruler: Element,
     pub pen: Element,
     pub heads: Element,
+    pub recap: Element,
     pub panel: Option<Element>,
 }
 
@@ -77,6 +78,7 @@ pub fn set_up(holder: &Element, stage: &Stage, layout: &Layout, scale: f64) -> O
         pen: part(".pen")?,
         band_labels: part(".bands")?,
         heads: part(".heads")?,
+        recap: part(".recap")?,
         panel: part(".inset"),
         root,
     })

@@ -9,6 +9,7 @@ use super::window::{Window, enter, hang, missing, undrawn};
 use super::words;
 use crate::ui::frames::{Cost, Priority};
 use faultline::picture::flow::camera::{LABEL_AHEAD_PX, tile_start};
+use faultline::picture::flow::recap::Recap;
 use faultline::picture::flow::sheet::LEAD_PX;
 use faultline::sim::trace::EventIndex;
 use web_sys::Element;
@@ -188,13 +189,13 @@ impl Renderer {
         let (camera, zoom) = (layout.picture.camera, layout.picture.geometry.zoom);
         // Labels keep clear of the edges only while the view moves.
         let margin = if stage.playing { 2.0 * SLACK_PX } else { 0.0 };
-        let ends = (
-            if start > -LEAD_PX { start + margin } else { start },
-            if end < camera.end() { end - margin } else { end },
-        );
+        let recap = Recap::of(&layout.picture, &layout.sheet(stage), start, now.at);
+        let lead = if start > -LEAD_PX { margin } else { 0.0 };
+        let ends = (recap.labels_from + lead, if end < camera.end() { end - margin } else { end });
         let view = words::View {
             at: now.at,
             ends,
+            ticks_from: recap.ticks_from + lead,
             labels_until: self.seen + LABEL_AHEAD_PX / zoom,
             playhead: self.seen,
             origin: tile_start(now.origin),
@@ -206,6 +207,10 @@ impl Renderer {
         if band_labels != self.band_labels {
             parts.band_labels.set_inner_html(&band_labels);
             self.band_labels = band_labels;
+        }
+        if recap.svg != self.recap {
+            parts.recap.set_inner_html(&recap.svg);
+            self.recap = recap.svg;
         }
         self.written = Some(now);
         self.tell();

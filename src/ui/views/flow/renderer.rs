@@ -97,10 +97,11 @@ pub struct Renderer {
     conjured: bool,
     moved: Option<Moved>,
     pub(super) written: Option<Written>,
-    /// The cards, the panel and the band labels that are in the document.
+    /// The cards, the panel, the band labels and the recap that are in the document.
     cards: Vec<String>,
     panel: Vec<String>,
     pub(super) band_labels: String,
+    pub(super) recap: String,
     /// Whether the pointer says that there is something to point at.
     pub(super) beckons: bool,
     /// How much closer than usual somebody wants to look.
@@ -137,6 +138,7 @@ impl Default for Renderer {
             cards: Vec::new(),
             panel: Vec::new(),
             band_labels: String::new(),
+            recap: String::new(),
             beckons: false,
             closer: 1.0,
             sweep: None,
@@ -205,6 +207,7 @@ impl Renderer {
         self.cards.clear();
         self.panel.clear();
         self.band_labels.clear();
+        self.recap.clear();
         self.conjure();
         self.show_scene();
         // Nothing stands there that could wait: what is in view is drawn at once.

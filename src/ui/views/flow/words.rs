@@ -125,6 +125,8 @@ pub struct View {
     pub at: EventIndex,
     /// The paper in view, from one place along the axis to another.
     pub ends: (f64, f64),
+    /// No tick of the ruler begins before this place.
+    pub ticks_from: f64,
     /// No label begins beyond this place.
     pub labels_until: f64,
     pub playhead: f64,
@@ -157,7 +159,7 @@ pub fn show(
         labels.show(*page, &known(seen.into_iter()), (geometry, along), &mut room, |text, label: &Label| {
             svg::label(text, label)
         });
-        let inside = |tick: &&Tick| tick.is_visible(view.ends, view.playhead, geometry.zoom);
+        let inside = |tick: &&Tick| tick.is_visible((view.ticks_from, to), view.playhead, geometry.zoom);
         let seen = known(ruler.iter().filter(inside));
         ticks.show(*page, &seen, (geometry, along), &mut room, |text, tick: &Tick| svg::tick(text, geometry, tick));
     }

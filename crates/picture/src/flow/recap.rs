@@ -1,0 +1,102 @@
+//! The recap: a label at the edge of the view that names the faults which have scrolled out of it.
+
+use super::lanes::{Area, Orientation};
+use super::layout::Layout;
+use super::sheet::{LEAD_PX, Sheet};
+use super::words::{fault_label, message_word};
+use crate::letters::BOLD;
+use crate::svg::{self, Style};
+use faultline_protocol::protocol::display_name;
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, FaultIndex};
+use faultline_text::{Text, say};
+
+const HEIGHT_PX: f64 = 18.0;
+const MARGIN_PX: f64 = 4.0;
+const PADDING_PX: f64 = 7.0;
+/// A fault this close to the edge has no room for a label of its own.
+const EDGE_PX: f64 = HEIGHT_PX + 2.0 * MARGIN_PX;
+const STYLE: Style = Style { class: "name small fault", size: 12.0 * BOLD };
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Recap {
+    /// In the order in which they took effect.
+    pub faults: Vec<FaultIndex>,
+    pub svg: String,
+    /// From where along the axis labels and the ruler's ticks are clear of it.
+    pub labels_from: f64,
+    pub ticks_from: f64,
+}
+
+impl Recap {
+    /// The recap of the view that begins at `start` along the axis, with the playhead at an event. It lies on the ruler, or
+    /// below the cards where time runs down.
+    pub fn of(layout: &Layout, sheet: &Sheet, start: f64, at: EventIndex) -> Recap {
+        let (run, zoom) = (sheet.run, layout.geometry.zoom);
+        let edge = if start > -LEAD_PX { start + EDGE_PX / zoom } else { start };
+        let is_gone = |event: EventIndex| event <= at && sheet.axis.px(run.trace.event(event).at) < edge;
+        let gone = run.story().faults.iter().take_while(|(event, _)| is_gone(*event));
+        let faults: Vec<FaultIndex> = gone.map(|(_, fault)| *fault).collect();
+        let mut recap = Recap { faults, svg: String::new(), labels_from: start, ticks_from: start };
+        if recap.faults.is_empty() {
+            return recap;
+        }
+        let (lanes, column) = (layout.lanes(), layout.column());
+        let (y, room) = match layout.geometry.orientation {
+            Orientation::Right => (column.y, column.width + lanes.width / 2.0),
+            Orientation::Down => (lanes.y, lanes.width),
+        };
+        let room = room - 2.0 * (MARGIN_PX + PADDING_PX);
+        let text = summary(sheet, &recap.faults, room);
+        let width = STYLE.width(&text).min(room) + 2.0 * PADDING_PX;
+        let area = Area { x: column.x + MARGIN_PX, y: y + MARGIN_PX, width, height: HEIGHT_PX };
+        svg::rect(&mut recap.svg, "tag fault", area, 5.0);
+        STYLE.write(&mut recap.svg, (area.x + PADDING_PX, area.y + 13.2), &text, room);
+        match layout.geometry.orientation {
+            Orientation::Right => recap.ticks_from += (area.x + width - lanes.x).max(0.0) / zoom,
+            Orientation::Down => recap.labels_from = edge,
+        }
+        recap
+    }
+}
+
+/// Names as many faults as fit, but at least the first, and counts the others.
+fn summary(sheet: &Sheet, faults: &[FaultIndex], room: f64) -> String {
+    let mut names: Vec<String> = Vec::new();
+    let mut summary = String::new();
+    for (index, fault) in faults.iter().enumerate() {
+        let name = describe(sheet.run, &sheet.run.scenario.faults[usize::from(*fault)]);
+        names.push(name.in_language(sheet.language).to_owned());
+        let (named, others) = (names.join(" · "), faults.len() - index - 1);
+        let longer = match others {
+            0 => say!("Earlier: {named}", "此前：{named}"),
+            _ => say!("Earlier: {named} · {others} more", "此前：{named} · 另有 {others} 个"),
+        };
+        let longer = longer.in_language(sheet.language);
+        if index > 0 && STYLE.width(longer) > room {
+            break;
+        }
+        summary = longer.to_owned();
+    }
+    summary
+}
+
+/// A fault with what it hit: "Paused for 40 s (Client 1)".
+fn describe(run: &Run, fault: &Fault) -> Text {
+    let name = |node| display_name(&run.topology, node);
+    let target = match (fault, fault.node()) {
+        (Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. }, _) => {
+            let (word, to) = (message_word(run, message), name(message.to));
+            say!("{word} → {to}", "{} → {}", word.zh, to.zh)
+        }
+        (Fault::SlowLink { from, to, .. }, _) => {
+            let (from, to) = (name(*from), name(*to));
+            say!("{from} → {to}", "{} → {}", from.zh, to.zh)
+        }
+        (_, Some(node)) => name(node),
+        (_, None) => return fault_label(run, fault),
+    };
+    let label = fault_label(run, fault);
+    say!("{label} ({target})", "{}（{}）", label.zh, target.zh)
+}
