@@ -18,7 +18,7 @@ use maud::{Markup, html};
 /// These follow from static/run.css, for a question and an answer of typical length.
 const SIZES: Sizes = Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0) };
 
-/// The first frame, laid out like `src/ui/page/scenario.rs`. Readers without scripts see the exported picture and all verdicts
+/// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts
 /// in place of the stage.
 pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     let (edition, protocol) = (page.edition, page.listed.protocol);
