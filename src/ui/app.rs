@@ -10,8 +10,8 @@ use super::page::front::front;
 use super::page::help::use_help;
 use super::page::notice::use_notice;
 use super::page::opened;
-use super::page::scenario::scenario;
-use super::page::trouble::trouble;
+use super::page::scenario::ScenarioPage;
+use super::page::trouble::TroublePage;
 use super::parts::{Loaded, use_parts};
 use super::pen::Pen;
 use super::player::use_player;
@@ -105,13 +105,13 @@ pub fn App() -> Html {
     let help = use_help(&laboratory);
     let page = match &state.place {
         Place::Front => front(&laboratory, loaded == Loaded::All),
-        Place::Scenario => scenario(&laboratory),
+        Place::Scenario => html! { <ScenarioPage laboratory={laboratory.clone()} /> },
         Place::Comparison(comparison) => {
             html! { <ComparisonPage laboratory={laboratory.clone()} comparison={*comparison} /> }
         }
         Place::Shop(design) => shop::page(&laboratory, design),
         Place::History(packed) => history::page(&laboratory, packed),
-        Place::Trouble { text, problem } => trouble(&laboratory, text, problem),
+        Place::Trouble { .. } => html! { <TroublePage laboratory={laboratory.clone()} /> },
     };
     if state.stage.is_some() {
         return html! { <Presenting {laboratory} /> };

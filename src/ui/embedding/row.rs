@@ -3,7 +3,7 @@
 use crate::ui::context::Laboratory;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use crate::ui::page::lines::content;
+use crate::ui::page::scenario::lines::content;
 use faultline::state::{Action, address, words};
 use yew::prelude::*;
 

@@ -1,12 +1,11 @@
 //! A link that cannot be opened: what is wrong, where, how to mend it, and the nearest scenario. The text stays in the
 //! address and in a field.
 
-use crate::ui::context::Laboratory;
+use crate::ui::context::LaboratoryProps;
 use crate::ui::environment;
 use faultline::say;
-use faultline::scenario::parsing::ParseError;
 use faultline::state::address::{self, CATALOGUE};
-use faultline::state::{Action, words};
+use faultline::state::{Action, Place, words};
 use faultline::text::Text;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
@@ -16,8 +15,9 @@ use yew::prelude::*;
 /// How much of the link is shown around the wrong part, in bytes.
 const SHOWN_BYTES: usize = 600;
 
-/// The page that says so.
-pub fn trouble(laboratory: &Laboratory, text: &str, problem: &ParseError) -> Html {
+#[component]
+pub fn TroublePage(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
+    let Place::Trouble { text, problem } = &laboratory.state.place else { return Html::default() };
     let visit = {
         let act = laboratory.act.clone();
         move |text: &str| {
@@ -52,7 +52,7 @@ pub fn trouble(laboratory: &Laboratory, text: &str, problem: &ParseError) -> Htm
                 <pre class="notation">{ before }<mark>{ wrong }</mark>{ after }</pre>
                 { likely.clone() }
                 <label for="mend">{ laboratory.words(&words::MEND_LINK) }</label>
-                <textarea id="mend" class="field notation" spellcheck="false" defaultvalue={text.to_owned()} />
+                <textarea id="mend" class="field notation" spellcheck="false" defaultvalue={text.to_string()} />
                 <p><button class={classes!("button", likely.is_none().then_some("first"))} onclick={open}>{ laboratory.words(&words::OPEN_LINK) }</button></p>
                 if let Some(listed) = nearest {
                     <p>

@@ -28,6 +28,9 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
 use yew::prelude::*;
 
+/// The zoom factor of one pixel of wheel movement: 240 pixels double the size.
+const ZOOM_PER_PX: f64 = 1.0029;
+
 /// Draws what is missing in the frames that follow, piece by piece: first the marks in view, then their words, then what
 /// may come into view.
 fn finish(renderer: &Rc<RefCell<Renderer>>) {
@@ -156,7 +159,7 @@ fn look_closer(holder: &Element, renderer: Rc<RefCell<Renderer>>) -> EventListen
     EventListener::new_with_options(holder, "wheel", options, move |event| {
         let Some(event) = event.dyn_ref::<WheelEvent>().filter(|event| event.ctrl_key()) else { return };
         event.prevent_default();
-        renderer.borrow_mut().zoom((-event.delta_y() / 240.0).exp2());
+        renderer.borrow_mut().zoom(ZOOM_PER_PX.powi(-event.delta_y().round() as i32));
         finish(&renderer);
     })
 }

@@ -1,7 +1,7 @@
 //! Boundaries: functions to which code of a first run refers, but which no first run calls. The rest of the page ends at them.
 //!
 //! They are the functions of modules that `modules.txt` names, which is written by hand. Implementations of `Protocol` are
-//! boundaries by themselves, but for those that the front page shows. What is behind no boundary stays in the rest.
+//! boundaries by themselves, but for those that the front page shows, and so are those of `Debug`. What is behind no boundary stays in the rest.
 
 use crate::graph::Graph;
 use crate::names;
@@ -37,7 +37,7 @@ impl Boundaries {
 
     /// Whether the front page's first run does without this function.
     pub fn has(&self, name: &str) -> bool {
-        longest(&self.linked, name) + longest(&self.later, name) > 0 || self.is_elsewhere(name)
+        longest(&self.linked, name) + longest(&self.later, name) > 0 || self.is_elsewhere(name) || names::is_debug(name)
     }
 
     /// Whether every first run does.
@@ -77,6 +77,7 @@ mod tests {
             ("<&mut a::c::C>::go::{closure}", true, true),
             ("a::c::d::go", true, false),
             ("a::by::make", false, false),
+            ("<a::by::B as core::fmt::Debug>::fmt", true, false),
             ("core::ptr::drop_in_place::<a::c::C>", false, false),
         ] {
             assert_eq!((boundaries.has(name), boundaries.is_later(name)), (has, is_later), "{name}");

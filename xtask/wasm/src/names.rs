@@ -65,6 +65,11 @@ pub fn is_in(name: &str, path: &str) -> bool {
     own(name).strip_prefix(path).is_some_and(|after| !after.starts_with(is_word))
 }
 
+/// Whether a function implements `Debug`. Every message and record does, but only the inspector and panics print them.
+pub fn is_debug(name: &str) -> bool {
+    name.ends_with(" as core::fmt::Debug>::fmt")
+}
+
 /// The crate and the modules that a function is in, outermost first.
 pub fn modules(name: &str) -> Vec<String> {
     let own = own(name);

@@ -1,15 +1,15 @@
 //! The address: what stands after the `#` is the page that is shown. Reading it gives a state, a state writes it.
 
+mod comparison;
+
 use super::shared::Shared;
-use super::{Bench, Browser, ComparisonHandle, EntryHandle, Place, Section, State, Theme, beginning, presenting};
-use faultline_catalogue::COMPARISONS;
+use super::{Bench, Browser, EntryHandle, Place, Section, State, Theme, beginning, presenting};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
 use faultline_scenario::shop::{self, Design};
 use faultline_scenario::talk::Talk;
-use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::rc::Rc;
 
@@ -121,7 +121,7 @@ fn troubled(next: &mut State, state: &State, text: &str, problem: ParseError) {
 fn without_additions(text: &str) -> Option<String> {
     let plain = link::without_additions(text, CATALOGUE);
     let path = plain.split('?').next().unwrap_or_default();
-    let compares = path.strip_prefix(COMPARISON).is_some_and(|id| COMPARISONS.iter().any(|known| known.id == id));
+    let compares = path.strip_prefix(COMPARISON).is_some_and(|id| comparison::find(&plain, id).is_ok());
     (plain != text && (compares || Talk::is_named_by(&plain) || matches!(path, "1" | FRONT | shop::PATH)))
         .then_some(plain)
 }
@@ -153,26 +153,13 @@ pub fn open_scene(state: &mut State, link: Link) {
     }
 }
 
-fn unknown_comparison(text: &str, id: &str) -> ParseError {
-    let start = text.find(COMPARISON).map_or(0, |at| at + COMPARISON.len());
-    let known = COMPARISONS.iter().map(|comparison| comparison.id).collect::<Vec<_>>().join(", ");
-    ParseError {
-        part: id.chars().take(60).collect(),
-        range: start..start + id.len(),
-        what: Text::new("there is no comparison of this name", "没有这个名称的对比"),
-        mend: say!("There are {known}", "现有：{known}"),
-        instead: None,
-        nearest: None,
-    }
-}
-
 /// Shows a comparison.
 fn compare(next: &mut State, state: &State, text: &str, id: &str) {
-    let Some(comparison) = COMPARISONS.iter().find(|comparison| comparison.id == id) else {
-        return troubled(next, state, text, unknown_comparison(text, id));
-    };
     let query = text.split_once('?').map_or("", |(_, query)| query);
-    show(next, query, Place::Comparison(ComparisonHandle(comparison)));
+    match comparison::find(text, id) {
+        Ok(comparison) => show(next, query, Place::Comparison(comparison)),
+        Err(problem) => troubled(next, state, text, *problem),
+    }
 }
 
 /// Shows a design of the shop.

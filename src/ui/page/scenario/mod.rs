@@ -1,13 +1,17 @@
 //! A scenario's page. One screen has the question with its answer and verdicts, the stage, and the actions; details are folded
 //! below it.
 
-use super::actions::actions;
-use super::drawer::Drawer;
-use super::lines::lines;
-use super::opening::opening;
+mod actions;
+mod choices;
+mod drawer;
+mod legend;
+pub mod lines;
+mod opening;
+mod standing;
+
 use crate::ui::breaking::popover::Popover;
 use crate::ui::breaking::targets::FLOW_ID;
-use crate::ui::context::Laboratory;
+use crate::ui::context::{Laboratory, LaboratoryProps};
 use crate::ui::embedding;
 use crate::ui::exploring::trial;
 use crate::ui::following::{Draw, Part};
@@ -17,12 +21,16 @@ use crate::ui::player::step_bar::step_bar;
 use crate::ui::player::transport::{Timeline, embed_tools, transport};
 use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
+use actions::actions;
+use drawer::Drawer;
 use faultline::scenario::link::Picture;
 use faultline::state::words;
+use lines::lines;
+use opening::opening;
 use yew::prelude::*;
 
-/// The whole page.
-pub fn scenario(laboratory: &Laboratory) -> Html {
+#[component]
+pub fn ScenarioPage(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
     html! {
         <main class="page">
             if laboratory.state.frame.embedded {

@@ -1,9 +1,9 @@
 //! The top of a scenario's page: the question, its answer and the verdicts of the whole run.
 
 use super::standing::{figures, standing, untriggered_faults};
-use super::subjects::chapter;
 use crate::ui::context::{Laboratory, LaboratoryProps};
 use crate::ui::icon::{self, icon};
+use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
 use faultline::protocols::Entry;
 use faultline::protocols::subjects::subject_of;
