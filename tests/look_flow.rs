@@ -9,7 +9,6 @@ use faultline::picture::flow::{Flow, Layout, Orientation, Sheet, Target, cards};
 use faultline::picture::svg::{Inks, TOKENS, View, write};
 use faultline::picture::{Axis, Scale};
 use faultline::protocols::Value;
-use faultline::protocols::protocol::display_name;
 use faultline::scenario::catalogue::{Catalogue, Listed};
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
@@ -105,7 +104,7 @@ fn every_node_has_a_name_and_a_status_and_shows_its_data() {
         let scene = run.scene(run.story().decisive);
         assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{id}");
         let nodes = || (0..run.topology.nodes.len() as u8).map(NodeId);
-        let names: BTreeSet<_> = nodes().map(|node| display_name(&run.topology, node).en).collect();
+        let names: BTreeSet<_> = nodes().map(|node| run.topology.display_name(node).en).collect();
         assert_eq!(names.len(), scene.cards.len(), "{id}: {names:?}");
         for place in PLACES {
             let drawn = cards::draw(&laid.sheet(place, Language::English).0, laid.layout(place).cards, &scene);

@@ -29,7 +29,8 @@ pub fn compile(tree: &Tree) -> Result<String> {
 
 fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
     let sections = ["calm", "guess", "cure", "table", "search", "further", "task", "follow-up"];
-    node.with_keys(&[&["name", "question", "begins", "answer"][..], &sections].concat())?;
+    node.with_keys(&[&["name", "question", "begins", "answer", "terms"][..], &sections].concat())?;
+    node.optional("terms").map_or(Ok(()), |terms| check_terms(node.get("answer")?, terms))?;
     let texts = texts(node, &["name", "question", "begins", "answer"])?;
     let calm = story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?;
     let (guess, cure) = (guess(tree, node.get("guess")?)?, cure(tree, node.get("cure")?)?);
@@ -43,6 +44,19 @@ fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
         "Chapter {{ id: {id:?}, {texts}, calm: {calm}, guess: {guess}, cure: {cure}, table: {table}, search: {search}, \
          further: {further}, task: {task}, follow_ups: const {{ &[{follow_ups}] }} }}"
     ))
+}
+
+/// The thirty-second answer must use the chapter's standard terms, in each language.
+pub(crate) fn check_terms(answer: Node, terms: Node) -> Result<()> {
+    for language in ["en", "zh"] {
+        let answer = answer.get(language)?;
+        for term in terms.with_keys(&["en", "zh"])?.get(language)?.items()? {
+            if !answer.str()?.to_lowercase().contains(&term.str()?.to_lowercase()) {
+                return Err(answer.error(format!("the answer lacks the required term `{}`", term.str()?)));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Struct fields that hold texts and are named as their keys.

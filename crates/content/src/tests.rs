@@ -52,6 +52,19 @@ fn names_declared_in_rust_become_assertions_with_their_line() {
 }
 
 #[test]
+fn an_answer_must_use_its_required_terms() {
+    let check = |term: &str| {
+        let text = format!(
+            "answer.en = 'Add a Timeout.'\nanswer.zh = '加超时。'\nterms.en = ['timeout']\nterms.zh = ['{term}']"
+        );
+        let chapter = document("demo.chapter.toml", &text)?;
+        chapters::check_terms(chapter.root().get("answer")?, chapter.root().get("terms")?)
+    };
+    assert!(check("超时").is_ok());
+    assert_error(check("重试"), "demo.chapter.toml:2: the answer lacks the required term `重试`");
+}
+
+#[test]
 fn a_file_saved_on_windows_compiles_to_the_same_code() {
     let saved = format!("\u{feff}{}", SCENARIOS.replace('\n', "\r\n"));
     assert_eq!(compiled(&saved).unwrap(), compiled(SCENARIOS).unwrap());

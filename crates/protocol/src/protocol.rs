@@ -16,7 +16,7 @@ use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, EventIndex, Message, NodeId, Step, StepKind, Trace};
 use faultline_sim::world::World;
-use faultline_text::{Text, say, without_gloss};
+use faultline_text::Text;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -210,36 +210,20 @@ impl Moment<'_> {
         }
     }
 
+    /// The node's ID, as links write it. Narration uses [`Moment::display_name`].
     pub fn name(&self, node: NodeId) -> &'static str {
         self.topology.name(node)
     }
 
-    /// See [`display_name`].
+    /// See [`Topology::display_name`].
     pub fn display_name(&self, node: NodeId) -> Text {
-        display_name(self.topology, node)
+        self.topology.display_name(node)
     }
 
-    /// Several nodes' names, one after the other.
+    /// The display names of several nodes, as a list.
     pub fn names<'n>(&self, nodes: impl IntoIterator<Item = &'n NodeId>) -> Text {
-        let names: Vec<&str> = nodes.into_iter().map(|node| self.name(*node)).collect();
-        Text { en: names.join(", ").into(), zh: names.join("、").into() }
+        Text::list(nodes.into_iter().map(|node| self.display_name(*node)))
     }
-}
-
-/// What pictures call a node: its title, numbered or lettered like its ID where several nodes share the title.
-pub fn display_name(topology: &Topology, node: NodeId) -> Text {
-    let Some(own) = topology.nodes.get(node.index()) else { return Text::same("?") };
-    let (en, zh) = (&own.title.en, without_gloss(&own.title.zh));
-    let namesakes = || topology.nodes.iter().filter(|other| other.title == own.title);
-    if namesakes().count() == 1 {
-        return say!("{en}", "{zh}");
-    }
-    let suffix = match own.name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic()) {
-        "" if namesakes().any(|other| other.name.ends_with('2')) => "1".to_owned(),
-        "" => own.name.to_ascii_uppercase(),
-        number => number.to_owned(),
-    };
-    say!("{en} {suffix}", "{zh} {suffix}")
 }
 
 /// What a node runs, with its disk, if it is up and runs such a role.

@@ -4,6 +4,7 @@ use super::node::Node;
 use super::random::Distribution;
 use super::time::Span;
 use super::trace::NodeId;
+use faultline_text::{Text, say, without_gloss};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -25,7 +26,7 @@ pub enum Position {
 pub struct NodeSpec {
     /// At most three characters, for narrow lanes; unique, lower case: links use it.
     pub name: &'static str,
-    pub title: faultline_text::Text,
+    pub title: Text,
     pub position: Position,
     pub node: Arc<dyn Node>,
     /// How long an fsync takes.
@@ -45,7 +46,7 @@ impl Topology {
 /// A node that runs a role.
 pub fn node<R: super::role::Role>(
     name: &'static str,
-    title: faultline_text::Text,
+    title: Text,
     position: Position,
     fsync: Distribution,
     setup: &R::Setup,
@@ -81,5 +82,21 @@ impl Topology {
 
     pub fn name(&self, node: NodeId) -> &'static str {
         self.nodes[node.index()].name
+    }
+
+    /// What readers call a node: its title, numbered or lettered like its ID where several nodes share the title.
+    pub fn display_name(&self, node: NodeId) -> Text {
+        let Some(own) = self.nodes.get(node.index()) else { return Text::same("?") };
+        let (en, zh) = (&own.title.en, without_gloss(&own.title.zh));
+        let namesakes = || self.nodes.iter().filter(|other| other.title == own.title);
+        if namesakes().count() == 1 {
+            return say!("{en}", "{zh}");
+        }
+        let suffix = match own.name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic()) {
+            "" if namesakes().any(|other| other.name.ends_with('2')) => "1".to_owned(),
+            "" => own.name.to_ascii_uppercase(),
+            number => number.to_owned(),
+        };
+        say!("{en} {suffix}", "{zh} {suffix}")
     }
 }

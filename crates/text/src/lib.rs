@@ -38,6 +38,20 @@ impl Text {
         Text::new(word, word)
     }
 
+    /// "A, B and C".
+    pub fn list(items: impl IntoIterator<Item = Text>) -> Text {
+        let (mut items, mut en, mut zh) = (items.into_iter().peekable(), String::new(), String::new());
+        while let Some(item) = items.next() {
+            if !en.is_empty() {
+                en += if items.peek().is_some() { ", " } else { " and " };
+                zh += "、";
+            }
+            en += &item.en;
+            zh += &item.zh;
+        }
+        Text { en: en.into(), zh: zh.into() }
+    }
+
     /// The words in one language.
     pub fn in_language(&self, language: Language) -> &str {
         match language {
@@ -47,23 +61,73 @@ impl Text {
     }
 }
 
+/// Surrounds a Chinese argument until [`spaced`] has seen its neighbours. It is Unicode's invisible separator.
+const SEAM: char = '\u{2063}';
+
 impl fmt::Display for Text {
-    /// English: for the command line and for failing tests.
+    /// `{text}` is the English. `{text:#}` is the Chinese, for use in [`say!`] only.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(&self.en)
+        if formatter.alternate() { write!(formatter, "{SEAM}{}{SEAM}", self.zh) } else { formatter.write_str(&self.en) }
     }
 }
 
-/// A sentence with values in it: `say!("{node} is down", "{node} 已宕机")` captures the variables in scope for both.
+/// Sets the spaces around the arguments of a Chinese sentence: one between Chinese and Latin letters or digits, and none
+/// between Chinese characters or next to Chinese punctuation.
+#[doc(hidden)]
+pub fn spaced(sentence: String) -> Cow<'static, str> {
+    if !sentence.contains(SEAM) {
+        return sentence.into();
+    }
+    let is_han = |letter: char| ('\u{4E00}'..='\u{9FFF}').contains(&letter);
+    let is_punctuation = |letter: char| matches!(letter, '\u{3000}'..='\u{303F}' | '\u{FF00}'..='\u{FFEF}' | '“' | '”');
+    let (mut text, mut had_space) = (String::with_capacity(sentence.len()), false);
+    for piece in sentence.split(SEAM) {
+        had_space |= piece.starts_with(' ');
+        let words = piece.trim_matches(' ');
+        let Some(next) = words.chars().next() else { continue };
+        let has_space = text.chars().next_back().is_some_and(|last| match (is_han(last), is_han(next)) {
+            _ if is_punctuation(last) || is_punctuation(next) => false,
+            (true, true) => false,
+            (true, false) => had_space || next.is_ascii_alphanumeric(),
+            (false, true) => had_space || last.is_ascii_alphanumeric(),
+            (false, false) => had_space,
+        });
+        text.push_str(if has_space { " " } else { "" });
+        text.push_str(words);
+        had_space = piece.ends_with(' ');
+    }
+    text.into()
+}
+
+/// A sentence in both languages, with the variables in scope: `say!("{node} is down", "{node:#}已宕机")`.
 ///
-/// A captured [`Text`](crate::Text) reads as its English; for the Chinese sentence the Chinese follows as an
-/// argument: `say!("Undone: {edit}", "已撤销：{}", edit.zh)`.
+/// `{node:#}` is the Chinese of a [`Text`], with spaces around it where they belong. Positional arguments go to the Chinese
+/// sentence only.
 #[macro_export]
 macro_rules! say {
-    ($en:literal, $zh:literal, $($argument:expr),+ $(,)?) => {
-        $crate::Text { en: format!($en).into(), zh: format!($zh, $($argument),+).into() }
+    ($en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {
+        $crate::Text { en: format!($en).into(), zh: $crate::spaced(format!($zh $(, $argument)*)) }
     };
-    ($en:literal, $zh:literal $(,)?) => {
-        $crate::Text { en: format!($en).into(), zh: format!($zh).into() }
-    };
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn chinese_arguments_are_spaced_by_their_neighbours() {
+        let (client, redis) = (Text::new("Client 1", "客户端 1"), Text::same("Redis"));
+        let coordinator = Text::new("Coordinator", "协调者");
+        assert_eq!(say!("{client} asks {redis}", "{client:#}请求{redis:#}。").zh, "客户端 1 请求 Redis。");
+        assert_eq!(say!("{coordinator} asks {client}", "{coordinator:#} 询问 {client:#}").zh, "协调者询问客户端 1");
+        assert_eq!(say!("{redis} → {coordinator}", "{redis:#} → {coordinator:#}").zh, "Redis → 协调者");
+        assert_eq!(say!("{client} {redis}", "（{client:#} {redis:#}）").zh, "（客户端 1 Redis）");
+    }
+
+    #[test]
+    fn a_list_has_the_punctuation_of_each_language() {
+        let list = |names: &[&'static str]| Text::list(names.iter().copied().map(Text::same));
+        assert_eq!(list(&["A"]), Text::same("A"));
+        assert_eq!(list(&["A", "B", "C"]), Text::new("A, B and C", "A、B、C"));
+    }
 }

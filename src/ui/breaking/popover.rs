@@ -6,7 +6,6 @@ use crate::ui::context::{Laboratory, LaboratoryProps};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline::picture::flow::cards::{status, value_text};
-use faultline::protocols::protocol::display_name;
 use faultline::say;
 use faultline::scenario::run::Judged;
 use faultline::scenario::words::{Words, span};
@@ -74,7 +73,7 @@ fn for_targets(laboratory: &Laboratory, choices: &UseStateHandle<Choices>, targe
     let words = Words::new(bench.run.scenario.protocol, &bench.run.topology);
     let name_of = |target: &Target| match target {
         Target::Message(message) => words.message(&bench.run.trace.message(*message).name),
-        Target::Node { node, .. } => display_name(&bench.run.topology, *node),
+        Target::Node { node, .. } => bench.run.topology.display_name(*node),
     };
     let places = match target {
         Target::Node { node, event } => places(bench, node, event),
@@ -126,7 +125,7 @@ fn node_state(laboratory: &Laboratory, node: NodeId) -> Html {
     html! {
         <>
             <h2>
-                { laboratory.words(&display_name(&run.topology, node)) }{ " " }
+                { laboratory.words(&run.topology.display_name(node)) }{ " " }
                 <span class="pill">{ laboratory.words(&status(run, scene, node)) }</span>
             </h2>
             if !fields.is_empty() {
@@ -175,13 +174,13 @@ fn for_sweep(laboratory: &Laboratory, sweep: &Sweep, anchor: Anchor) -> (Html, V
                 <div class="sides" role="group" aria-label={laboratory.words(&words::SIDES)}>
                     { for (0..bench.run.topology.nodes.len() as u8).map(NodeId).map(|node| html! {
                         <button class="button" aria-pressed={sides[0].contains(&node).to_string()} onclick={toggle(node)}>
-                            { laboratory.words(&display_name(&bench.run.topology, node)) }
+                            { laboratory.words(&bench.run.topology.display_name(node)) }
                         </button>
                     }) }
                 </div>
             }
         }
-        Sweep::Along { node, .. } => html! { <h2>{ laboratory.words(&display_name(&bench.run.topology, *node)) }</h2> },
+        Sweep::Along { node, .. } => html! { <h2>{ laboratory.words(&bench.run.topology.display_name(*node)) }</h2> },
     };
     (head, of_sweep(bench, sweep))
 }

@@ -162,5 +162,5 @@ pub fn killing(faults: &[Fault]) -> Vec<bool> {
 
 /// The node's name as a series has it.
 pub fn named(node: NodeId, topology: &Topology, points: Vec<Point>) -> Series {
-    Series { name: Text::same(topology.name(node)), node: Some(node), points }
+    Series { name: topology.display_name(node), node: Some(node), points }
 }

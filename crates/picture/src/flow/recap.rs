@@ -6,7 +6,6 @@ use super::sheet::{LEAD_PX, Sheet};
 use super::words::{fault_label, message_word};
 use crate::letters::BOLD;
 use crate::svg::{self, Style};
-use faultline_protocol::protocol::display_name;
 use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, FaultIndex};
@@ -84,19 +83,19 @@ fn summary(sheet: &Sheet, faults: &[FaultIndex], room: f64) -> String {
 
 /// A fault with what it hit: "Paused for 40 s (Client 1)".
 fn describe(run: &Run, fault: &Fault) -> Text {
-    let name = |node| display_name(&run.topology, node);
+    let name = |node| run.topology.display_name(node);
     let target = match (fault, fault.node()) {
         (Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. }, _) => {
             let (word, to) = (message_word(run, message), name(message.to));
-            say!("{word} → {to}", "{} → {}", word.zh, to.zh)
+            say!("{word} → {to}", "{word:#} → {to:#}")
         }
         (Fault::SlowLink { from, to, .. }, _) => {
             let (from, to) = (name(*from), name(*to));
-            say!("{from} → {to}", "{} → {}", from.zh, to.zh)
+            say!("{from} → {to}", "{from:#} → {to:#}")
         }
         (_, Some(node)) => name(node),
         (_, None) => return fault_label(run, fault),
     };
     let label = fault_label(run, fault);
-    say!("{label} ({target})", "{}（{}）", label.zh, target.zh)
+    say!("{label} ({target})", "{label:#}（{target:#}）")
 }

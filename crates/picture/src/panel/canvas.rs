@@ -3,7 +3,6 @@
 use crate::flow::Sheet;
 use crate::letters::BOLD;
 use crate::svg::Style;
-use faultline_protocol::protocol::display_name;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text};
@@ -24,7 +23,7 @@ impl<'a> Canvas<'a> {
     }
 
     pub fn name(&self, node: NodeId) -> Text {
-        display_name(&self.run.topology, node)
+        self.run.topology.display_name(node)
     }
 
     pub fn width(&self, style: Style, text: &Text) -> f64 {

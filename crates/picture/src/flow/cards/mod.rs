@@ -14,7 +14,6 @@ use crate::letters::{self, BOLD};
 use crate::path::{Path, written};
 use crate::svg::{self, Style};
 use faultline_protocol::card::{Card, Icon};
-use faultline_protocol::protocol::display_name;
 use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
@@ -80,7 +79,7 @@ impl CardPainter<'_> {
     /// To the left of its lane.
     fn beside(&self, text: &mut String, extent: f64) {
         let (geometry, topology) = (self.sheet.geometry, &self.sheet.run.topology);
-        let (name, word) = (display_name(topology, self.node), self.text(&self.badge.word));
+        let (name, word) = (topology.display_name(self.node), self.text(&self.badge.word));
         let (name, id) = (self.text(&name), topology.name(self.node));
         let width = extent - 20.0;
         let (name_px, pill_px) = (letters::width(name) * BOLD, Style::PILL.width(word) + 12.0);
@@ -124,7 +123,7 @@ impl CardPainter<'_> {
         let (lane, width) = (geometry.lane(self.node), geometry.lane_gap.min(150.0) - 4.0);
         let area = Area { x: lane - width / 2.0, y: TOP_PX, width, height: extent - TOP_PX - 5.0 };
         self.frame(text, area, area.x);
-        let name = display_name(&self.sheet.run.topology, self.node);
+        let name = self.sheet.run.topology.display_name(self.node);
         Style::NAME_ABOVE.write(text, (lane, area.y + 17.0), self.text(&name), width - 4.0);
         let pill = Area { x: area.x + 2.0, y: area.y + 23.0, width: width - 4.0, height: 17.0 };
         self.pill(text, self.badge.class, self.text(&self.badge.word), pill);
