@@ -1,11 +1,11 @@
-//! What clients asked and how it ended, read from the steps of a run.
+//! Client requests and their outcomes, extracted from a trace.
 
 use super::{Keeps, Message, Session, Timer, Verb};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};
 
-/// How a request ended for its client.
+/// The outcome of a request, as its client sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     Found(Vec<u32>),
@@ -26,13 +26,13 @@ impl Reply {
         }
     }
 
-    /// Whether the client got what it asked for.
+    /// Whether the request succeeded.
     pub fn is_answer(&self) -> bool {
         matches!(self, Reply::Found(_) | Reply::Done)
     }
 }
 
-/// What a read has found, as people write it: `nil`, `1`, `1, 2`.
+/// The result of a read, formatted for display: `nil`, `1`, `1, 2`.
 pub fn listed(values: &[u32]) -> Text {
     let values: Vec<String> = values.iter().map(u32::to_string).collect();
     if values.is_empty() {
@@ -42,21 +42,21 @@ pub fn listed(values: &[u32]) -> Text {
     }
 }
 
-/// What a step means to the node at which it happens.
+/// A step, interpreted as an event of the client history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// The node starts. If it is a client, what it had asked is never answered.
+    /// The node starts or restarts. A client's pending request is abandoned.
     Started,
     Called(Verb),
     Ended(Verb, Reply),
 }
 
-/// The request that each client waits for.
+/// Each client's pending request.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Open(SortedMap<NodeId, (Subject, Verb)>);
 
 impl Open {
-    /// Takes in one step more.
+    /// Processes the next step.
     pub fn see<M: Keeps>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
         let carried = |index| trace.message(index).payload.get::<M>()?.carried();
         let reply = match step.kind {
@@ -82,30 +82,30 @@ impl Open {
     }
 }
 
-/// The events of some steps, the first of a run.
+/// The events in a prefix of a run's steps.
 pub fn events<M: Keeps>(steps: &[Step], trace: &Trace) -> Vec<(Step, Event)> {
     let mut open = Open::default();
     steps.iter().filter_map(|step| Some((*step, open.see::<M>(*step, trace)?))).collect()
 }
 
-/// A request with its times.
+/// A request with its invocation and completion times.
 #[derive(Clone, Debug)]
 pub struct Call {
     pub client: NodeId,
     pub verb: Verb,
     pub called: Instant,
-    /// None if it is still open, or its client has crashed.
+    /// `None` if it is still pending, or its client has crashed.
     pub ended: Option<(Instant, Reply)>,
 }
 
 impl Call {
-    /// When its client got what it asked for, if it did.
+    /// The completion time, if the request succeeded.
     pub fn answered(&self) -> Option<Instant> {
         self.ended.as_ref().filter(|(_, reply)| reply.is_answer()).map(|(at, _)| *at)
     }
 }
 
-/// All requests of a run, in the order of their calls.
+/// All requests of a run, in invocation order.
 pub fn calls<M: Keeps>(trace: &Trace) -> Vec<Call> {
     let mut calls: Vec<Call> = Vec::new();
     for (Step { at, node, .. }, event) in events::<M>(&trace.steps, trace) {

@@ -11,7 +11,7 @@ const SCRIPT_LENGTH_MAX: usize = 8;
 /// The label of the register on a card.
 pub const KEY: Text = Text::same("x");
 
-/// A request that has ended, timed by its client's clock.
+/// A completed request, timed by its client's clock.
 #[derive(Clone)]
 struct Completed {
     verb: Verb,
@@ -26,9 +26,9 @@ pub(super) struct Recent(Vec<Completed>);
 
 impl Recent {
     pub fn record(&mut self, verb: Verb, reply: Reply, called: LocalTime, ended: LocalTime) {
-        let is_alike = |other: &Completed| (other.verb == Verb::Read) == (verb == Verb::Read);
-        let mut alike = self.0.iter().enumerate().filter(|(_, other)| is_alike(other));
-        if let (Some((oldest, _)), Some(_)) = (alike.next(), alike.next()) {
+        let is_same_kind = |other: &Completed| (other.verb == Verb::Read) == (verb == Verb::Read);
+        let mut same_kind = self.0.iter().enumerate().filter(|(_, other)| is_same_kind(other));
+        if let (Some((oldest, _)), Some(_)) = (same_kind.next(), same_kind.next()) {
             self.0.remove(oldest);
         }
         self.0.push(Completed { verb, reply, called, ended });
@@ -55,7 +55,7 @@ impl Request<'_> {
         self.ended < other.called || (self.client == other.client && self.ended == other.called)
     }
 
-    /// The value that this request has proved to be written.
+    /// A value that this request proves was written.
     fn witnessed(&self) -> Option<u32> {
         match (self.verb, self.reply) {
             (Verb::Write(value), Reply::Done) => Some(value),
@@ -159,7 +159,7 @@ impl<'a> Clients<'a> {
     }
 }
 
-/// The alert for an acknowledged write that is gone.
+/// The alert for an acknowledged write that was lost.
 pub const LOST_WRITE: Text = Text::new("Lost write", "写入丢失");
 
 /// "x = 1", "x = nil", or with siblings "x = 1, 2".
@@ -173,12 +173,12 @@ pub fn value_band(values: &[u32]) -> Option<Band> {
     (!values.is_empty()).then(|| Band::new(BandKind::Value, assignment(values), assignment(values)))
 }
 
-/// A message's name with its content; the name alone where room is short.
+/// A label with a message's name and content. Its short form is the name alone.
 pub fn named(name: Text, content: &Text) -> MessageLabel {
     MessageLabel::new(say!("{name} {content}", "{} {}", name.zh, content.zh), name)
 }
 
-/// How a request ended: "x = 1" for a read, "x = 1: OK" for a write.
+/// A request's outcome: "x = 1" for a read, "x = 1: OK" for a write.
 fn outcome(request: &Request) -> Text {
     let reply = reply_text(request.reply);
     match request.verb {
@@ -206,7 +206,7 @@ fn reply_text(reply: &Reply) -> Text {
     match reply {
         Reply::Found(values) => assignment(values),
         Reply::Done => Text::same("OK"),
-        Reply::Refused => Text::new("refused", "被拒绝"),
+        Reply::Refused => Text::new("rejected", "被拒绝"),
         Reply::Error => Text::new("error", "报错"),
         Reply::TimedOut => Text::new("timeout", "超时"),
     }

@@ -1,4 +1,4 @@
-//! A client: it asks one thing at a time and never asks again, so that each write is sent once.
+//! A register client. It has one request in flight at a time and never retries, so each write is sent once.
 
 use super::calls::{Reply, listed};
 use super::cards::{ClientState, Recent};
@@ -10,7 +10,7 @@ use std::sync::Arc;
 pub struct Setup {
     pub name: &'static str,
     pub plan: Plan,
-    /// How long it waits for an answer.
+    /// The request timeout.
     pub timeout: Span,
 }
 
@@ -19,13 +19,13 @@ pub struct Setup {
 pub struct Client<M: Keeps> {
     #[serde(skip)]
     setup: Setup,
-    /// Of the request that is open; otherwise of the next one.
+    /// The number of the pending request, or else of the next one.
     number: u32,
     open: Option<Verb>,
-    /// How its last request ended.
+    /// The outcome of the last request.
     last: Option<Reply>,
     session: M::Session,
-    /// When the open request began. This and `recent` are only for its card.
+    /// When the pending request was sent. This and `recent` are only for the card.
     #[serde(skip)]
     called: LocalTime,
     #[serde(skip)]
@@ -41,7 +41,7 @@ impl<M: Keeps> Client<M> {
         ClientState { plan: &self.setup.plan, open: self.open, recent: &self.recent }
     }
 
-    fn plan_next(&mut self, last: Option<u32>, turn: &mut Turn<Self>) {
+    fn schedule_next(&mut self, last: Option<u32>, turn: &mut Turn<Self>) {
         let now = Span::micros(turn.now().as_micros());
         if let Some((number, wait)) = self.setup.plan.next(last, now, &|purpose, name| turn.draw(purpose, name)) {
             self.number = number;
@@ -49,7 +49,7 @@ impl<M: Keeps> Client<M> {
         }
     }
 
-    fn ask(&mut self, turn: &mut Turn<Self>) {
+    fn send_request(&mut self, turn: &mut Turn<Self>) {
         let request = self.setup.plan.request(self.number, &|purpose, name| turn.draw(purpose, name));
         let Some((verb, server)) = request else { return };
         (self.open, self.called) = (Some(verb), turn.now());
@@ -57,12 +57,12 @@ impl<M: Keeps> Client<M> {
         turn.send(server, M::carrying(Message::Request { number: self.number, verb, session: self.session.clone() }));
     }
 
-    fn end(&mut self, reply: Reply, turn: &mut Turn<Self>) {
+    fn complete(&mut self, reply: Reply, turn: &mut Turn<Self>) {
         if let Some(verb) = self.open {
             Arc::make_mut(&mut self.recent).record(verb, reply.clone(), self.called, turn.now());
         }
         (self.open, self.last) = (None, Some(reply));
-        self.plan_next(Some(self.number), turn);
+        self.schedule_next(Some(self.number), turn);
     }
 }
 
@@ -75,7 +75,7 @@ impl<M: Keeps> Role for Client<M> {
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
         let (session, called, recent) = (M::Session::default(), turn.now(), Arc::default());
         let mut client = Client { setup: setup.clone(), number: 0, open: None, last: None, session, called, recent };
-        client.plan_next(None, turn);
+        client.schedule_next(None, turn);
         client
     }
 
@@ -87,13 +87,13 @@ impl<M: Keeps> Role for Client<M> {
             self.session.learn(session);
         }
         turn.cancel(Timer::Timeout);
-        self.end(reply, turn);
+        self.complete(reply, turn);
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer {
-            Timer::Next => self.ask(turn),
-            Timer::Timeout => self.end(Reply::TimedOut, turn),
+            Timer::Next => self.send_request(turn),
+            Timer::Timeout => self.complete(Reply::TimedOut, turn),
         }
     }
 
@@ -114,56 +114,59 @@ fn face(open: Option<Verb>, last: Option<&Reply>) -> Face {
             Face { word: say!("Read {values}", "读到 {}", values.zh), mood: Mood::Idle }
         }
         (None, Some(Reply::Done)) => Face::new("Done", "写入成功", Mood::Idle),
-        (None, Some(Reply::Refused)) => Face::new("Refused", "被拒绝", Mood::Idle),
+        (None, Some(Reply::Refused)) => Face::new("Rejected", "被拒绝", Mood::Idle),
         (None, Some(Reply::Error)) => Face::new("Error", "出错", Mood::Idle),
         (None, Some(Reply::TimedOut)) => Face::new("Timed out", "超时", Mood::Idle),
         (None, None) => Face::new("Idle", "空闲", Mood::Idle),
     }
 }
 
-/// What an event means to a client; none at other nodes.
+/// Narrates an event at a client. Returns `None` for other nodes.
 pub fn narrate<M: Keeps>(moment: &Moment) -> Option<Text> {
     let (after, _) = moment.runs::<Client<M>>()?;
-    let (me, was_open) = (after.name(), moment.ran::<Client<M>>().and_then(|(before, _)| before.open));
-    match (moment.step().kind, was_open, after.open) {
-        (StepKind::Fire(_), None, Some(verb)) => Some(asks(me, verb, moment.name(moment.sent::<M>().next()?.0))),
-        (StepKind::Fire(_) | StepKind::Deliver(_), Some(verb), None) => Some(learns(me, verb, after.last.as_ref()?)),
-        (StepKind::Deliver(_), ..) => {
-            Some(say!("{me} waits for this answer no longer, and ignores it", "{me} 已不再等这个答复，忽略它"))
+    let me = &moment.display_name(moment.step().node);
+    let was_pending = moment.ran::<Client<M>>().and_then(|(before, _)| before.open);
+    match (moment.step().kind, was_pending, after.open) {
+        (StepKind::Fire(_), None, Some(verb)) => {
+            Some(narrate_request(me, verb, &moment.display_name(moment.sent::<M>().next()?.0)))
         }
+        (StepKind::Fire(_) | StepKind::Deliver(_), Some(verb), None) => {
+            Some(narrate_reply(me, verb, after.last.as_ref()?))
+        }
+        (StepKind::Deliver(_), ..) => Some(say!("{me} ignores a late response", "{me:#}忽略迟到的响应")),
         _ => None,
     }
 }
 
-fn asks(me: &str, verb: Verb, server: &str) -> Text {
+fn narrate_request(me: &Text, verb: Verb, server: &Text) -> Text {
     match verb {
-        Verb::Read => say!("{me} reads at {server}", "{me} 向 {server} 发起读请求"),
-        Verb::Write(value) => say!("{me} asks {server} to write {value}", "{me} 请求 {server} 写入 {value}"),
-        Verb::Delete => say!("{me} asks {server} to delete the value", "{me} 请求 {server} 删除这个值"),
+        Verb::Read => say!("{me} sends a read to {server}", "{me:#}向{server:#}发起读请求"),
+        Verb::Write(value) => say!("{me} asks {server} to write x = {value}", "{me:#}请求{server:#}写入 x = {value}"),
+        Verb::Delete => say!("{me} asks {server} to delete x", "{me:#}请求{server:#}删除 x"),
     }
 }
 
-fn learns(me: &str, verb: Verb, reply: &Reply) -> Text {
+fn narrate_reply(me: &Text, verb: Verb, reply: &Reply) -> Text {
     match (reply, verb) {
         (Reply::Found(values), _) => match (values.len(), listed(values)) {
-            (0, _) => say!("{me} finds no value", "{me} 没有读到值"),
-            (1, value) => say!("{me} reads {value}", "{me} 读到 {value}"),
+            (0, _) => say!("{me} reads nil", "{me:#}读到空值"),
+            (1, value) => say!("{me} reads x = {value}", "{me:#}读到 x = {value}"),
             (count, values) => {
-                say!("{me} reads {count} versions: {values}", "{me} 读到 {count} 个版本：{}", values.zh)
+                say!("{me} reads {count} concurrent versions: {values}", "{me:#}读到 {count} 个并发版本：{values:#}")
             }
         },
         (Reply::Done, Verb::Write(value)) => {
-            say!("{me} hears that {value} is written", "{me} 得到确认：{value} 已写入")
+            say!("{me}'s write of x = {value} is acknowledged", "{me:#}收到确认：x = {value} 写入成功")
         }
-        (Reply::Done, _) => say!("{me} hears that the value is deleted", "{me} 得到确认：值已删除"),
-        (Reply::Refused, _) => say!("{me} is refused: nothing has changed", "{me} 的请求被拒绝，数据没有改动"),
-        (Reply::Error, Verb::Read) => say!("{me} gets an error for its read", "{me} 的读请求报错"),
+        (Reply::Done, _) => say!("{me}'s delete is acknowledged", "{me:#}收到确认：删除成功"),
+        (Reply::Refused, _) => say!("{me}'s request is rejected and has no effect", "{me:#}的请求被拒绝，数据没有改动"),
+        (Reply::Error, Verb::Read) => say!("{me}'s read fails with an error", "{me:#}的读请求报错"),
         (Reply::Error, _) => {
-            say!("{me} gets an error. Its write may have taken effect", "{me} 收到报错，但写入可能已经生效")
+            say!("{me} gets an error, but its write may have taken effect", "{me:#}收到报错，但写入可能已经生效")
         }
-        (Reply::TimedOut, Verb::Read) => say!("{me} gives up its read: no answer came", "{me} 的读请求超时"),
+        (Reply::TimedOut, Verb::Read) => say!("{me}'s read times out", "{me:#}的读请求超时"),
         (Reply::TimedOut, _) => {
-            say!("{me} has no answer. Its write may still take effect", "{me} 的写请求超时，但写入仍可能生效")
+            say!("{me}'s write times out, but may still take effect", "{me:#}的写请求超时，但写入仍可能生效")
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The history view of a run: what clients were told up to the pen, and the order that explains it.
+//! The history view: the client operations up to the playhead, and a linearization if one exists.
 
 use super::calls::{Event, Reply, events, listed};
 use super::{Client, Keeps, Verb};
@@ -6,31 +6,31 @@ use faultline_check::linearizable::{self, Clients, Effort, KeyValueCall, Keys, R
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Step;
 
-/// So many sets of operations are looked at for each picture.
+/// The linearizability checker's budget for each frame.
 const CONFIGURATIONS_MAX: u64 = 100_000;
 
 pub fn history<M: Keeps>(moment: &Moment) -> History {
     let end = moment.trace.events[moment.event as usize] as usize + moment.trace.steps_of(moment.event).len();
     let clients = moment.view().all::<Client<M>>().map(|(node, _)| node).collect();
-    shown(events::<M>(&moment.trace.steps[..end], moment.trace), clients, moment)
+    checked(events::<M>(&moment.trace.steps[..end], moment.trace), clients, moment)
 }
 
-fn shown(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) -> History {
+fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) -> History {
     let mut history = linearizable::History::<Keys>::default();
-    let told = |answer| VersionedAnswer { version: None, answer };
+    let unversioned = |answer| VersionedAnswer { version: None, answer };
     for (step, event) in events {
         let process = step.node.0.into();
-        // The only error: a node that starts has nothing to give up.
+        // The only possible error is harmless: a node that starts may have no pending operation to abandon.
         let _ = match event {
             Event::Called(Verb::Read) => history.call(process, KeyValueCall::Get(String::new())),
             Event::Called(Verb::Write(value)) => {
-                history.call(process, KeyValueCall::Put(String::new(), held(&[value])))
+                history.call(process, KeyValueCall::Put(String::new(), register_value(&[value])))
             }
             Event::Called(Verb::Delete) => history.call(process, KeyValueCall::Put(String::new(), None)),
             Event::Ended(_, Reply::Found(values)) => {
-                history.answer(process, told(RegisterAnswer::Holds(held(&values))))
+                history.answer(process, unversioned(RegisterAnswer::Holds(register_value(&values))))
             }
-            Event::Ended(_, Reply::Done) => history.answer(process, told(RegisterAnswer::Done)),
+            Event::Ended(_, Reply::Done) => history.answer(process, unversioned(RegisterAnswer::Done)),
             Event::Ended(_, Reply::Refused) => history.fail(process),
             Event::Ended(_, Reply::Error | Reply::TimedOut) | Event::Started => history.give_up(process),
         };
@@ -42,7 +42,7 @@ fn shown(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) -> H
     linearizable::shown(&keys, &history, &verdict, clients, effort)
 }
 
-fn held(values: &[u32]) -> Option<String> {
+fn register_value(values: &[u32]) -> Option<String> {
     match values {
         [] => None,
         [value] => Some(value.to_string()),

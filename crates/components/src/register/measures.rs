@@ -1,4 +1,4 @@
-//! What it costs that several servers keep one value.
+//! Measures of a replicated register.
 
 use super::calls::{Call, calls};
 use super::{Keeps, Verb};
@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{Ending, Trace};
 
-/// The costs of a run that has lost the acknowledged writes of these values.
+/// The measures of a run. `lost` has the values of the acknowledged writes that it lost.
 pub fn measures<M: Keeps>(trace: &Trace, faults: &[Fault], ending: Ending, lost: &[u32]) -> Vec<Measure> {
     let requests = timed(&calls::<M>(trace), trace, lost);
     let mut measures =
@@ -18,7 +18,7 @@ pub fn measures<M: Keeps>(trace: &Trace, faults: &[Fault], ending: Ending, lost:
     measures
 }
 
-/// The requests of such a run around its first partition, if it has one.
+/// The run's requests around its first partition, if it has one.
 pub fn timeline<M: Keeps>(trace: &Trace, faults: &[Fault], lost: &[u32]) -> Option<Timeline> {
     partition::timeline(timed(&calls::<M>(trace), trace, lost), trace, faults)
 }

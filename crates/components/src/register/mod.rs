@@ -1,7 +1,7 @@
-//! One value that several servers keep, as its clients see it: what they ask, what they are told, and what that guarantees.
+//! The client side of a replicated read/write register.
 //!
-//! A protocol carries [`Message`] among its own and implements [`Keeps`]. It then has the [`Client`], the properties, the
-//! history view and the measured costs, which all read the same [`calls`].
+//! A protocol embeds [`Message`] in its own message type and implements [`Keeps`]. It can then use the [`Client`], the
+//! properties, the history view and the measures, all of which are derived from [`calls`].
 
 pub mod calls;
 pub mod cards;

@@ -1,4 +1,4 @@
-//! The order of a run's writes in real time, as only an observer of all clients knows it.
+//! The real-time order of a run's writes, as seen by an observer of all clients.
 
 use super::calls::{Event, Open, Reply};
 use super::{Keeps, Verb};
@@ -6,18 +6,18 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Step, Trace};
 
-/// Writes are named by their values.
+/// Writes are identified by their values.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct WriteOrder {
     open: Open,
-    /// For each write, how many were acknowledged when it was called.
+    /// For each write, the number of writes acknowledged before it was invoked.
     called: SortedMap<u32, u32>,
-    /// For each acknowledged write, how many were before it.
+    /// For each acknowledged write, its rank in acknowledgement order.
     acknowledged: SortedMap<u32, u32>,
 }
 
 impl WriteOrder {
-    /// Takes in one step more.
+    /// Processes the next step.
     pub fn see<M: Keeps>(&mut self, step: Step, trace: &Trace) -> Option<Event> {
         let (event, count) = (self.open.see::<M>(step, trace)?, self.acknowledged.len() as u32);
         match event {
@@ -28,7 +28,7 @@ impl WriteOrder {
         Some(event)
     }
 
-    /// In the order of their values.
+    /// Sorted by value.
     pub fn acknowledged(&self) -> impl Iterator<Item = u32> {
         self.acknowledged.keys().copied()
     }
@@ -37,17 +37,17 @@ impl WriteOrder {
         self.acknowledged.contains_key(&write)
     }
 
-    /// How many writes were acknowledged when this one was called.
+    /// The number of writes acknowledged before this one was invoked.
     pub fn called(&self, write: u32) -> Option<u32> {
         self.called.get(&write).copied()
     }
 
-    /// Whether one was acknowledged before the other was called.
+    /// Whether `one` was acknowledged before `other` was invoked.
     pub fn precedes(&self, one: u32, other: u32) -> bool {
-        self.acknowledged.get(&one).zip(self.called(other)).is_some_and(|(place, count)| *place < count)
+        self.acknowledged.get(&one).zip(self.called(other)).is_some_and(|(rank, count)| *rank < count)
     }
 
-    /// Whether a single server might have taken the two in either order.
+    /// Whether the two writes are concurrent, so that either order is linearizable.
     pub fn overlap(&self, one: u32, other: u32) -> bool {
         !self.precedes(one, other) && !self.precedes(other, one)
     }

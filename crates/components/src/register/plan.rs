@@ -1,14 +1,14 @@
-//! What a client is going to ask, and when.
+//! Client workloads: fixed scripts and random loads.
 
 use super::Verb;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 use std::sync::Arc;
 
-/// A client asks one thing at a time. After a restart it leaves out what was due before.
+/// A client's workload. Requests are sequential; after a restart, those that were already due are skipped.
 #[derive(Clone, Debug)]
 pub enum Plan {
-    /// These requests, in this order. The first has a time of its own.
+    /// A fixed sequence of requests. The first has an absolute time.
     Script(Arc<[Planned]>),
     Load(Load),
 }
@@ -23,32 +23,32 @@ pub struct Planned {
 
 #[derive(Clone, Copy, Debug)]
 pub enum When {
-    /// So long after the run's start, more than zero; later if the request before it is still open then.
+    /// At this nonzero time after the start of the run, or later if the previous request is still pending.
     At(Span),
-    /// So long after the request before it has ended.
+    /// This long after the previous request completes.
     After(Span),
 }
 
-/// Reads and writes by chance: one in each interval, unless the client still waits for an answer when the interval begins.
+/// Random reads and writes, one per interval. An interval is skipped if a request is still pending when it begins.
 #[derive(Clone, Copy, Debug)]
 pub struct Load {
     pub intervals: u32,
-    /// More than zero.
+    /// Must not be zero.
     pub interval: Span,
-    /// How many of a hundred requests write.
+    /// The percentage of requests that are writes.
     pub writes: u8,
     pub server: NodeId,
-    /// Its place, from 0, among so many clients: by these each write has a value of its own.
+    /// The client's zero-based index among `clients`. The two make every written value unique.
     pub place: u8,
     pub clients: u8,
 }
 
-/// Draws 64 bits for a purpose and a name.
-type Draw<'a> = &'a dyn Fn(&str, &[u64]) -> u64;
+/// Returns 64 random bits, keyed by a label and a list of numbers.
+type Random<'a> = &'a dyn Fn(&str, &[u64]) -> u64;
 
 impl Load {
-    /// What a request's draws go by: not the client's node, so that every protocol meets the same load.
-    fn name(&self, number: u32) -> [u64; 2] {
+    /// The key of a request's random values. It omits the node ID, so that every protocol gets the same load.
+    fn random_key(&self, number: u32) -> [u64; 2] {
         [self.place.into(), number.into()]
     }
 }
@@ -58,43 +58,43 @@ impl Planned {
         Planned { when: When::At(time), verb, server }
     }
 
-    pub const fn after(rest: Span, verb: Verb, server: NodeId) -> Planned {
-        Planned { when: When::After(rest), verb, server }
+    pub const fn after(delay: Span, verb: Verb, server: NodeId) -> Planned {
+        Planned { when: When::After(delay), verb, server }
     }
 }
 
 impl Plan {
-    /// The number, from 1, of the request that comes after this one, and how long from now. Without one, the first that is
-    /// still to come.
-    pub(super) fn next(&self, last: Option<u32>, now: Span, draw: Draw) -> Option<(u32, Span)> {
+    /// The one-based number of the request after `last`, and the delay until it is due. Without `last`, the first
+    /// upcoming request.
+    pub(super) fn next(&self, last: Option<u32>, now: Span, random: Random) -> Option<(u32, Span)> {
         let until = |time: u64| Span::micros(time.saturating_sub(now.as_micros()));
         match self {
             Plan::Script(script) => {
-                let is_to_come = |planned: &Planned| matches!(planned.when, When::At(time) if time > now);
-                let place = last.or_else(|| Some(script.iter().position(is_to_come)? as u32))?;
-                let wait = match script.get(place as usize)?.when {
+                let is_upcoming = |planned: &Planned| matches!(planned.when, When::At(time) if time > now);
+                let index = last.or_else(|| Some(script.iter().position(is_upcoming)? as u32))?;
+                let wait = match script.get(index as usize)?.when {
                     When::At(time) => until(time.as_micros()),
-                    When::After(rest) => rest,
+                    When::After(delay) => delay,
                 };
-                Some((place + 1, wait))
+                Some((index + 1, wait))
             }
             Plan::Load(load) => {
                 let interval = load.interval.as_micros();
                 let number = u32::try_from(now.as_micros() / interval + 1).ok()?.max(last.unwrap_or(0) + 1);
                 let time = u64::from(number) * interval
-                    + one_of(draw("request-time", &load.name(number)), interval.div_ceil(2));
+                    + one_of(random("request-time", &load.random_key(number)), interval.div_ceil(2));
                 (number <= load.intervals).then(|| (number, until(time)))
             }
         }
     }
 
-    /// What the request of this number asks, and whom.
-    pub(super) fn request(&self, number: u32, draw: Draw) -> Option<(Verb, NodeId)> {
+    /// The operation and target server of the request with this number.
+    pub(super) fn request(&self, number: u32, random: Random) -> Option<(Verb, NodeId)> {
         let before = number.checked_sub(1)?;
         match self {
             Plan::Script(script) => script.get(before as usize).map(|planned| (planned.verb, planned.server)),
             Plan::Load(load) => {
-                let writes = one_of(draw("request-verb", &load.name(number)), 100) < load.writes.into();
+                let writes = one_of(random("request-verb", &load.random_key(number)), 100) < load.writes.into();
                 let value = before * u32::from(load.clients) + u32::from(load.place) + 1;
                 Some((if writes { Verb::Write(value) } else { Verb::Read }, load.server))
             }

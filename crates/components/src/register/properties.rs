@@ -1,35 +1,38 @@
-//! What clients of one value may expect, judged by what they are told. A read of nothing may stem from any delete, so the
-//! first three are for plans that delete nothing.
+//! Register properties, checked against the client history. A nil read could come from any delete, so the three
+//! consistency properties apply only to workloads without deletes.
 
 use super::calls::{Event, Open, Reply, listed};
 use super::{Keeps, Verb};
 use faultline_check::guarantees::{Breach, Guarantee, Watch};
 use faultline_protocol::prelude::*;
 
-pub const LINEARIZABLE: Claim =
-    always("linearizable", "Clients see one copy (linearizable)", "客户端看到的就像只有一份数据（线性一致）")
-        .so_far("So far it looks like one copy", "目前看起来就像只有一份")
-        .broken("One copy could not answer like this", "单份数据给不出这样的答复")
-        .held("It looked like one copy", "始终就像只有一份数据")
-        .source("Herlihy, Wing 1990: Linearizability, §2");
+pub const LINEARIZABLE: Claim = always(
+    "linearizable",
+    "Linearizability: the replicas behave as a single copy",
+    "线性一致性：多个副本表现得像一份数据",
+)
+.so_far("Linearizable so far", "目前满足线性一致性")
+.broken("The history is not linearizable", "不满足线性一致性")
+.held("The history is linearizable", "满足线性一致性")
+.source("Herlihy, Wing 1990: Linearizability, §2");
 pub const READ_YOUR_WRITES: Claim =
-    always("read-your-writes", "A client reads what it has written", "客户端能读到自己写入的值（读己之写）")
-        .so_far("So far clients see their own writes", "目前都能读到自己写的值")
-        .broken("A client missed its own write", "有客户端没读到自己写的值")
-        .held("No client missed its own write", "都能读到自己写的值")
+    always("read-your-writes", "Read-your-writes: a client sees its own writes", "读己之写：客户端总能读到自己的写入")
+        .so_far("Clients see their own writes so far", "目前都能读到自己的写入")
+        .broken("A client missed its own write", "客户端没读到自己的写入")
+        .held("Clients saw their own writes", "都能读到自己的写入")
         .source("Terry and others, Session Guarantees, 1994, §3.1");
 pub const MONOTONIC_READS: Claim =
-    always("monotonic-reads", "A client's reads never go back", "客户端读到的值不会倒退（单调读）")
-        .so_far("So far no client's reads went back", "目前读到的值没有倒退")
-        .broken("A client read new, then old", "有客户端先读到新值，再读到旧值")
-        .held("No client's reads went back", "读到的值从未倒退")
+    always("monotonic-reads", "Monotonic reads: reads never go back in time", "单调读：读到的值不会回退")
+        .so_far("Reads are monotonic so far", "目前满足单调读")
+        .broken("A client's reads went back in time", "客户端先读到新值，又读到旧值")
+        .held("Reads were monotonic", "满足单调读")
         .source("Terry and others, Session Guarantees, 1994, §3.2");
 pub const AVAILABLE: Claim =
-    always("available", "Every request is served in time", "每个请求都及时得到正常答复（可用）")
-        .so_far("So far no request has failed", "目前没有请求失败")
-        .broken("A request was not served", "有请求没得到正常答复")
+    always("available", "Availability: every request succeeds in time", "可用性：每个请求都及时得到正常响应")
+        .so_far("No request has failed so far", "目前没有请求失败")
+        .broken("A request failed or timed out", "有请求失败或超时")
         .held("No request failed", "没有请求失败")
-        .source("Gilbert, Lynch 2002, §2.2; with the client's time-out as a limit");
+        .source("Gilbert, Lynch 2002, §2.2; bounded by the client timeout");
 
 pub const fn linearizable<M: Keeps>() -> Property {
     LINEARIZABLE.watched(|| monitor::<M>(Guarantee::Linearizable))
@@ -46,7 +49,7 @@ pub const fn monotonic_reads<M: Keeps>() -> Property {
 pub const fn available<M: Keeps>() -> Property {
     AVAILABLE.watched(|| {
         watching(Open::default(), |open, view| match open.see::<M>(view.step, view.trace) {
-            Some(Event::Ended(verb, reply)) => unserved(verb, &reply),
+            Some(Event::Ended(verb, reply)) => check_available(verb, &reply),
             _ => Judgement::Unchanged,
         })
     })
@@ -55,13 +58,13 @@ pub const fn available<M: Keeps>() -> Property {
 fn monitor<M: Keeps>(guarantee: Guarantee) -> Box<dyn Monitor> {
     watching((Open::default(), Watch::of(guarantee)), |(open, watch), view| {
         match open.see::<M>(view.step, view.trace) {
-            Some(event) => judge(watch, view.step.node, event),
+            Some(event) => check(watch, view.step.node, event),
             None => Judgement::Unchanged,
         }
     })
 }
 
-fn judge(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
+fn check(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
     match event {
         Event::Started => watch.session_ends(client),
         Event::Called(Verb::Read) => watch.read_called(client),
@@ -70,7 +73,7 @@ fn judge(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
         Event::Ended(Verb::Write(value), Reply::Refused) => watch.write_refused(value),
         Event::Ended(_, Reply::Found(values)) => {
             if let Err(breach) = watch.read_answered(client, &values) {
-                return Judgement::Broken(why(watch.guarantee(), breach, &listed(&values)));
+                return Judgement::Broken(violation(watch.guarantee(), breach, &listed(&values)));
             }
         }
         Event::Called(Verb::Delete) | Event::Ended(..) => {}
@@ -78,34 +81,39 @@ fn judge(watch: &mut Watch, client: NodeId, event: Event) -> Judgement {
     Judgement::Unchanged
 }
 
-fn why(guarantee: Guarantee, breach: Breach, found: &Text) -> Text {
-    let zh = &found.zh;
+fn violation(guarantee: Guarantee, breach: Breach, found: &Text) -> Text {
     match (breach, guarantee) {
         (Breach::Unwritten, _) => {
-            say!("A client read {found}, which nobody had written", "客户端读到 {zh}，但没有人写过这个值")
+            say!("A client read {found}, which was never written", "客户端读到 {found:#}，但这个值从未被写入")
         }
-        (Breach::Several, _) => say!("A client read several values at once: {found}", "客户端一次读到了多个值：{zh}"),
+        (Breach::Several, _) => say!("A read returned several values: {found}", "一次读返回了多个值：{found:#}"),
         (Breach::OlderThan(newer), Guarantee::Linearizable) => {
-            say!("A client read {found} after {newer} had replaced it", "客户端读到 {zh}，而它早已被 {newer} 取代")
+            say!(
+                "Stale read: a client read {found} after {newer} had been written",
+                "读到旧值：{newer} 已经写入，客户端却读到 {found:#}"
+            )
         }
         (Breach::OlderThan(newer), Guarantee::ReadYourWrites) => {
             say!(
-                "The client wrote {newer}, and then read the older {found}",
-                "客户端写入 {newer} 之后，却读到更旧的 {zh}"
+                "A client wrote {newer}, then read the stale value {found}",
+                "客户端写入 {newer} 之后，却读到旧值 {found:#}"
             )
         }
         (Breach::OlderThan(newer), Guarantee::MonotonicReads) => {
-            say!("The client read {newer}, and then the older {found}", "客户端先读到 {newer}，之后却读到更旧的 {zh}")
+            say!(
+                "A client read {newer}, then the older value {found}",
+                "客户端先读到 {newer}，之后却读到旧值 {found:#}"
+            )
         }
     }
 }
 
-fn unserved(verb: Verb, reply: &Reply) -> Judgement {
+fn check_available(verb: Verb, reply: &Reply) -> Judgement {
     let request = if verb == Verb::Read { Text::new("read", "读请求") } else { Text::new("write", "写请求") };
     Judgement::Broken(match reply {
         Reply::Found(_) | Reply::Done => return Judgement::Unchanged,
-        Reply::Refused => say!("A client's {request} was refused", "客户端的{}被拒绝", request.zh),
-        Reply::Error => say!("A client's {request} ended in an error", "客户端的{}报错", request.zh),
-        Reply::TimedOut => say!("A client's {request} timed out", "客户端的{}超时", request.zh),
+        Reply::Refused => say!("A client's {request} was rejected", "客户端的{request:#}被拒绝"),
+        Reply::Error => say!("A client's {request} failed with an error", "客户端的{request:#}报错"),
+        Reply::TimedOut => say!("A client's {request} timed out", "客户端的{request:#}超时"),
     })
 }
