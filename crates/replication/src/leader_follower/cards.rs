@@ -1,11 +1,11 @@
 //! The state cards and message labels of a primary and its replicas.
 
-use super::leader::Leading;
+use super::leader::PrimaryState;
 use super::log::{Disk, FIRST_TERM, Log};
 use super::message::Message;
 use super::monitor::FailoverMonitor;
-use super::server::{Part, Server};
-use super::settings::{Failover, Settings, Way};
+use super::server::{Server, ServerState};
+use super::settings::{Failover, Settings, SyncMode};
 use faultline_components::consensus::cards::heartbeat_label;
 use faultline_components::leading::{lease_expiry, running_lease};
 use faultline_components::register::calls::listed;
@@ -14,7 +14,7 @@ use faultline_protocol::prelude::*;
 
 const TERM: Text = Text::new("term", "任期");
 
-/// What one server's card depends on beside its own state.
+/// The cluster state that a server's card depends on.
 struct Cluster<'a> {
     /// The primary of the latest term, if it is up.
     primary: Option<&'a Server>,
@@ -80,9 +80,9 @@ impl Cluster<'_> {
             .with(KEY, server.map_or(FieldValue::Absent, |server| self.value(server)))
             .field(TERM, literal(server.map_or(durable_term(disk), |server| server.term)));
         let Some(server) = server else { return card };
-        match &server.part {
-            Part::Leads(leading) => self.with_primary_band(card, node, server, leading),
-            Part::Follows(_) => card.band(self.replica_band(node, server)).alert(self.replica_alert(server)),
+        match &server.state {
+            ServerState::Leads(primary) => self.with_primary_band(card, node, server, primary),
+            ServerState::Follows(_) => card.band(self.replica_band(node, server)).alert(self.replica_alert(server)),
         }
     }
 
@@ -96,7 +96,7 @@ impl Cluster<'_> {
         }
     }
 
-    fn with_primary_band(&self, card: Card, node: NodeId, server: &Server, leading: &Leading) -> Card {
+    fn with_primary_band(&self, card: Card, node: NodeId, server: &Server, own: &PrimaryState) -> Card {
         let fenced = Band::new(
             BandKind::Waiting,
             Text::new("fenced: rejects requests", "租约到期，拒绝请求"),
@@ -106,12 +106,12 @@ impl Cluster<'_> {
             return card.band(Some(fenced));
         }
         let successor = self.primary.filter(|primary| primary.term > server.term);
-        let is_waiting = self.settings.way != Way::Asynchronous && !leading.writers.is_empty();
+        let is_waiting = self.settings.way != SyncMode::Asynchronous && !own.writers.is_empty();
         let primary = Text::new("Primary", "主库");
         let (kind, state, short) = if successor.is_some() {
             let old = Text::new("Old primary", "旧主库");
             (BandKind::FalseBelief, old.clone(), old)
-        } else if leading.is_degraded {
+        } else if own.is_degraded {
             (BandKind::Leader, Text::new("Primary, now async", "主库，退化为异步"), Text::new("async", "异步"))
         } else if is_waiting && !self.clients.is_load {
             (BandKind::Waiting, Text::new("Primary, awaits ACK", "主库，等待 ACK"), Text::new("awaits ACK", "等 ACK"))
@@ -126,7 +126,7 @@ impl Cluster<'_> {
             }
             None => self.clients.witnessed().any(|value| self.is_lost(value)).then_some(LOST_WRITE),
         };
-        let ends = leading.lease_ends.filter(|_| self.settings.failover == Failover::Fenced);
+        let ends = own.lease_ends.filter(|_| self.settings.failover == Failover::Fenced);
         let lease = running_lease(self.world, node, ends, self.settings.lease());
         card.band(Some(Band::new(kind, label, short))).alert(alert).expiry(lease.map(|it| lease_expiry(it, fenced)))
     }
@@ -162,7 +162,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
     match message {
         Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
         Message::PassOn(request) => named(Text::new("forward", "转发"), &cards::request_label(request.verb).long),
-        Message::Follow { term: number } => named(Text::new("follow me", "跟随我"), &term(number)),
+        Message::Follow { term: number } => named(Text::new("repoint", "换主"), &term(number)),
         Message::Subscribe { term_ends, .. } => {
             let next = term_ends.last().map_or(0, |end| end.index) + 1;
             named(Text::new("binlog dump", "请求 binlog"), &position(next))

@@ -1,50 +1,49 @@
-//! A server as a follower: it receives the leader's log, confirms it, and applies it.
+//! The replica role: receiving, acknowledging and applying the primary's log.
 
 use super::log::{LogPosition, Record, Write};
 use super::message::{Message, Timer};
-use super::server::{Part, Server};
-use super::settings::{Mistake, Way};
+use super::server::{Server, ServerState};
+use super::settings::{Mistake, SyncMode};
 use faultline_protocol::prelude::*;
 
-/// A large transaction takes as long to apply as so many others.
-const LARGE: u64 = 1_000;
+/// How many times longer a large transaction takes to apply.
+const LARGE_FACTOR: u64 = 1_000;
 
-/// What only a follower keeps.
 #[derive(Clone, Serialize)]
-pub(super) struct Following {
-    /// None while a failover is under way.
+pub(super) struct ReplicaState {
+    /// `None` during a failover.
     pub leader: Option<NodeId>,
-    /// It knows its log to be a beginning of the leader's.
-    pub is_in_step: bool,
-    /// The highest index that it has confirmed since it last subscribed.
-    confirmed: u32,
+    /// Whether its log is known to be a prefix of the primary's.
+    pub is_streaming: bool,
+    /// The highest index acknowledged since the last subscription.
+    acked: u32,
 }
 
-impl Following {
-    pub fn of(leader: Option<NodeId>) -> Following {
-        Following { leader, is_in_step: false, confirmed: 0 }
+impl ReplicaState {
+    pub fn of(leader: Option<NodeId>) -> ReplicaState {
+        ReplicaState { leader, is_streaming: false, acked: 0 }
     }
 
-    /// A connection has broken. Says whether it may have been the one to the leader.
-    pub fn loses(&self, peer: NodeId) -> bool {
-        !self.is_in_step || self.leader == Some(peer)
+    /// Whether a broken connection to `peer` may have been the one to the primary.
+    pub fn may_be_primary(&self, peer: NodeId) -> bool {
+        !self.is_streaming || self.leader == Some(peer)
     }
 }
 
 impl Server {
     pub(super) fn on_follow(&mut self, leader: NodeId, term: u32, turn: &mut Turn<Self>) {
-        self.enter(term, Some(leader), turn);
+        self.enter_term(term, Some(leader), turn);
         self.subscribe(leader, turn);
     }
 
     pub(super) fn subscribe(&mut self, leader: NodeId, turn: &mut Turn<Self>) {
-        if let Part::Follows(following) = &mut self.part {
-            (following.is_in_step, following.confirmed) = (false, 0);
+        if let ServerState::Follows(replica) = &mut self.state {
+            (replica.is_streaming, replica.acked) = (false, 0);
         }
         turn.send_connected(leader, Message::Subscribe { term: self.term, term_ends: self.log.term_ends() });
     }
 
-    /// The writes go up to the end of the leader's log: whatever else stands behind `after`, the leader does not have.
+    /// `writes` reach the end of the primary's log, so any other local entry past `after` has diverged.
     pub(super) fn on_log(&mut self, leader: NodeId, after: LogPosition, writes: &[Write], turn: &mut Turn<Self>) {
         if !self.log.reaches(after) {
             return self.subscribe(leader, turn);
@@ -55,8 +54,8 @@ impl Server {
         if self.leads() || (has_diverged && !self.settings.rewinds) {
             return;
         }
-        if let Part::Follows(following) = &mut self.part {
-            (following.leader, following.is_in_step) = (Some(leader), true);
+        if let ServerState::Follows(replica) = &mut self.state {
+            (replica.leader, replica.is_streaming) = (Some(leader), true);
         }
         self.stop_reconnecting(turn);
         if has_diverged {
@@ -66,8 +65,8 @@ impl Server {
             self.log.0.push(write);
             turn.write(Record::Entry { index: self.log.end(), write });
         }
-        self.confirm(turn);
-        self.schedule_applying(turn);
+        self.acknowledge(turn);
+        self.schedule_apply(turn);
         if has_diverged || known < writes.len() {
             turn.fsync();
         }
@@ -79,43 +78,44 @@ impl Server {
         }
         self.log.0.truncate(index as usize);
         self.scheduled = self.scheduled.min(index);
-        self.show(self.applied.min(index));
+        self.set_applied(self.applied.min(index));
         turn.write(Record::Rewind { index });
     }
 
-    /// Tells the leader what the way has it wait for, if there is news.
-    pub(super) fn confirm(&mut self, turn: &mut Turn<Self>) {
+    /// Sends the ACK that the replication mode requires, if the position has advanced.
+    pub(super) fn acknowledge(&mut self, turn: &mut Turn<Self>) {
         // MySQL waits for the fsync only with `sync_relay_log=1`; its default behaves like this mistake.
-        let is_hasty = self.settings.mistake == Mistake::ReceivedBeforeFsync;
-        let (term, received) = (self.term, if is_hasty { self.log.end() } else { self.durable(turn) });
-        let Part::Follows(Following { leader: Some(leader), is_in_step: true, confirmed }) = &mut self.part else {
+        let acks_early = self.settings.mistake == Mistake::ReceivedBeforeFsync;
+        let (term, received) = (self.term, if acks_early { self.log.end() } else { self.durable(turn) });
+        let ServerState::Follows(ReplicaState { leader: Some(leader), is_streaming: true, acked }) = &mut self.state
+        else {
             return;
         };
         let (index, message) = match self.settings.way {
-            Way::Asynchronous => return,
-            Way::AfterSync | Way::AfterCommit => (received, Message::Received { index: received, term }),
-            Way::Applied => (self.applied, Message::Applied { index: self.applied, term }),
+            SyncMode::Asynchronous => return,
+            SyncMode::AfterSync | SyncMode::AfterCommit => (received, Message::Received { index: received, term }),
+            SyncMode::Applied => (self.applied, Message::Applied { index: self.applied, term }),
         };
-        if index > *confirmed {
-            *confirmed = index;
+        if index > *acked {
+            *acked = index;
             turn.send_connected(*leader, message);
         }
     }
 
-    /// Gives each durable write its time: behind the one before it, and behind the server's other work.
-    pub(super) fn schedule_applying(&mut self, turn: &mut Turn<Self>) {
-        let last = match &self.part {
-            Part::Leads(leading) => leading.inherited,
-            Part::Follows(following) if following.is_in_step => self.durable(turn),
-            Part::Follows(_) => return,
+    /// Schedules each durable entry after the previous one and after the server's queued work.
+    pub(super) fn schedule_apply(&mut self, turn: &mut Turn<Self>) {
+        let last = match &self.state {
+            ServerState::Leads(primary) => primary.inherited,
+            ServerState::Follows(replica) if replica.is_streaming => self.durable(turn),
+            ServerState::Follows(_) => return,
         };
         let now = turn.now();
         for index in self.scheduled.max(self.applied) + 1..=last {
             let is_large = self.log.get(index).is_some_and(|write| write.is_large);
             let begins =
                 if self.settings.mistake == Mistake::UnorderedApply { now } else { self.applying_until.max(now) };
-            let ends = begins.after(self.settings.apply.times(if is_large { LARGE } else { 1 }));
-            (self.scheduled, self.applying_until) = (index, ends.max(self.take_on_work(now)));
+            let ends = begins.after(self.settings.apply.times(if is_large { LARGE_FACTOR } else { 1 }));
+            (self.scheduled, self.applying_until) = (index, ends.max(self.enqueue_work(now)));
             turn.set(Timer::Apply { index }, self.applying_until.since(now));
         }
     }
@@ -125,11 +125,11 @@ impl Server {
             return turn.set(Timer::Apply { index }, self.locked_until.since(turn.now()));
         }
         if index > self.applied {
-            self.show(index);
+            self.set_applied(index);
         } else if self.settings.mistake == Mistake::UnorderedApply {
             self.value = self.log.get(index).map(|write| write.value);
         }
-        self.confirm(turn);
+        self.acknowledge(turn);
         self.wake_reads(turn);
     }
 }

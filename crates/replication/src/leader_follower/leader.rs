@@ -1,32 +1,31 @@
-//! A server as the leader: it appends, ships its log, commits and answers.
+//! The primary role: appending, log shipping, commit and acknowledgement.
 
 use super::log::{LogPosition, Record, Write};
 use super::message::{ClientMessage, Message, Request, Session, Timer};
 use super::routing::answer;
-use super::server::{Part, Server};
-use super::settings::{Failover, Mistake, Way};
+use super::server::{Server, ServerState};
+use super::settings::{Failover, Mistake, SyncMode};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What only a leader keeps.
 #[derive(Clone, Serialize)]
-pub(super) struct Leading {
-    /// Where its log ended when it began to lead. It serves nobody before it has applied that much.
+pub(super) struct PrimaryState {
+    /// The end of the log at promotion. The primary serves no requests until it has applied that far.
     pub inherited: u32,
-    /// The followers that are connected, and up to which index each has been sent the log.
+    /// The last index sent to each connected replica.
     pub shipped: SortedMap<NodeId, u32>,
-    /// The highest index that any follower has confirmed.
-    pub confirmed: u32,
-    /// It has waited too long, and waits for no follower until one has caught up.
+    /// The highest index that any replica has acknowledged.
+    pub acked: u32,
+    /// Whether semi-sync has timed out. The primary stays asynchronous until a replica catches up.
     pub is_degraded: bool,
-    /// Who waits for “done”, with the index of the write.
+    /// Unacknowledged writes, each with its log index.
     pub writers: Vec<(u32, Request)>,
-    /// None once the monitor has stopped watching.
+    /// `None` once monitoring has stopped.
     pub lease_ends: Option<LocalTime>,
     pub next_is_large: bool,
 }
 
-impl Leading {
+impl PrimaryState {
     pub fn has_lease(&self, now: LocalTime) -> bool {
         self.lease_ends.is_none_or(|ends| now < ends)
     }
@@ -34,16 +33,16 @@ impl Leading {
 
 impl Server {
     pub(super) fn lead(&mut self, lease_begins: Option<LocalTime>, turn: &mut Turn<Self>) {
-        self.part = Part::Leads(Leading {
+        self.state = ServerState::Leads(PrimaryState {
             inherited: self.log.end(),
             shipped: SortedMap::new(),
-            confirmed: 0,
+            acked: 0,
             is_degraded: false,
             writers: Vec::new(),
             lease_ends: lease_begins.map(|begins| begins.after(self.settings.lease())),
             next_is_large: false,
         });
-        self.schedule_applying(turn);
+        self.schedule_apply(turn);
     }
 
     pub(super) fn on_promote(&mut self, lease_begins: Option<LocalTime>, turn: &mut Turn<Self>) {
@@ -52,119 +51,119 @@ impl Server {
         }
         self.lead(lease_begins, turn);
         self.stop_reconnecting(turn);
-        self.plan_beat(turn);
+        self.schedule_heartbeat(turn);
         self.save_term(Some(turn.me()), turn);
         self.connect(turn);
     }
 
-    /// Its writers cannot be told what becomes of their writes: the next leader may have them or not.
+    /// Pending writes get an error: their outcome is unknown, since the next primary may or may not have them.
     pub(super) fn step_down(&mut self, turn: &mut Turn<Self>) {
-        let Part::Leads(leading) = &self.part else { return };
+        let ServerState::Leads(primary) = &self.state else { return };
         turn.cancel(Timer::Beat);
-        for &(index, request) in &leading.writers {
+        for &(index, request) in &primary.writers {
             turn.cancel(Timer::WaitLimit { index });
             answer(request, ClientMessage::Error { number: request.number }, turn);
         }
     }
 
-    /// Whether it leads, and must take it that it has been replaced.
+    /// Whether this is a primary whose lease has expired, so that it must assume it was replaced.
     pub(super) fn is_fenced(&self, now: LocalTime) -> bool {
-        let has_no_lease = matches!(&self.part, Part::Leads(leading) if !leading.has_lease(now));
+        let has_no_lease = matches!(&self.state, ServerState::Leads(primary) if !primary.has_lease(now));
         self.settings.failover == Failover::Fenced && has_no_lease
     }
 
     pub(super) fn accept(&mut self, value: u32, request: Request, turn: &mut Turn<Self>) {
-        let Part::Leads(leading) = &mut self.part else { return };
-        let write = Write { term: self.term, value, is_large: std::mem::take(&mut leading.next_is_large) };
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        let write = Write { term: self.term, value, is_large: std::mem::take(&mut primary.next_is_large) };
         self.log.0.push(write);
         let index = self.log.end();
-        leading.writers.push((index, request));
-        if self.settings.way != Way::Asynchronous && self.settings.degrades && !leading.is_degraded {
+        primary.writers.push((index, request));
+        if self.settings.way != SyncMode::Asynchronous && self.settings.degrades && !primary.is_degraded {
             turn.set(Timer::WaitLimit { index }, self.settings.wait_limit);
         }
         turn.write(Record::Entry { index, write });
         turn.fsync();
     }
 
-    /// Sends only what is durable, so that no follower is ever ahead of its leader.
+    /// Ships only durable entries, so that no replica is ever ahead of its primary.
     pub(super) fn ship(&mut self, turn: &mut Turn<Self>) {
-        let (Part::Leads(leading), end) = (&self.part, self.durable(turn)) else { return };
-        let behind = leading.shipped.iter().filter(|(_, shipped)| **shipped < end);
-        for (follower, shipped) in behind.map(|(follower, shipped)| (*follower, *shipped)).collect::<Vec<_>>() {
-            self.send_log(follower, shipped, turn);
+        let (ServerState::Leads(primary), end) = (&self.state, self.durable(turn)) else { return };
+        let behind = primary.shipped.iter().filter(|(_, shipped)| **shipped < end);
+        for (replica, shipped) in behind.map(|(replica, shipped)| (*replica, *shipped)).collect::<Vec<_>>() {
+            self.send_log(replica, shipped, turn);
         }
     }
 
-    pub(super) fn on_subscribe(&mut self, follower: NodeId, term_ends: &[LogPosition], turn: &mut Turn<Self>) {
-        self.send_log(follower, self.log.shared_with(term_ends), turn);
+    pub(super) fn on_subscribe(&mut self, replica: NodeId, term_ends: &[LogPosition], turn: &mut Turn<Self>) {
+        self.send_log(replica, self.log.shared_with(term_ends), turn);
         self.commit(turn);
     }
 
-    fn send_log(&mut self, follower: NodeId, after: u32, turn: &mut Turn<Self>) {
+    fn send_log(&mut self, replica: NodeId, after: u32, turn: &mut Turn<Self>) {
         let end = self.durable(turn);
-        let Part::Leads(leading) = &mut self.part else { return };
-        leading.shipped.insert(follower, end);
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        primary.shipped.insert(replica, end);
         if self.settings.mistake == Mistake::DoneOnSend {
-            leading.confirmed = end;
+            primary.acked = end;
         }
         let (writes, after) = (self.log.between(after, end).to_vec(), self.log.position(after));
-        turn.send_connected(follower, Message::Log { end, term: self.term, after, writes });
+        turn.send_connected(replica, Message::Log { end, term: self.term, after, writes });
     }
 
-    pub(super) fn on_confirmation(&mut self, index: u32, turn: &mut Turn<Self>) {
-        let Part::Leads(leading) = &mut self.part else { return };
-        leading.confirmed = leading.confirmed.max(index);
-        leading.is_degraded &= leading.confirmed < self.log.end();
+    pub(super) fn on_ack(&mut self, index: u32, turn: &mut Turn<Self>) {
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        primary.acked = primary.acked.max(index);
+        primary.is_degraded &= primary.acked < self.log.end();
         self.commit(turn);
     }
 
-    pub(super) fn on_wait_limit(&mut self, turn: &mut Turn<Self>) {
-        let Part::Leads(leading) = &mut self.part else { return };
-        leading.is_degraded = true;
+    pub(super) fn on_ack_timeout(&mut self, turn: &mut Turn<Self>) {
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        primary.is_degraded = true;
         self.commit(turn);
     }
 
-    /// Shows readers, and acknowledges to writers, as much as the way allows.
+    /// Commits and acknowledges as many writes as the replication mode allows.
     pub(super) fn commit(&mut self, turn: &mut Turn<Self>) {
         let (durable, is_fenced) = (self.durable(turn), self.is_fenced(turn.now()));
-        let Part::Leads(leading) = &mut self.part else { return };
-        if self.applied < leading.inherited {
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        if self.applied < primary.inherited {
             return;
         }
-        let goes_alone = (self.settings.way == Way::Asynchronous || leading.is_degraded) && !is_fenced;
-        let done = if goes_alone { durable } else { leading.confirmed };
-        for (index, request) in leading.writers.extract_if(.., |(index, _)| *index <= done) {
+        let is_async = (self.settings.way == SyncMode::Asynchronous || primary.is_degraded) && !is_fenced;
+        let done = if is_async { durable } else { primary.acked };
+        for (index, request) in primary.writers.extract_if(.., |(index, _)| *index <= done) {
             turn.cancel(Timer::WaitLimit { index });
             let session =
                 Session { position: self.log.position(index), last_write: Some(turn.wall()), first_read_at: None };
             answer(request, ClientMessage::Done { number: request.number, session }, turn);
         }
-        let visible = if self.settings.way == Way::AfterCommit { durable } else { done };
+        let visible = if self.settings.way == SyncMode::AfterCommit { durable } else { done };
         if visible > self.applied {
-            self.show(visible);
+            self.set_applied(visible);
             self.wake_reads(turn);
         }
     }
 
-    pub(super) fn beat(&self, turn: &mut Turn<Self>) {
+    pub(super) fn send_heartbeat(&self, turn: &mut Turn<Self>) {
         if self.leads() && self.settings.has_monitor() {
             turn.send(self.settings.monitor(), Message::Heartbeat { term: self.term, sent: turn.now() });
-            self.plan_beat(turn);
+            self.schedule_heartbeat(turn);
         }
     }
 
-    pub(super) fn plan_beat(&self, turn: &mut Turn<Self>) {
+    pub(super) fn schedule_heartbeat(&self, turn: &mut Turn<Self>) {
         if self.settings.is_watched_at(turn.now().after(self.settings.beat())) {
             turn.set(Timer::Beat, self.settings.beat());
         }
     }
 
-    /// The lease counts from when the heartbeat left, and the monitor's patience from when it arrived: the lease ends
+    /// The lease starts when the heartbeat was sent and the monitor's timeout when it arrived, so the lease expires
     /// first.
     pub(super) fn on_lease(&mut self, since: Option<LocalTime>, turn: &mut Turn<Self>) {
-        let Part::Leads(leading) = &mut self.part else { return };
-        leading.lease_ends =
-            leading.lease_ends.zip(since).map(|(ends, since)| ends.max(since.after(self.settings.lease())));
+        let ServerState::Leads(primary) = &mut self.state else { return };
+        primary.lease_ends =
+            primary.lease_ends.zip(since).map(|(ends, since)| ends.max(since.after(self.settings.lease())));
         if since.is_none() {
             turn.cancel(Timer::Beat);
         }

@@ -1,29 +1,29 @@
-//! The log of writes, and what a server keeps on its disk.
+//! The replication log and a server's durable state.
 
 use faultline_protocol::prelude::*;
 
-/// The term in which s1 leads.
+/// The term in which s1 is the primary.
 pub const FIRST_TERM: u32 = 1;
 
-/// A place in the log. One of a later term is further on, whatever its index.
+/// A log position, ordered by term and then by index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct LogPosition {
     pub term: u32,
-    /// From 1; 0 is the beginning of the log.
+    /// One-based; 0 is the start of the log.
     pub index: u32,
 }
 
 /// One entry of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Write {
-    /// Of the leader that accepted it.
+    /// The term of the primary that accepted it.
     pub term: u32,
     pub value: u32,
-    /// It is a transaction over very many rows.
+    /// Whether it is a large transaction.
     pub is_large: bool,
 }
 
-/// Writes in the order in which leaders accepted them. Two logs that share a position are equal up to it.
+/// Writes in the order in which primaries accepted them. Two logs that share a position are identical up to it.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Log(pub Vec<Write>);
 
@@ -37,7 +37,7 @@ impl Log {
         self.0.get(index.checked_sub(1)? as usize).copied()
     }
 
-    /// The position of this index; the beginning if there is no write.
+    /// The position of this index, or the start of the log if it has no entry.
     pub fn position(&self, index: u32) -> LogPosition {
         self.get(index).map_or_else(LogPosition::default, |write| LogPosition { term: write.term, index })
     }
@@ -50,52 +50,52 @@ impl Log {
         self.0.iter().rev().any(|write| write.value == value)
     }
 
-    /// The writes behind one index, up to and with another.
+    /// The entries after index `after`, up to and including `last`.
     pub fn between(&self, after: u32, last: u32) -> &[Write] {
         self.0.get(after as usize..last as usize).unwrap_or_default()
     }
 
-    /// The last position of each term: it tells the whole log, as a GTID set does.
+    /// The last position of each term. Like a GTID set, it identifies the whole log.
     pub fn term_ends(&self) -> Vec<LogPosition> {
         let is_last = |position: &LogPosition| self.position(position.index + 1).term != position.term;
         (1..=self.end()).map(|index| self.position(index)).filter(is_last).collect()
     }
 
-    /// Up to which index it equals a log whose terms end there.
+    /// The length of the common prefix with the log that `term_ends` describes.
     pub fn shared_with(&self, term_ends: &[LogPosition]) -> u32 {
         (1..=self.end()).rfind(|index| covers(term_ends, self.position(*index))).unwrap_or(0)
     }
 
-    /// Up to which index it equals another log.
+    /// The length of the common prefix with another log.
     pub fn shared(&self, other: &Log) -> u32 {
         (1..=self.end().min(other.end())).rfind(|index| self.get(*index) == other.get(*index)).unwrap_or(0)
     }
 }
 
-/// Whether a log whose terms end there has this position.
+/// Whether the log that `term_ends` describes contains this position.
 pub fn covers(term_ends: &[LogPosition], position: LogPosition) -> bool {
     term_ends.iter().any(|end| end.term == position.term && end.index >= position.index)
 }
 
-/// What a server writes to its disk.
+/// A durable record.
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record {
-    /// A write, at its place in the log.
+    /// A write, at its position in the log.
     #[word("entry" = "log entry", "日志条目", "一次写入，记在日志的某个位点上。")]
     Entry { index: u32, write: Write },
-    /// The log is cut off behind this place.
-    #[word("rewind", "截断日志", "丢弃这个位点之后的日志。")]
+    /// The log is truncated after this position.
+    #[word("rewind" = "log truncation", "截断日志", "丢弃这个位点之后的日志。")]
     Rewind { index: u32 },
-    /// The newest term that the node knows, and its leader if there is one yet.
-    #[word("term", "任期", "节点知道的最新任期，以及这一任的主库（如果已经选出）。")]
+    /// The latest term that the node knows, and its primary if there is one yet.
+    #[word("term", "任期", "节点已知的最新任期，以及该任期的主库（如果已经选出）。")]
     Term { term: u32, leader: Option<NodeId> },
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub log: Log,
-    /// The term and its leader; none in the first term.
+    /// The term and its primary. `None` in the first term.
     pub term: Option<(u32, Option<NodeId>)>,
 }
 

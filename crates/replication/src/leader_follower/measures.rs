@@ -1,5 +1,4 @@
-//! What a run cost, read from its trace: the lines of all replicated values, then how far followers lag and what they
-//! do.
+//! Measures: those of any register, plus replication lag, throughput and load per server.
 
 use super::log::{LogPosition, Record, covers};
 use super::message::{ClientMessage, Message, Request, Timer};
@@ -12,53 +11,47 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Ending, Trace};
 
 pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let line =
+    let measure =
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
-    let (lags, reads) = (lags(trace), reads_answered(trace));
-    let followers: SortedSet<NodeId> = lags.keys().map(|(follower, _)| *follower).collect();
-    let repeated =
-        followers.iter().map(|follower| lags.keys().filter(|(node, _)| node == follower).count() as u64).max();
-    let is_passed_read =
+    let (lags, reads) = (lags(trace), reads_served(trace));
+    let replicas: SortedSet<NodeId> = lags.keys().map(|(replica, _)| *replica).collect();
+    let most_applied =
+        replicas.iter().map(|replica| lags.keys().filter(|(node, _)| node == replica).count() as u64).max();
+    let is_forwarded_read =
         |(_, message): &(_, &Message)| matches!(message, Message::PassOn(Request { verb: Verb::Read, .. }));
-    let passed = sent(trace).filter(is_passed_read).count() as u64;
+    let forwarded = sent(trace).filter(is_forwarded_read).count() as u64;
     let mut measures = register::measures::<Message>(trace, faults, ending, &lost(trace));
     measures.extend([
-        line(
+        measure(
             "lag",
-            "Longest lag of an applied write",
-            "已回放写入的最大主从延迟",
+            "Maximum replication lag (applied writes)",
+            "最大主从延迟（已回放的写入）",
             Unit::Micros,
             lags.values().copied().max(),
         ),
-        line(
-            "served-per-second",
-            "Requests served per second",
-            "每秒完成的请求数",
-            Unit::Count,
-            served_per_second(trace),
-        ),
-        line(
+        measure("served-per-second", "Throughput (requests/s)", "吞吐量（QPS）", Unit::Count, served_per_second(trace)),
+        measure(
             "reads-per-server",
-            "Most reads that one server answered",
+            "Most reads served by one server",
             "单个库最多处理的读请求数",
             Unit::Count,
             reads.values().copied().max(),
         ),
-        line(
+        measure(
             "writes-per-follower",
-            "Most writes that one follower repeated",
+            "Most writes applied by one replica",
             "单个从库最多回放的写入数",
             Unit::Count,
-            repeated,
+            most_applied,
         ),
-        line("reads-passed-on", "Reads passed on to another server", "转给其他库的读请求数", Unit::Count, Some(passed)),
+        measure("reads-passed-on", "Reads forwarded", "被转发的读请求数", Unit::Count, Some(forwarded)),
     ]);
     measures
 }
 
-/// The values of acknowledged writes that the newest leader does not have.
+/// The values of the acknowledged writes that the latest primary does not have.
 pub fn lost(trace: &Trace) -> Vec<u32> {
-    let Some((term, inherited)) = newest_leader(trace) else { return Vec::new() };
+    let Some((term, inherited)) = latest_primary(trace) else { return Vec::new() };
     let lost = events::<Message>(&trace.steps, trace).into_iter().filter_map(|(step, event)| {
         let (StepKind::Deliver(done), Event::Ended(Verb::Write(value), Reply::Done)) = (step.kind, event) else {
             return None;
@@ -76,8 +69,8 @@ fn sent(trace: &Trace) -> impl Iterator<Item = (NodeId, &Message)> {
     trace.messages.iter().filter_map(|message| Some((message.name.from, message.payload.get()?)))
 }
 
-/// The term of the last leader that was promoted, and the log that it had then.
-fn newest_leader(trace: &Trace) -> Option<(u32, &[LogPosition])> {
+/// The term of the last promoted primary, and its log at promotion.
+fn latest_primary(trace: &Trace) -> Option<(u32, &[LogPosition])> {
     let announced = sent(trace).filter_map(|(from, message)| match message {
         Message::Follow { term } => Some((*term, from)),
         _ => None,
@@ -89,10 +82,10 @@ fn newest_leader(trace: &Trace) -> Option<(u32, &[LogPosition])> {
     })
 }
 
-/// For each follower and value: the microseconds from the leader's accepting it to the follower's applying it.
+/// The replication lag of each value on each replica, in microseconds from acceptance to apply.
 fn lags(trace: &Trace) -> SortedMap<(NodeId, u32), u64> {
     let (mut accepted, mut logged, mut lags) = (SortedMap::new(), SortedMap::new(), SortedMap::new());
-    for (place, step) in trace.steps.iter().enumerate() {
+    for (step_index, step) in trace.steps.iter().enumerate() {
         let (StepKind::Write(local) | StepKind::Fire(local)) = step.kind else { continue };
         let payload = &trace.local(local).payload;
         if let Some(&Record::Entry { index, write }) = payload.get() {
@@ -100,7 +93,7 @@ fn lags(trace: &Trace) -> SortedMap<(NodeId, u32), u64> {
             logged.insert((step.node, index), (write.value, since));
         } else if let Some(&Timer::Apply { index }) = payload.get()
             && let Some(&(value, since)) = logged.get(&(step.node, index))
-            && !is_put_off(trace, place)
+            && !is_blocked(trace, step_index)
         {
             lags.insert((step.node, value), step.at.since(since).as_micros());
         }
@@ -108,14 +101,14 @@ fn lags(trace: &Trace) -> SortedMap<(NodeId, u32), u64> {
     lags
 }
 
-/// Whether the applying that is due at this step meets a lock, and is set again.
-fn is_put_off(trace: &Trace, step: usize) -> bool {
+/// Whether the apply at this step is blocked by a lock and rescheduled.
+fn is_blocked(trace: &Trace, step: usize) -> bool {
     let next = trace.steps.get(step + 1).map(|next| next.kind);
     matches!(next, Some(StepKind::Set(timer)) if trace.local(timer).name.kind == "apply")
 }
 
-/// How many reads each server has answered from its own copy.
-fn reads_answered(trace: &Trace) -> SortedMap<NodeId, u64> {
+/// The number of reads that each server served locally.
+fn reads_served(trace: &Trace) -> SortedMap<NodeId, u64> {
     let mut reads = SortedMap::new();
     for (_, message) in sent(trace) {
         if let Message::Client(ClientMessage::Value { session, .. }) = message
@@ -127,7 +120,7 @@ fn reads_answered(trace: &Trace) -> SortedMap<NodeId, u64> {
     reads
 }
 
-/// From the first request to the last answer.
+/// Measured from the first request to the last response.
 fn served_per_second(trace: &Trace) -> Option<u64> {
     let calls = calls::<Message>(trace);
     let answers = || calls.iter().filter_map(Call::answered);

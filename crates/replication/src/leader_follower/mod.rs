@@ -1,23 +1,24 @@
-//! # A leader and its followers
+//! # Primary/replica replication, as in MySQL and PostgreSQL
 //!
-//! **The problem.** One server takes the writes, and others repeat its log, to serve reads and to stand in for it. When
-//! may a writer be told “done”, and what may the reader of a copy see?
+//! **The problem.** The primary accepts writes, and replicas apply its log to serve reads and to take over if it fails.
+//! When can a write be acknowledged, and what can a read from a replica return? In identifiers, *leader* is the primary
+//! and *follower* a replica.
 //!
-//! **The idea.** The leader appends a write to its log, makes it durable and sends it on. A follower has two positions
-//! in that log: what it has *received* is on its disk, what it has *applied* can be read. The *way* says which of them
-//! the leader awaits, from any one follower, before it answers. A client's session remembers the furthest position that
-//! it has written or read, so a follower can tell whether it is too far behind for this client.
+//! **The protocol.** The primary appends a write to its log, fsyncs it and ships it. A replica has two log positions:
+//! *received* (on disk) and *applied* (visible to reads). The [`settings::SyncMode`] says which of them the primary
+//! waits for, from any one replica, before it acknowledges. A client's session carries the highest position that it has
+//! written or read, so a replica can tell whether it is too stale for that client.
 //!
-//! When the leader falls silent, a monitor begins a new *term*, asks what each server has, and promotes the one that
-//! has most. A leader that is *fenced* serves only under a lease, which ends before the monitor's patience does.
+//! When heartbeats stop, a monitor starts a new *term*, polls the servers' positions and promotes the most up-to-date
+//! one. A *fenced* primary serves only under a lease, which expires before the monitor's failover timeout.
 //!
-//! **What can go wrong.** A follower shows the past, and two followers show different pasts. What only the leader had
-//! is lost in a failover, whoever has been told of it. A leader that stops waiting for its followers is asynchronous,
-//! and tells no client. A leader without a fence goes on accepting writes after it was replaced.
+//! **Failure modes.** Replication lag causes stale and non-monotonic reads. A failover loses unreplicated writes, even
+//! acknowledged ones. After its timeout, semi-sync silently falls back to asynchronous replication. An unfenced primary
+//! keeps accepting writes after it is replaced (split brain).
 //!
-//! **Where to read.** [`server`] has a server's state and events, [`leader`] and [`follower`] its two parts,
-//! [`routing`] where a request is served, and [`monitor`] the failover. There is no router: a server passes on what
-//! another must serve.
+//! **Modules.** [`server`] has a server's state and event handlers, [`leader`] and [`follower`] its two roles,
+//! [`routing`] the request routing, and [`monitor`] the failover. There is no proxy: servers forward requests
+//! themselves.
 //!
 //! **Sources.** MySQL Reference Manual, *Semisynchronous Replication*. · PostgreSQL, *Log-Shipping Standby Servers*. ·
 //! MariaDB MaxScale, *Readwritesplit*. · D. Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*,
@@ -58,7 +59,7 @@ type Client = register::Client<Message>;
 const CLIENTS: [&str; 8] = ["c1", "c2", "c3", "c4", "c5", "c6", "c7", "c8"];
 const SERVERS: [&str; 9] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8", "s9"];
 
-/// The protocol of this folder.
+/// The primary/replica protocol.
 pub struct LeaderFollower;
 
 faultline_protocol::scenarios!(LeaderFollower, "leader_follower");
@@ -67,7 +68,7 @@ impl Definition for LeaderFollower {
     type Settings = Settings;
     const ID: &'static str = "leader-follower";
     const FAMILY: Family = Family::Replication;
-    const NAME: Text = Text::new("Leader and followers", "主从复制");
+    const NAME: Text = Text::new("Primary/replica replication", "主从复制");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -85,20 +86,16 @@ impl Definition for LeaderFollower {
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);
         let mut nodes = Vec::new();
-        for (place, name) in (0..settings.clients.count()).zip(CLIENTS) {
+        for (index, name) in (0..settings.clients.count()).zip(CLIENTS) {
             let position =
-                if place == 0 { Position::Initiator } else { Position::Service(SERVERS.len() as u8 + place) };
-            let setup = register::Setup { name, plan: plans::plan(settings, place), timeout: settings.timeout };
+                if index == 0 { Position::Initiator } else { Position::Service(SERVERS.len() as u8 + index) };
+            let setup = register::Setup { name, plan: plans::plan(settings, index), timeout: settings.timeout };
             nodes.push(node::<Client>(name, Text::new("Client", "客户端"), position, fsync, &setup));
         }
         for (number, name) in (1..=settings.followers + 1).zip(SERVERS) {
-            nodes.push(node::<Server>(
-                name,
-                Text::new("Database", "数据库"),
-                Position::Service(number),
-                fsync,
-                settings,
-            ));
+            // Titles are the initial roles. After a failover, the card's band shows the current one.
+            let title = if number == 1 { Text::new("Primary", "主库") } else { Text::new("Replica", "从库") };
+            nodes.push(node::<Server>(name, title, Position::Service(number), fsync, settings));
         }
         if settings.has_monitor() {
             nodes.push(node::<FailoverMonitor>(

@@ -1,4 +1,5 @@
-//! The monitor: it replaces a leader that has fallen silent. It cannot tell a dead one from a slow or a cut-off one.
+//! The failover monitor. It replaces an unresponsive primary, and cannot tell a crashed one from a slow or partitioned
+//! one.
 
 use super::log::{Disk, FIRST_TERM, LogPosition, Record};
 use super::message::{Message, Timer};
@@ -11,9 +12,9 @@ use std::cmp::Reverse;
 pub struct FailoverMonitor {
     #[serde(skip)]
     settings: Settings,
-    /// Durable before anybody hears of it, so that no term gets two leaders.
+    /// Persisted before it is announced, so that no term gets two primaries.
     pub(super) term: u32,
-    /// During a failover: who has answered, where its log ends, and what its clock said.
+    /// During a failover: each responding server's log position and clock reading.
     pub(super) candidates: Option<SortedMap<NodeId, (LogPosition, LocalTime)>>,
 }
 
@@ -26,14 +27,14 @@ impl Role for FailoverMonitor {
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let term = turn.disk().term.map_or(FIRST_TERM, |(term, _)| term);
         let monitor = FailoverMonitor { settings: *settings, term, candidates: None };
-        monitor.be_patient(turn);
+        monitor.reset_timeout(turn);
         monitor
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
             Message::Heartbeat { term, sent } if term == self.term => {
-                let since = self.be_patient(turn).then_some(sent);
+                let since = self.reset_timeout(turn).then_some(sent);
                 turn.send(from, Message::Lease { term, since });
             }
             Message::Position { term, ref term_ends, sent } if term == self.term => {
@@ -43,11 +44,11 @@ impl Role for FailoverMonitor {
         }
     }
 
-    /// The leader has been silent for too long, or the last failover has come to nothing.
-    fn fire(&mut self, _silence: &Timer, turn: &mut Turn<Self>) {
+    /// The primary's heartbeats have stopped, or the last failover attempt has stalled.
+    fn fire(&mut self, _timer: &Timer, turn: &mut Turn<Self>) {
         self.term += 1;
         self.candidates = Some(SortedMap::new());
-        self.be_patient(turn);
+        self.reset_timeout(turn);
         turn.write(Record::Term { term: self.term, leader: None });
         turn.fsync();
         for server in self.settings.servers() {
@@ -64,18 +65,18 @@ impl Role for FailoverMonitor {
 }
 
 impl FailoverMonitor {
-    /// Lets its patience run anew. Says whether it still watches.
-    fn be_patient(&self, turn: &mut Turn<Self>) -> bool {
-        let watches = self.settings.is_watched_at(turn.now().after(self.settings.patience));
-        if watches {
+    /// Restarts the failure-detection timeout. Returns whether monitoring continues.
+    fn reset_timeout(&self, turn: &mut Turn<Self>) -> bool {
+        let is_monitoring = self.settings.is_watched_at(turn.now().after(self.settings.patience));
+        if is_monitoring {
             turn.set(Timer::Silence, self.settings.patience);
         } else {
             turn.cancel(Timer::Silence);
         }
-        watches
+        is_monitoring
     }
 
-    /// A confirmed write is on two servers. So among all servers but one, one has it.
+    /// A semi-sync write is on two servers, so any set of all servers but one includes it.
     fn on_position(&mut self, server: NodeId, end: LogPosition, sent: LocalTime, turn: &mut Turn<Self>) {
         let Some(candidates) = &mut self.candidates else { return };
         candidates.insert(server, (end, sent));
@@ -85,7 +86,7 @@ impl FailoverMonitor {
         let furthest = candidates.iter().min_by_key(|(_, (end, _))| Reverse(*end));
         let Some((&leader, &(_, answered))) = furthest else { return };
         self.candidates = None;
-        let since = self.be_patient(turn).then_some(answered);
+        let since = self.reset_timeout(turn).then_some(answered);
         turn.send(leader, Message::Promote { term: self.term, since });
     }
 }

@@ -1,37 +1,38 @@
-//! The servers' logs side by side: what each has received, and how much of that it has applied.
+//! The log panel: each server's received and applied entries.
 
 use super::log::FIRST_TERM;
 use super::properties::log_of;
-use super::server::{Part, Server};
+use super::server::{Server, ServerState};
 use super::settings::{Failover, Settings};
 use faultline_protocol::prelude::*;
 
 pub(super) fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
-    let leader = moment
+    let primary = moment
         .view()
         .all::<Server>()
         .filter_map(|(_, server)| server)
         .filter(|server| server.leads())
-        .max_by_key(|leader| leader.term);
+        .max_by_key(|primary| primary.term);
     Logs {
-        title: Text::new("The servers' logs", "各库的日志"),
+        title: Text::new("Binlogs", "各库的 binlog"),
         epochs: Text::new("term", "任期"),
-        servers: settings.servers().filter_map(|node| server_log(node, leader, moment, world)).collect(),
+        servers: settings.servers().filter_map(|node| server_log(node, primary, moment, world)).collect(),
         quorums: Vec::new(),
         broken: None,
     }
 }
 
-fn server_log(node: NodeId, leader: Option<&Server>, moment: &Moment, world: &World) -> Option<ServerLog> {
+fn server_log(node: NodeId, primary: Option<&Server>, moment: &Moment, world: &World) -> Option<ServerLog> {
     let view = moment.view();
     let ((server, disk), log) = (view.node::<Server>(node)?, log_of(&view, node)?);
     let before =
         log_of(&View::new(moment.step(), moment.trace, moment.before), node).map_or(0, |before| log.shared(before));
     let (durable, applied) = (log.shared(&disk.log), server.map_or(0, |server| server.applied));
     let entries = (1..).zip(&log.0).map(|(index, write)| {
-        let is_doomed = leader.is_some_and(|leader| write.term < leader.term && leader.log.get(index) != Some(*write));
+        let is_divergent =
+            primary.is_some_and(|primary| write.term < primary.term && primary.log.get(index) != Some(*write));
         let state = match index {
-            _ if is_doomed => EntryState::Conflicting,
+            _ if is_divergent => EntryState::Conflicting,
             _ if index <= applied => EntryState::Decided,
             _ if index <= durable => EntryState::OnDisk,
             _ => EntryState::InMemory,
@@ -50,8 +51,8 @@ fn server_log(node: NodeId, leader: Option<&Server>, moment: &Moment, world: &Wo
 }
 
 fn lease(server: &Server, node: NodeId, world: &World) -> Option<Lease> {
-    let Part::Leads(leading) = &server.part else { return None };
-    let runs = server.settings.failover == Failover::Fenced && leading.has_lease(world.monotonic(node));
-    let ends = world.clock(node).instant_of(leading.lease_ends.filter(|_| runs)?);
+    let ServerState::Leads(primary) = &server.state else { return None };
+    let is_valid = server.settings.failover == Failover::Fenced && primary.has_lease(world.monotonic(node));
+    let ends = world.clock(node).instant_of(primary.lease_ends.filter(|_| is_valid)?);
     Some(Lease { ends, length: server.settings.lease() })
 }

@@ -1,4 +1,4 @@
-//! What the clients ask. Scripts write at s1 and read at followers, as an application with split reads and writes does.
+//! Client workloads. The scripts use read-write splitting: they write to s1 and read from replicas.
 
 use super::settings::Settings;
 use faultline_components::register::Verb::{Read, Write};
@@ -7,45 +7,45 @@ use faultline_protocol::prelude::*;
 
 /// The interval of the standard load.
 const INTERVAL: Span = Span::millis(15);
-/// A client of the crowd asks again so soon that the servers alone set its pace.
+/// Short enough that the servers, not the clients, limit throughput.
 const CROWD_INTERVAL: Span = Span::millis(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Clients {
-    /// one writes, writes anew, and reads at s2
-    #[word("edit", "写入，修改，再到 s2 读")]
+    /// write, update, then read from a replica
+    #[word("edit", "写入、更新，再读从库")]
     Edit,
-    /// one writes, and reads at s2 at once
-    #[word("insert", "写入后立刻到 s2 读")]
+    /// write, then read from a replica immediately
+    #[word("insert", "写入后立刻读从库")]
     Insert,
-    /// one writes, reads at s2, then at s3
-    #[word("reload", "写入后先读 s2，再读 s3")]
+    /// write, then read from two replicas
+    #[word("reload", "写入后先后读两个从库")]
     Reload,
-    /// one writes twice
+    /// two writes
     #[word("two-writes", "连写两次")]
     TwoWrites,
-    /// one writes twice, and reads twice at s2
-    #[word("two-reads", "连写两次，再到 s2 读两次")]
+    /// two writes, then two reads from a replica
+    #[word("two-reads", "连写两次，再读两次从库")]
     TwoReads,
-    /// one writes, and reads at s2 after 4 s
-    #[word("read-later", "写入，4 秒后到 s2 读")]
+    /// write, then read from a replica after 4 s
+    #[word("read-later", "写入，4 秒后读从库")]
     ReadLater,
-    /// one writes; another reads at s1, later at s2
-    #[word("witness", "一个写；另一个先读 s1，后读 s2")]
+    /// one writes; another reads the primary, then a replica
+    #[word("witness", "一个写；另一个先读主库，再读从库")]
     Witness,
-    /// one writes at s1, another at s2
-    #[word("two-writers", "一个写 s1，另一个写 s2")]
+    /// one writes to the primary, another to a replica
+    #[word("two-writers", "一个写主库，另一个写从库")]
     TwoWriters,
-    /// a load of two, at s1 and s2
-    #[word("load", "两个客户端的负载，分别访问 s1 和 s2")]
+    /// random load: two clients, on the primary and a replica
+    #[word("load", "随机负载：两个客户端，分别连主库和从库")]
     Load,
-    /// a load of eight, spread over the followers
-    #[word("crowd", "八个客户端的负载，分摊到各从库")]
+    /// random load: eight clients, spread over the replicas
+    #[word("crowd", "随机负载：八个客户端，分摊到各从库")]
     Crowd,
 }
 
 impl Clients {
-    /// How many there are.
+    /// The number of clients.
     pub fn count(self) -> u8 {
         match self {
             Clients::Witness | Clients::TwoWriters | Clients::Load => 2,
@@ -55,7 +55,7 @@ impl Clients {
     }
 }
 
-/// The plan of the client at this place, from 0.
+/// The workload of the client with this zero-based index.
 pub fn plan(settings: &Settings, place: u8) -> Plan {
     let [s1, s2, s3] = [0, 1, 2].map(|place| settings.server(place));
     let at = |millis, verb, server| Planned::at(Span::millis(millis), verb, server);
@@ -89,7 +89,7 @@ pub fn plan(settings: &Settings, place: u8) -> Plan {
     Plan::Script(script.into())
 }
 
-/// When the last request is due, if answers take no time.
+/// When the last request is due, if responses take no time.
 pub fn length(settings: &Settings) -> Span {
     let due = |before, planned: &Planned| match planned.when {
         When::At(time) => time,

@@ -1,4 +1,4 @@
-//! What is judged: what any client of one value may expect, and what a failover must keep.
+//! Properties: the register's consistency guarantees, and what a failover must preserve.
 
 use super::log::{FIRST_TERM, Log};
 use super::message::Message;
@@ -13,120 +13,125 @@ pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const WRITES_KEPT: Claim =
-        always("writes-kept", "The newest leader has every acknowledged write", "已确认的写入，最新的主库都有")
+        always("writes-kept", "A failover loses no acknowledged write", "主从切换不丢已确认的写入")
             .so_far("No acknowledged write is lost so far", "目前没有丢失已确认的写入")
-            .broken("The leader lacks an acknowledged write", "新主库缺少已确认的写入")
+            .broken("The failover lost an acknowledged write", "主从切换丢了已确认的写入")
             .held("No acknowledged write was lost", "已确认的写入都还在")
-            .source("MySQL replication: what semisynchronous replication is for");
+            .source("MySQL replication: the purpose of semisynchronous replication");
     pub const READS_KEPT: Claim =
-        always("reads-kept", "The newest leader has every write that was read", "被读到过的写入，最新的主库都有")
-            .so_far("All that was read is still there", "目前读到过的写入都还在")
-            .broken("The leader lacks a write that was read", "新主库缺少被读到过的写入")
-            .held("All that was read stayed", "读到过的写入都还在")
+        always("reads-kept", "A failover loses no write that a client has read", "主从切换不丢已被读到的写入")
+            .so_far("No observed write is lost so far", "目前没有丢失已被读到的写入")
+            .broken("The failover lost a write that was read", "主从切换丢了已被读到的写入")
+            .held("No observed write was lost", "已被读到的写入都还在")
             .source("MySQL replication: why AFTER_SYNC is the default wait point");
-    pub const ONE_LEADER: Claim =
-        always("one-leader", "An old leader accepts no write after a new one has", "新主库接受写入后，旧主库不再接受")
-            .so_far("One leader takes writes at a time", "目前只有一个主库接受写入")
-            .broken("Two leaders accepted writes", "两个主库都在接受写入（脑裂）")
-            .held("One leader took writes at a time", "始终只有一个主库接受写入")
-            .source("two logs that have diverged cannot both be kept");
-    pub const COPIES_EQUAL: Claim =
-        eventually("copies-equal", "In the end all running servers show one value", "运行中的各库最终一致")
-            .so_far("The copies differ for now", "各副本暂时不一致")
-            .broken("The copies still differ", "各副本仍不一致")
-            .held("The running copies are equal", "运行中的副本一致")
-            .source("all apply one log, in its order");
+    pub const ONE_LEADER: Claim = always(
+        "one-leader",
+        "No split brain: the old primary stops before the new one writes",
+        "不发生脑裂：新主库写入后，旧主库不再接受写入",
+    )
+    .so_far("Only one primary accepts writes so far", "目前只有一个主库接受写入")
+    .broken("Split brain: two primaries took writes", "脑裂：两个主库都接受了写入")
+    .held("One primary accepted writes at a time", "始终只有一个主库接受写入")
+    .source("two divergent logs cannot both be kept");
+    pub const COPIES_EQUAL: Claim = eventually(
+        "copies-equal",
+        "Convergence: live servers end up with the same value",
+        "最终一致性：存活的各库最终收敛",
+    )
+    .so_far("The servers have not converged yet", "主从数据暂时不一致")
+    .broken("The servers did not converge", "主从数据仍不一致")
+    .held("The live servers have converged", "存活的各库数据一致")
+    .source("every server applies the same log in the same order");
 }
 
 pub static PROPERTIES: &[Property] = &[
     register::read_your_writes::<Message>(),
     register::monotonic_reads::<Message>(),
-    claim::WRITES_KEPT.watched(|| watching(Witnessed::default(), writes_kept)),
-    claim::READS_KEPT.watched(|| watching(Witnessed::default(), reads_kept)),
+    claim::WRITES_KEPT.watched(|| watching(Observed::default(), writes_kept)),
+    claim::READS_KEPT.watched(|| watching(Observed::default(), reads_kept)),
     claim::ONE_LEADER.watched(|| watching(Accepted::default(), one_leader)),
     claim::COPIES_EQUAL.watched(|| watching(Outstanding::default(), copies_equal)),
     register::linearizable::<Message>(),
     register::available::<Message>(),
 ];
 
-/// A server's log: that on its disk while it is down.
+/// A server's log, or its durable log while it is down.
 pub(super) fn log_of<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Log> {
     view.node::<Server>(node).map(|(server, disk)| server.map_or(&disk.log, |server| &server.log))
 }
 
-/// The server at which the step happens, if it takes itself for the leader.
-fn acting_leader<'a>(view: &View<'a>) -> Option<&'a Server> {
+/// The server of this step, if it believes that it is the primary.
+fn acting_primary<'a>(view: &View<'a>) -> Option<&'a Server> {
     view.node::<Server>(view.step.node)?.0.filter(|server| server.leads())
 }
 
-/// Values that clients know to be written, and who must have them.
+/// The values that clients have observed, and the primary that must have them.
 #[derive(Clone, Default, Serialize)]
-struct Witnessed {
+struct Observed {
     open: Open,
     values: SortedSet<u32>,
-    /// The newest term in which a server was promoted, and that server.
+    /// The term and node of the latest promotion.
     promoted: Option<(u32, NodeId)>,
 }
 
-impl Witnessed {
-    /// A value that the newest leader lacks, and that leader's term. Only a new witness or a new leader can change
-    /// that.
-    fn missing(&mut self, view: &View, witnesses: fn(Event) -> Option<u32>) -> Option<(u32, u32)> {
-        let witnessed = self.open.see::<Message>(view.step, view.trace).and_then(witnesses);
-        if let Some(value) = witnessed {
+impl Observed {
+    /// An observed value that the latest primary lacks, and that primary's term. Only a new observation or a promotion
+    /// can change the result.
+    fn missing(&mut self, view: &View, observed_value: fn(Event) -> Option<u32>) -> Option<(u32, u32)> {
+        let observed = self.open.see::<Message>(view.step, view.trace).and_then(observed_value);
+        if let Some(value) = observed {
             self.values.insert(value);
         }
         let newest = self.promoted.map_or(FIRST_TERM, |(term, _)| term);
-        match acting_leader(view).filter(|leader| leader.term > newest) {
-            Some(leader) => self.promoted = Some((leader.term, view.step.node)),
-            None if witnessed.is_none() => return None,
+        match acting_primary(view).filter(|primary| primary.term > newest) {
+            Some(primary) => self.promoted = Some((primary.term, view.step.node)),
+            None if observed.is_none() => return None,
             None => {}
         }
-        let (term, leader) = self.promoted?;
-        let log = log_of(view, leader)?;
+        let (term, primary) = self.promoted?;
+        let log = log_of(view, primary)?;
         let lacks = |value: &u32| !log.has(*value);
-        let missing =
-            if witnessed.is_some() { witnessed.filter(lacks) } else { self.values.iter().copied().find(lacks) };
+        let missing = if observed.is_some() { observed.filter(lacks) } else { self.values.iter().copied().find(lacks) };
         Some((missing?, term))
     }
 }
 
-fn writes_kept(witnessed: &mut Witnessed, view: &View) -> Judgement {
+fn writes_kept(observed: &mut Observed, view: &View) -> Judgement {
     let acknowledged =
         |event| if let Event::Ended(Verb::Write(value), Reply::Done) = event { Some(value) } else { None };
-    witnessed.missing(view, acknowledged).map_or(Judgement::Unchanged, |(value, term)| {
+    observed.missing(view, acknowledged).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
             "The write of {value} was acknowledged, but the new primary (term {term}) does not have it",
-            "写入 {value} 已得到确认，任期 {term} 的主库却没有它"
+            "写入 {value} 已确认，新主库（任期 {term}）上却没有"
         ))
     })
 }
 
-fn reads_kept(witnessed: &mut Witnessed, view: &View) -> Judgement {
+fn reads_kept(observed: &mut Observed, view: &View) -> Judgement {
     let read = |event| if let Event::Ended(_, Reply::Found(values)) = event { values.first().copied() } else { None };
-    witnessed.missing(view, read).map_or(Judgement::Unchanged, |(value, term)| {
+    observed.missing(view, read).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
             "A client read {value}, but the new primary (term {term}) does not have it",
-            "有客户端读到过 {value}，任期 {term} 的主库却没有它"
+            "客户端读到过 {value}，新主库（任期 {term}）上却没有"
         ))
     })
 }
 
-/// What leaders have accepted. One that only believes to lead, or refuses, does no harm.
+/// The writes that primaries have accepted. A deposed primary that accepts none is harmless.
 #[derive(Clone, Default, Serialize)]
 struct Accepted {
     newest_term: u32,
-    /// Where the log of each server ended when it was last seen leading.
+    /// Each server's term and log end when it was last seen as a primary.
     ends: SortedMap<NodeId, (u32, u32)>,
 }
 
 fn one_leader(accepted: &mut Accepted, view: &View) -> Judgement {
-    let Some(leader) = acting_leader(view) else { return Judgement::Unchanged };
-    let (term, end, newest) = (leader.term, leader.log.end(), accepted.newest_term);
+    let Some(primary) = acting_primary(view) else { return Judgement::Unchanged };
+    let (term, end, newest) = (primary.term, primary.log.end(), accepted.newest_term);
     let before = accepted.ends.insert(view.step.node, (term, end));
     let has_grown =
         view.step.kind != StepKind::Start && before.is_some_and(|before| before.0 == term && before.1 < end);
-    let Some(write) = leader.log.get(end).filter(|_| has_grown) else { return Judgement::Unchanged };
+    let Some(write) = primary.log.get(end).filter(|_| has_grown) else { return Judgement::Unchanged };
     accepted.newest_term = newest.max(term);
     if term >= newest {
         return Judgement::Unchanged;
@@ -134,7 +139,7 @@ fn one_leader(accepted: &mut Accepted, view: &View) -> Judgement {
     let value = write.value;
     Judgement::Broken(say!(
         "The old primary (term {term}) accepted {value} after the new one (term {newest}) had accepted a write",
-        "任期 {newest} 的主库已经接受过写入，任期 {term} 的主库又接受了 {value}"
+        "新主库（任期 {newest}）已经接受写入，旧主库（任期 {term}）又写入了 {value}"
     ))
 }
 
@@ -142,12 +147,12 @@ fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view:
     let mut values = view.all::<Server>().filter_map(|(_, server)| Some(server?.value));
     let differing = values.next().and_then(|one| Some((one, values.find(|other| *other != one)?)));
     outstanding.judge(differing, |(one, other)| {
-        let (one, other) = (shown(one), shown(other));
-        say!("One server shows {one}, another {other}", "一个库的值是 {one}，另一个是 {other}")
+        let (one, other) = (value_text(one), value_text(other));
+        say!("One server has {one}, but another has {other}", "一个库的值是 {one}，另一个却是 {other}")
     })
 }
 
-/// A value as the history writes it.
-pub(super) fn shown(value: Option<u32>) -> String {
+/// A value, formatted as in the history view.
+pub(super) fn value_text(value: Option<u32>) -> String {
     value.map_or_else(|| "nil".to_owned(), |value| value.to_string())
 }

@@ -1,25 +1,25 @@
-//! Where a request is served: here and now, here and later, or at another server.
+//! Request routing: serve locally, wait for a log position, forward or reject.
 
 use super::message::{ClientMessage, Message, Request, Session, Timer};
-use super::server::{Part, Server};
+use super::server::{Server, ServerState};
 use super::settings::Reads;
 use faultline_components::register::Verb;
 use faultline_protocol::prelude::*;
 
-/// For how long after its write a client reads at the leader, where reads go that way.
+/// How long a client reads from the primary after a write, with `reads=leader-after-write`.
 const AFTER_WRITE: Span = Span::seconds(1);
 
 enum Route {
-    Here,
-    /// Here, once the session's position is applied.
-    Later,
-    To(NodeId),
-    Nowhere,
+    Local,
+    /// Serve locally once the session's position is applied.
+    Wait,
+    Forward(NodeId),
+    Reject,
 }
 
 impl Server {
     pub(super) fn on_request(&mut self, request: Request, turn: &mut Turn<Self>) {
-        // A client sends each request once, and the network must not make two writes of one.
+        // Clients never retry, so a repeated number is a duplicated message.
         let newest = self.newest_requests.entry(request.client).or_default();
         if request.number > *newest {
             *newest = request.number;
@@ -30,51 +30,51 @@ impl Server {
     fn route(&self, request: Request, turn: &Turn<Self>) -> Route {
         let Session { position, first_read_at, last_write } = request.session;
         let is_behind = self.log.position(self.applied) < position;
-        if let Part::Leads(leading) = &self.part
-            && (self.applied < leading.inherited || self.is_fenced(turn.now()))
+        if let ServerState::Leads(primary) = &self.state
+            && (self.applied < primary.inherited || self.is_fenced(turn.now()))
         {
-            return Route::Nowhere;
+            return Route::Reject;
         }
         let has_just_written = last_write.is_some_and(|written| turn.wall() < written.after(AFTER_WRITE));
         match (request.verb, self.settings.reads) {
-            (Verb::Write(_) | Verb::Delete, _) | (Verb::Read, Reads::Leader) => self.route_to_leader(),
-            (Verb::Read, Reads::LeaderAfterWrite) if has_just_written => self.route_to_leader(),
+            (Verb::Write(_) | Verb::Delete, _) | (Verb::Read, Reads::Leader) => self.route_to_primary(),
+            (Verb::Read, Reads::LeaderAfterWrite) if has_just_written => self.route_to_primary(),
             (Verb::Read, Reads::Sticky) => {
-                first_read_at.filter(|copy| *copy != turn.me()).map_or(Route::Here, Route::To)
+                first_read_at.filter(|server| *server != turn.me()).map_or(Route::Local, Route::Forward)
             }
-            // A position that the leader's log lacks is lost, and no waiting brings it back.
-            (Verb::Read, Reads::Wait) if is_behind && (!self.leads() || self.log.reaches(position)) => Route::Later,
-            (Verb::Read, _) => Route::Here,
+            // A position that the primary's log lacks was lost in a failover, so waiting for it is pointless.
+            (Verb::Read, Reads::Wait) if is_behind && (!self.leads() || self.log.reaches(position)) => Route::Wait,
+            (Verb::Read, _) => Route::Local,
         }
     }
 
-    fn route_to_leader(&self) -> Route {
-        match &self.part {
-            Part::Leads(_) => Route::Here,
-            Part::Follows(following) => following.leader.map_or(Route::Nowhere, Route::To),
+    fn route_to_primary(&self) -> Route {
+        match &self.state {
+            ServerState::Leads(_) => Route::Local,
+            ServerState::Follows(replica) => replica.leader.map_or(Route::Reject, Route::Forward),
         }
     }
 
     fn dispatch(&mut self, request: Request, turn: &mut Turn<Self>) {
         match self.route(request, turn) {
-            Route::Here if self.settings.service == Span::ZERO => self.serve(request, turn),
-            Route::Here => {
-                let done = self.take_on_work(turn.now());
+            Route::Local if self.settings.service == Span::ZERO => self.serve(request, turn),
+            Route::Local => {
+                let done = self.enqueue_work(turn.now());
                 turn.set(Timer::Served { ticket: self.next_ticket(), request }, done.since(turn.now()));
             }
-            Route::Later => {
+            Route::Wait => {
                 let ticket = self.next_ticket();
                 self.waiting_reads.push((ticket, request));
                 turn.set(Timer::ReadWait { ticket }, self.settings.read_wait);
             }
-            elsewhere => send_away(request, elsewhere, turn),
+            elsewhere => forward_or_reject(request, elsewhere, turn),
         }
     }
 
-    /// While the request stood in the queue, the server may have lost the right to serve it.
+    /// The server's role may have changed while the request was queued, so it is routed again.
     pub(super) fn on_served(&mut self, request: Request, turn: &mut Turn<Self>) {
         match self.route(request, turn) {
-            Route::Here => self.serve(request, turn),
+            Route::Local => self.serve(request, turn),
             _ => self.dispatch(request, turn),
         }
     }
@@ -96,7 +96,7 @@ impl Server {
         }
     }
 
-    /// Takes up the reads whose positions are applied now.
+    /// Resumes the reads whose positions are now applied.
     pub(super) fn wake_reads(&mut self, turn: &mut Turn<Self>) {
         let applied = self.log.position(self.applied);
         let due: Vec<_> = self.waiting_reads.extract_if(.., |(_, read)| read.session.position <= applied).collect();
@@ -106,15 +106,15 @@ impl Server {
         }
     }
 
-    pub(super) fn on_read_wait(&mut self, ticket: u32, turn: &mut Turn<Self>) {
+    pub(super) fn on_read_timeout(&mut self, ticket: u32, turn: &mut Turn<Self>) {
         let read = self.waiting_reads.extract_if(.., |(waiting, _)| *waiting == ticket).next();
         if let Some((_, read)) = read {
-            send_away(read, self.route_to_leader(), turn);
+            forward_or_reject(read, self.route_to_primary(), turn);
         }
     }
 
-    /// Queues one piece of work, and says when it will be done.
-    pub(super) fn take_on_work(&mut self, now: LocalTime) -> LocalTime {
+    /// Queues one unit of work and returns its completion time.
+    pub(super) fn enqueue_work(&mut self, now: LocalTime) -> LocalTime {
         self.busy_until = self.busy_until.max(now).after(self.settings.service);
         self.busy_until
     }
@@ -125,15 +125,15 @@ impl Server {
     }
 }
 
-/// A request is passed on once at most, so that it cannot go round in a circle.
-fn send_away(request: Request, route: Route, turn: &mut Turn<Server>) {
+/// A request is forwarded at most once, to prevent loops.
+fn forward_or_reject(request: Request, route: Route, turn: &mut Turn<Server>) {
     match (route, request.via) {
-        (Route::To(server), None) => turn.send(server, Message::PassOn(request)),
+        (Route::Forward(server), None) => turn.send(server, Message::PassOn(request)),
         _ => answer(request, ClientMessage::Refused { number: request.number }, turn),
     }
 }
 
-/// An answer goes back the way its request came.
+/// Sends a response back along its request's path.
 pub(super) fn answer(request: Request, answer: ClientMessage, turn: &mut Turn<Server>) {
     match request.via {
         Some(server) => turn.send(server, Message::PassBack { number: request.number, client: request.client, answer }),

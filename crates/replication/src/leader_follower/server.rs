@@ -1,19 +1,19 @@
-//! A server: its state, what it does at each event, and how it goes from one term to the next.
+//! A database server: its state, event handlers and term changes.
 
-use super::follower::Following;
-use super::leader::Leading;
+use super::follower::ReplicaState;
+use super::leader::PrimaryState;
 use super::log::{Disk, FIRST_TERM, Log, Record};
 use super::message::{ClientMessage, Message, Request, Timer};
 use super::settings::{Mistake, Settings};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The intervention that makes the leader's next write a large transaction.
+/// The key of the fault that makes the primary's next write a large transaction.
 pub const LARGE_WRITE: &str = "large-write";
-/// The intervention by which a report keeps a follower from applying.
+/// The key of the fault in which a reporting query blocks a replica's applier.
 pub const REPORT: &str = "report";
 
-/// As MySQL's SOURCE_CONNECT_RETRY.
+/// The default of MySQL's SOURCE_CONNECT_RETRY.
 const RECONNECT_AFTER: Span = Span::seconds(60);
 const RECONNECTS_MAX: u8 = 3;
 
@@ -22,34 +22,34 @@ pub struct Server {
     #[serde(skip)]
     pub(super) settings: Settings,
     pub(super) term: u32,
-    pub(super) part: Part,
-    /// With what is not yet durable.
+    pub(super) state: ServerState,
+    /// Includes entries that are not yet durable.
     pub(super) log: Log,
-    /// The log is applied up to this index; at a leader: committed.
+    /// The last applied index. On the primary, the commit index.
     pub(super) applied: u32,
-    /// What a read finds.
+    /// The value that a read returns.
     pub(super) value: Option<u32>,
-    /// Up to this index, applying has been given its time.
+    /// The last index that is scheduled to be applied.
     pub(super) scheduled: u32,
-    /// When the last of those writes will be applied.
+    /// When the last scheduled entry will be applied.
     pub(super) applying_until: LocalTime,
-    /// A report holds a lock that applying needs.
+    /// Until this time, a reporting query holds a lock that blocks the applier.
     pub(super) locked_until: LocalTime,
-    /// When all work that the server has taken on will be done.
+    /// When the work queue will be empty.
     pub(super) busy_until: LocalTime,
-    /// Reads that wait for their position, by the tickets of their timers.
+    /// Reads waiting for their log position, each with its timer's ticket.
     pub(super) waiting_reads: Vec<(u32, Request)>,
     pub(super) tickets: u32,
-    /// The number of each client's newest request.
+    /// Each client's latest request number, for deduplication.
     pub(super) newest_requests: SortedMap<NodeId, u32>,
     reconnects: u8,
 }
 
-/// What a server is in its term.
+/// A server's role in its current term.
 #[derive(Clone, Serialize)]
-pub(super) enum Part {
-    Leads(Leading),
-    Follows(Following),
+pub(super) enum ServerState {
+    Leads(PrimaryState),
+    Follows(ReplicaState),
 }
 
 impl Role for Server {
@@ -58,14 +58,14 @@ impl Role for Server {
     type Durable = Disk;
     type Setup = Settings;
 
-    /// Recovery commits all that stands in the log, whether it was acknowledged or not.
+    /// Crash recovery commits the whole log, acknowledged or not.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let (term, leader) = turn.disk().term.unwrap_or((FIRST_TERM, Some(settings.server(0))));
         let (log, beginning) = (turn.disk().log.clone(), LocalTime::from_micros(0));
         let mut server = Server {
             settings: *settings,
             term,
-            part: Part::Follows(Following::of(leader)),
+            state: ServerState::Follows(ReplicaState::of(leader)),
             applied: log.end(),
             value: log.0.last().map(|write| write.value),
             scheduled: log.end(),
@@ -79,14 +79,14 @@ impl Role for Server {
             reconnects: 0,
         };
         if leader == Some(turn.me()) {
-            // The monitor's patience first runs from the beginning, and so does the first lease.
+            // The first lease starts at time zero, like the monitor's first timeout.
             server.lead(Some(beginning), turn);
         }
         if turn.now() == beginning {
             server.begin_connected(turn);
         } else {
             server.connect(turn);
-            server.beat(turn);
+            server.send_heartbeat(turn);
         }
         server
     }
@@ -99,13 +99,13 @@ impl Role for Server {
             Message::PassOn(request) => self.on_request(Request { via: Some(from), ..request }, turn),
             Message::PassBack { client, ref answer, .. } => turn.send(client, Message::Client(answer.clone())),
 
-            Message::Follow { term } | Message::Subscribe { term, .. } if term < self.term => self.correct(from, turn),
+            Message::Follow { term } | Message::Subscribe { term, .. } if term < self.term => self.redirect(from, turn),
             Message::Follow { term } => self.on_follow(from, term, turn),
-            Message::Subscribe { term, .. } if term > self.term => self.enter(term, None, turn),
+            Message::Subscribe { term, .. } if term > self.term => self.enter_term(term, None, turn),
             Message::Subscribe { ref term_ends, .. } => self.on_subscribe(from, term_ends, turn),
             Message::Log { term, after, ref writes, .. } if term == self.term => self.on_log(from, after, writes, turn),
             Message::Received { index, term } | Message::Applied { index, term } if term == self.term => {
-                self.on_confirmation(index, turn);
+                self.on_ack(index, turn);
             }
 
             Message::Lease { term, since } if term == self.term => self.on_lease(since, turn),
@@ -113,7 +113,7 @@ impl Role for Server {
                 self.on_poll(term, turn)
             }
             Message::Promote { term, since } if term == self.term => self.on_promote(since, turn),
-            // It is of another term.
+            // A message from another term.
             _ => {}
         }
     }
@@ -122,10 +122,10 @@ impl Role for Server {
         match *timer {
             Timer::Apply { index } => self.apply(index, turn),
             Timer::Served { request, .. } => self.on_served(request, turn),
-            Timer::WaitLimit { .. } => self.on_wait_limit(turn),
-            Timer::ReadWait { ticket } => self.on_read_wait(ticket, turn),
+            Timer::WaitLimit { .. } => self.on_ack_timeout(turn),
+            Timer::ReadWait { ticket } => self.on_read_timeout(ticket, turn),
             Timer::Reconnect => self.connect(turn),
-            Timer::Beat => self.beat(turn),
+            Timer::Beat => self.send_heartbeat(turn),
             Timer::Silence => {}
         }
     }
@@ -133,17 +133,17 @@ impl Role for Server {
     fn synced(&mut self, turn: &mut Turn<Self>) {
         self.ship(turn);
         self.commit(turn);
-        self.confirm(turn);
-        self.schedule_applying(turn);
+        self.acknowledge(turn);
+        self.schedule_apply(turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
-        let must_reconnect = match &mut self.part {
-            Part::Follows(following) => following.loses(peer),
-            // Followers come back by themselves. But a leader that the monitor does not answer may have been replaced.
-            Part::Leads(leading) => {
-                leading.shipped.remove(&peer);
-                self.settings.has_monitor() && !leading.has_lease(turn.now())
+        let must_reconnect = match &mut self.state {
+            ServerState::Follows(replica) => replica.may_be_primary(peer),
+            // Replicas reconnect on their own, but a primary whose lease has expired may have been replaced.
+            ServerState::Leads(primary) => {
+                primary.shipped.remove(&peer);
+                self.settings.has_monitor() && !primary.has_lease(turn.now())
             }
         };
         if must_reconnect && self.reconnects < RECONNECTS_MAX {
@@ -152,9 +152,9 @@ impl Role for Server {
     }
 
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
-        match (key, &mut self.part, arguments) {
-            (LARGE_WRITE, Part::Leads(leading), _) => leading.next_is_large = true,
-            (REPORT, Part::Follows(_), &[seconds]) => {
+        match (key, &mut self.state, arguments) {
+            (LARGE_WRITE, ServerState::Leads(primary), _) => primary.next_is_large = true,
+            (REPORT, ServerState::Follows(_), &[seconds]) => {
                 self.locked_until = self.locked_until.max(turn.now().after(Span::seconds(seconds.into())));
             }
             _ => return false,
@@ -163,13 +163,13 @@ impl Role for Server {
     }
 
     fn face(&self, _disk: &Disk) -> Face {
-        let (en, zh, mood) = match &self.part {
-            Part::Leads(leading) if self.applied < leading.inherited => ("Catching up", "追日志", Mood::Busy),
-            Part::Leads(leading) if !leading.writers.is_empty() => ("Primary", "主库", Mood::Waiting),
-            Part::Leads(_) => ("Primary", "主库", Mood::Holding),
-            Part::Follows(Following { leader: None, .. }) => ("No primary", "没有主库", Mood::Waiting),
-            Part::Follows(_) if self.applied < self.log.end() => ("Lagging", "待回放", Mood::Busy),
-            Part::Follows(_) => ("Replica", "从库", Mood::Idle),
+        let (en, zh, mood) = match &self.state {
+            ServerState::Leads(primary) if self.applied < primary.inherited => ("Catching up", "追日志", Mood::Busy),
+            ServerState::Leads(primary) if !primary.writers.is_empty() => ("Primary", "主库", Mood::Waiting),
+            ServerState::Leads(_) => ("Primary", "主库", Mood::Holding),
+            ServerState::Follows(ReplicaState { leader: None, .. }) => ("No primary", "没有主库", Mood::Waiting),
+            ServerState::Follows(_) if self.applied < self.log.end() => ("Lagging", "复制延迟", Mood::Busy),
+            ServerState::Follows(_) => ("Replica", "从库", Mood::Idle),
         };
         Face::new(en, zh, mood)
     }
@@ -181,32 +181,32 @@ impl Role for Server {
 }
 
 impl Server {
-    /// Whether it takes itself for the leader.
+    /// Whether this server believes that it is the primary.
     pub fn leads(&self) -> bool {
-        matches!(self.part, Part::Leads(_))
+        matches!(self.state, ServerState::Leads(_))
     }
 
     fn has_no_leader(&self) -> bool {
-        matches!(self.part, Part::Follows(Following { leader: None, .. }))
+        matches!(self.state, ServerState::Follows(ReplicaState { leader: None, .. }))
     }
 
-    /// Up to which index the log is on the disk.
+    /// The last durable index.
     pub(super) fn durable(&self, turn: &Turn<Self>) -> u32 {
         self.log.shared(&turn.disk().log)
     }
 
-    /// A run begins with replication set up.
+    /// A run starts with replication already running.
     fn begin_connected(&mut self, turn: &mut Turn<Self>) {
-        match &mut self.part {
-            Part::Follows(following) => following.is_in_step = true,
-            Part::Leads(leading) => {
-                leading.shipped = self.settings.servers().skip(1).map(|follower| (follower, 0)).collect();
-                self.plan_beat(turn);
+        match &mut self.state {
+            ServerState::Follows(replica) => replica.is_streaming = true,
+            ServerState::Leads(primary) => {
+                primary.shipped = self.settings.servers().skip(1).map(|replica| (replica, 0)).collect();
+                self.schedule_heartbeat(turn);
             }
         }
     }
 
-    /// Makes itself known to all other servers: any of them may lead by now.
+    /// Contacts the other servers: any of them may be the primary by now.
     pub(super) fn connect(&mut self, turn: &mut Turn<Self>) {
         self.reconnects = self.reconnects.saturating_add(1);
         let (me, first) = (turn.me(), self.settings.server(0));
@@ -224,21 +224,21 @@ impl Server {
         turn.cancel(Timer::Reconnect);
     }
 
-    /// A leader tells a server that is still in an older term whom to follow.
-    fn correct(&self, peer: NodeId, turn: &mut Turn<Self>) {
+    /// On the primary, redirects a server that is still in an older term.
+    fn redirect(&self, peer: NodeId, turn: &mut Turn<Self>) {
         if self.leads() {
             turn.send_connected(peer, Message::Follow { term: self.term });
         }
     }
 
-    /// Follows in this term, and takes no log of an older one from now on.
-    pub(super) fn enter(&mut self, term: u32, leader: Option<NodeId>, turn: &mut Turn<Self>) {
+    /// Becomes a replica in this term, and rejects logs from older terms.
+    pub(super) fn enter_term(&mut self, term: u32, leader: Option<NodeId>, turn: &mut Turn<Self>) {
         self.step_down(turn);
-        (self.term, self.part) = (term, Part::Follows(Following::of(leader)));
+        (self.term, self.state) = (term, ServerState::Follows(ReplicaState::of(leader)));
         self.save_term(leader, turn);
     }
 
-    /// What the handler sends after this waits until term and log are durable.
+    /// Messages sent after this wait until the term and the log are durable.
     pub(super) fn save_term(&self, leader: Option<NodeId>, turn: &mut Turn<Self>) {
         if self.settings.mistake != Mistake::TermInMemory {
             turn.write(Record::Term { term: self.term, leader });
@@ -247,13 +247,13 @@ impl Server {
     }
 
     fn on_poll(&mut self, term: u32, turn: &mut Turn<Self>) {
-        self.enter(term, None, turn);
+        self.enter_term(term, None, turn);
         let position = Message::Position { term, term_ends: self.log.term_ends(), sent: turn.now() };
         turn.send(self.settings.monitor(), position);
     }
 
-    /// Readers see the log up to this index from now on.
-    pub(super) fn show(&mut self, index: u32) {
+    /// Makes the log visible to reads up to this index.
+    pub(super) fn set_applied(&mut self, index: u32) {
         self.applied = index;
         self.value = self.log.get(index).map(|write| write.value);
     }

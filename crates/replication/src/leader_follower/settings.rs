@@ -1,4 +1,4 @@
-//! The protocol's parameters, and who is which node.
+//! Settings and node IDs.
 
 use super::plans::{self, Clients};
 use super::properties::claim;
@@ -10,85 +10,76 @@ const MINUTE: Span = Span::seconds(60);
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
-            .named("Replication", "复制方式")
+        way: SyncMode = choice("way")
+            .named("Replication mode", "复制模式")
             .help(
-                "What the leader awaits of one follower before it says “done”.",
-                "主库答复成功之前，要等某个从库做到哪一步。",
+                "What the primary waits for, from one replica, before it acknowledges a write.", "主库返回成功之前，要等一个从库完成到哪一步。",
             )
-            .source("MySQL replication is asynchronous by default", "MySQL 复制默认是异步的"),
+            .source("MySQL replication is asynchronous by default; semi-sync: rpl_semi_sync_source_wait_point", "MySQL 复制默认是异步的；半同步见 rpl_semi_sync_source_wait_point"),
         reads: Reads = choice("reads")
-            .named("Reads are served", "读请求怎么走")
-            .help("What a follower does with a read that reaches it.", "读请求到了从库之后怎么处理。")
+            .named("Read routing", "读路由")
+            .help("How a replica handles a read.", "从库如何处理读请求。")
             .source("MaxScale: causal_reads is off by default", "MaxScale：causal_reads 默认关闭"),
         clients: Clients = choice("clients")
-            .named("The clients", "客户端行为")
-            .help("Who asks what, at which server.", "谁向哪个库发什么请求。"),
+            .named("Workload", "客户端负载")
+            .help("The requests that clients send, and to which server.", "客户端向哪个库发什么请求。"),
         followers: u8 = number("followers", 1..=8, 2)
-            .named("Followers", "从库数量")
-            .help("However many there are, one acknowledgement is enough.", "不管有几个从库，一个确认就够。"),
+            .named("Replicas", "从库数量")
+            .help("One ACK is always enough, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
         apply: Span = time("apply", Span::micros(10)..=MINUTE, Span::millis(1))
-            .named("Applying a write", "回放耗时")
+            .named("Apply time", "回放耗时")
             .help(
-                "How long a follower takes for each write, one after the other.",
-                "从库逐条回放日志，每条所需的时间。",
+                "How long a replica takes to apply each write. It applies them serially.", "从库串行回放每次写入的耗时。",
             ),
         read_wait: Span = time("read-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
-            .named("A read waits at most", "等位点的上限")
+            .named("Read wait timeout", "等待位点超时")
             .help(
-                "A read that has waited so long for its position goes to the leader.",
-                "读请求等位点超过这个时长，就转给主库。",
+                "A read that waits this long for its log position is forwarded to the primary.", "读请求等待位点超过这个时长，就转发给主库。",
             )
             .cited("MaxScale: causal_reads_timeout"),
         degrades: bool = unless("unconfirmed", const { &[
-            word("go-on", "goes on asynchronously", "退化为异步"),
-            word("wait", "waits for ever", "一直等"),
+            word("go-on", "fall back to async", "退化为异步"),
+            word("wait", "wait forever", "一直等待"),
         ] })
-            .named("Without a follower the leader", "等不到从库时")
-            .help("What the leader does when no follower confirms a write.", "没有从库确认时，主库怎么办。")
+            .named("If no replica ACKs", "收不到 ACK 时")
+            .help("What the primary does when no replica acknowledges a write.", "没有从库确认写入时，主库如何处理。")
             .source(
-                "MySQL replication goes on; PostgreSQL replication waits",
-                "MySQL 复制会退化为异步；PostgreSQL 复制会一直等",
+                "MySQL replication falls back to async; PostgreSQL replication waits", "MySQL 复制会退化为异步；PostgreSQL 复制会一直等待",
             ),
         wait_limit: Span = time("wait-limit", Span::millis(1)..=Span::micros(TIME_MAX_MICROS), Span::seconds(10))
             .named("Semi-sync timeout", "半同步超时")
-            .help("After so long the leader goes on asynchronously, if it may.", "允许退化时，主库等这么久就改为异步。")
+            .help("How long the primary waits for an ACK before it falls back to async.", "主库等待 ACK 超过这个时长，就退化为异步复制。")
             .source("MySQL replication: rpl_semi_sync_source_timeout", "MySQL 复制：rpl_semi_sync_source_timeout"),
         failover: Failover = choice("failover")
             .named("Failover", "主从切换")
             .help(
-                "Whether a monitor replaces a silent leader, and whether that leader is fenced.",
-                "主库失联后是否由监控节点切换，旧主库是否被隔离。",
+                "Whether a monitor replaces an unresponsive primary, and whether the old primary is fenced.", "主库失联后是否由监控节点切换，以及是否隔离旧主库。",
             ),
         patience: Span = time("failover-after", Span::millis(30)..=Span::seconds(600), Span::seconds(3))
-            .named("Failover after", "多久没心跳就切换")
+            .named("Failure-detection timeout", "故障检测超时")
             .help(
-                "How long a silence the monitor bears. Heartbeats come three times as often; a lease lasts nine \
-                 tenths of it.",
-                "监控节点容忍多久没有心跳。心跳间隔是它的三分之一，租约是它的十分之九。",
+                "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this, and the lease 90%.", "监控节点多久收不到心跳就发起切换。心跳间隔是它的 1/3，租约是它的 90%。",
             ),
         rewinds: bool = on("rewind")
-            .named("Cutting off a diverged log", "截断分叉的日志")
+            .named("Truncate a divergent log", "截断分叉的日志")
             .help(
-                "Whether a server gives up the writes that its new leader lacks.",
-                "是否丢弃本库有、新主库没有的写入。",
+                "Whether a server discards the writes that the new primary doesn't have.", "是否丢弃本库有、新主库没有的写入。",
             )
             .cited("pg_rewind"),
         service: Span = time("service", Span::ZERO..=Span::seconds(1), Span::ZERO)
-            .named("Work for each request", "单个请求的处理耗时")
+            .named("Service time", "单个请求的处理耗时")
             .help(
-                "A server does one thing at a time, for so long: a read, a write, or repeating a write.",
-                "每个库一次只做一件事：一次读、一次写或一次回放，各占用这么久。",
+                "How long each read, write or apply occupies a server, which handles one at a time.", "每次读、写或回放占用的时间；每个库串行处理。",
             ),
         requests: u32 = number("requests", 1..=400, 40)
-            .named("Length of a load", "负载时长")
-            .help("For how many intervals of 15 ms a load goes on.", "负载持续多少个 15 ms 的间隔。"),
+            .named("Load duration", "负载时长")
+            .help("How long the random load lasts, in intervals of 15 ms.", "随机负载持续多少个 15 ms 的间隔。"),
         writes: u8 = number("writes", 0..=100, 50)
-            .named("Writes in a load, %", "写请求占比（%）")
-            .help("How many of a hundred requests write.", "负载中每一百个请求有几个是写。"),
+            .named("Write ratio (%)", "写请求占比（%）")
+            .help("The percentage of writes in the random load.", "随机负载中写请求的百分比。"),
         timeout: Span = time("timeout", Span::millis(1)..=MINUTE, Span::millis(100))
             .named("Client timeout", "客户端超时")
-            .help("How long a client waits for an answer.", "客户端等答复的时长。"),
+            .help("How long a client waits for a response.", "客户端等待响应的时长。"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,
         fsync: Span = FSYNC,
@@ -96,50 +87,50 @@ settings! {
     }
 }
 
-/// When a write is committed at the leader, and when it is acknowledged.
+/// The replication mode: when the primary commits a write, and when it acknowledges it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum SyncMode {
     /// asynchronous
     #[word("async", "异步")]
     Asynchronous,
-    /// one has received it, then commit (AFTER_SYNC)
-    #[word("after-sync", "半同步：从库收到后再提交（AFTER_SYNC）")]
+    /// semi-sync: ACK, then commit (AFTER_SYNC)
+    #[word("after-sync", "半同步：先等 ACK 再提交（AFTER_SYNC）")]
     AfterSync,
-    /// commit, then one has received it (AFTER_COMMIT)
-    #[word("after-commit", "半同步：先提交再等从库（AFTER_COMMIT）")]
+    /// semi-sync: commit, then ACK (AFTER_COMMIT)
+    #[word("after-commit", "半同步：先提交再等 ACK（AFTER_COMMIT）")]
     AfterCommit,
-    /// one has applied it (remote_apply)
+    /// wait until applied (remote_apply)
     #[word("applied", "等从库回放完（remote_apply）")]
     Applied,
 }
 
-/// Where a read is served.
+/// The read routing policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Reads {
-    /// by any copy, at once
-    #[word("any", "任意副本，立即返回")]
+    /// any replica, without waiting
+    #[word("any", "任意从库，不等待")]
     Any,
-    /// by the leader
-    #[word("leader", "只读主库")]
+    /// primary only
+    #[word("leader", "强制读主库")]
     Leader,
-    /// always by the same copy
-    #[word("sticky", "固定读同一个副本")]
+    /// always the same replica (sticky)
+    #[word("sticky", "固定读同一个从库")]
     Sticky,
-    /// once the copy has reached my position
-    #[word("wait", "等从库追上我的位点")]
+    /// wait for the client's log position
+    #[word("wait", "等待位点")]
     Wait,
-    /// by the leader for 1 s after my write
+    /// primary for 1 s after a write
     #[word("leader-after-write", "写后 1 秒内读主库")]
     LeaderAfterWrite,
 }
 
-/// What follows when the leader falls silent.
+/// The response to an unresponsive primary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Failover {
     /// none
     #[word("off", "不切换")]
     Off,
-    /// the old leader is fenced by a lease
+    /// fence the old primary with a lease
     #[word("fenced", "切换，用租约隔离旧主库")]
     Fenced,
     /// without fencing
@@ -152,28 +143,28 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// the leader takes “sent” for “received”
+    /// the primary treats “sent” as “received”
     #[mistake("done-on-send", "主库把“已发出”当成“已收到”", claim::WRITES_KEPT)]
     DoneOnSend,
-    /// a follower says “received” before its fsync
-    #[mistake("received-before-fsync", "从库没落盘就确认", claim::WRITES_KEPT)]
+    /// a replica ACKs before its fsync
+    #[mistake("received-before-fsync", "从库刷盘前就返回 ACK", claim::WRITES_KEPT)]
     ReceivedBeforeFsync,
-    /// the first to answer is promoted
-    #[mistake("promote-quickest", "谁先答复就提升谁", claim::WRITES_KEPT)]
+    /// the first replica to respond is promoted
+    #[mistake("promote-quickest", "提升最先响应的从库", claim::WRITES_KEPT)]
     PromoteQuickest,
-    /// servers keep the term in memory
-    #[mistake("term-in-memory", "任期不落盘", claim::ONE_LEADER)]
+    /// the term is not persisted
+    #[mistake("term-in-memory", "任期不持久化", claim::ONE_LEADER)]
     TermInMemory,
-    /// writes are applied in parallel, in any order
+    /// parallel apply, out of order
     #[mistake("unordered-apply", "并行回放，不保证顺序", claim::MONOTONIC_READS)]
     UnorderedApply,
 }
 
-/// The clients come first, then the servers, then the monitor.
+/// Node IDs are assigned to the clients first, then the servers, then the monitor.
 impl Settings {
-    /// The server of this place, from 0; the last one if there are fewer.
-    pub fn server(&self, place: u8) -> NodeId {
-        NodeId(self.clients.count() + place.min(self.followers))
+    /// The server with this zero-based index, or the last one if there are fewer.
+    pub fn server(&self, index: u8) -> NodeId {
+        NodeId(self.clients.count() + index.min(self.followers))
     }
 
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -188,21 +179,22 @@ impl Settings {
         NodeId(self.server(self.followers).0 + 1)
     }
 
-    /// The time from one heartbeat to the next.
+    /// The heartbeat interval.
     pub fn beat(&self) -> Span {
         Span::micros(self.patience.as_micros() / 3)
     }
 
-    /// Shorter than the monitor's patience, so that clocks may differ a little in their rates.
+    /// The lease duration. It is shorter than the failure-detection timeout, to allow for clock drift.
     pub fn lease(&self) -> Span {
         Span::micros(self.patience.as_micros() / 10 * 9)
     }
 
-    /// Whether the leader is still watched then. That ends a little after the clients' plans, so that a run comes to
-    /// rest.
+    /// Whether the primary is still monitored at this time. Monitoring stops shortly after the workload, so that a run
+    /// becomes quiescent.
     pub fn is_watched_at(&self, time: LocalTime) -> bool {
-        // A client that outwaits the semi-sync timeout is acknowledged that much later, and a failover must still follow.
-        let falls_back = self.way != Way::Asynchronous && self.degrades && self.wait_limit < self.timeout;
+        // A write that outlasts the semi-sync timeout is acknowledged that much later, and a failover must still
+        // follow.
+        let falls_back = self.way != SyncMode::Asynchronous && self.degrades && self.wait_limit < self.timeout;
         let late = if falls_back && self.wait_limit > self.beat() { self.wait_limit } else { Span::ZERO };
         self.has_monitor() && time.as_micros() <= (plans::length(self) + late + self.patience + self.beat()).as_micros()
     }
@@ -211,11 +203,15 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "read-wait" => self.reads == Reads::Wait,
-            "unconfirmed" => self.way != Way::Asynchronous,
-            "wait-limit" => self.way != Way::Asynchronous && self.degrades,
+            "unconfirmed" => self.way != SyncMode::Asynchronous,
+            "wait-limit" => self.way != SyncMode::Asynchronous && self.degrades,
             "failover-after" => self.has_monitor(),
             "requests" | "writes" => matches!(self.clients, Clients::Load | Clients::Crowd),
             _ => true,
         }
     }
 }
+
+#[deprecated = "renamed to `SyncMode`"]
+#[doc(hidden)]
+pub type Way = SyncMode;

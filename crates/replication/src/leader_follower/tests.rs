@@ -1,4 +1,4 @@
-//! What each way guarantees, held to `tests/vectors/data`; what the safest one withstands; and what followers cost.
+//! Tests of each replication mode's guarantees (against `tests/vectors/data`), of failover, and of read scaling.
 
 use super::measures::lost;
 use super::message::Message;
@@ -14,14 +14,14 @@ fn run(link: &str) -> Run {
     Run::of(scenario(&format!("1/leader-follower{link}")))
 }
 
-/// Whether the request after the write reads it.
+/// Whether the read that follows the write returns its value.
 fn is_read(link: &str) -> bool {
     let Call { ended, .. } = &calls::<Message>(&run(link).trace)[1];
     let Some((_, Reply::Found(values))) = ended else { panic!("{link}: {ended:?}") };
     values == &[1]
 }
 
-/// The rows of the table that are modelled, by how their settings begin.
+/// The modelled rows of the table, identified by a prefix of their setting.
 const MODELLED: [(&str, &str, &str); 6] = [
     ("MySQL", "asynchronous", "way=async"),
     ("MySQL", "semi-sync, AFTER_SYNC", "way=after-sync"),
@@ -32,12 +32,12 @@ const MODELLED: [(&str, &str, &str); 6] = [
 ];
 
 #[test]
-fn the_ways_guarantee_what_the_manuals_say() {
+fn replication_modes_match_the_documented_guarantees() {
     let rows = table::<9>(include_str!("../../../../tests/vectors/data/replication_guarantees.csv"));
-    for (system, setting, way) in MODELLED {
+    for (system, setting, mode) in MODELLED {
         let row = rows.iter().find(|row| row[0] == system && row[1].starts_with(setting)).expect("a row");
         let [_, _, _, power_loss, failover, replica_read, seen_before, replica_down, _] = row;
-        let link = |rest: &str| format!("?{way}&followers=1&timeout=30s&fsync=5ms&{rest}");
+        let link = |rest: &str| format!("?{mode}&followers=1&timeout=30s&fsync=5ms&{rest}");
 
         let restarted = link("clients=read-later&reads=leader&power=s1@after:done.1:c1&restart=s1@1s");
         assert_eq!(is_read(&restarted), power_loss.starts_with("kept"), "{setting}");
@@ -45,9 +45,9 @@ fn the_ways_guarantee_what_the_manuals_say() {
         let fails_over = link("clients=read-later&failover=fenced&crash=s1@after:done.1:c1");
         assert_eq!(is_read(&fails_over), failover.starts_with("kept"), "{setting}");
         let done = calls::<Message>(&run(&fails_over).trace)[0].answered().expect("done").as_micros();
-        let with_follower = |fault: &str| is_read(&format!("{fails_over}&{fault}=s2@{done}us&restart=s2@1s"));
-        assert_eq!(with_follower("crash"), failover.starts_with("kept"), "{setting}");
-        assert_eq!(with_follower("power"), failover.starts_with("kept") && !failover.contains("not if"), "{setting}");
+        let with_replica = |fault: &str| is_read(&format!("{fails_over}&{fault}=s2@{done}us&restart=s2@1s"));
+        assert_eq!(with_replica("crash"), failover.starts_with("kept"), "{setting}");
+        assert_eq!(with_replica("power"), failover.starts_with("kept") && !failover.contains("not if"), "{setting}");
 
         assert_eq!(is_read(&link("clients=insert&apply=200ms")), replica_read == "yes", "{setting}");
         assert_eq!(is_read(&link("clients=witness&delay=s1:log.1:s2+50ms")), seen_before == "yes", "{setting}");
@@ -65,7 +65,7 @@ fn the_ways_guarantee_what_the_manuals_say() {
 }
 
 #[test]
-fn a_leader_that_went_on_alone_waits_again_once_a_follower_has_caught_up() {
+fn semi_sync_resumes_once_a_replica_catches_up() {
     let link = "?way=after-sync&clients=edit&followers=1&wait-limit=50ms&crash=s2@5ms";
     let second_write = |link: &str| {
         let call = &calls::<Message>(&run(link).trace)[1];
@@ -75,7 +75,7 @@ fn a_leader_that_went_on_alone_waits_again_once_a_follower_has_caught_up() {
     assert_eq!(second_write(&format!("{link}&restart=s2@200ms")), Span::millis(5));
 }
 
-/// A failover, the old leader's return and one more fault, at times that the seed decides.
+/// A failover, the old primary's return and one more fault, at times derived from the seed.
 fn faults(seed: u64) -> String {
     let (first, second, node) = (20 + seed * 7 % 60, 150 + seed * 13 % 130, 1 + seed % 3);
     let first = match seed % 4 {
@@ -96,7 +96,7 @@ fn faults(seed: u64) -> String {
 }
 
 #[test]
-fn confirmed_writes_a_fence_and_reads_at_the_leader_look_like_one_copy() {
+fn semi_sync_with_fencing_and_primary_reads_is_linearizable() {
     let mut failovers = 0;
     for seed in 1..=30 {
         let link = format!("?way=after-sync&unconfirmed=wait&reads=leader&failover=fenced&{}", faults(seed));
@@ -125,7 +125,7 @@ fn waiting_for_the_position_keeps_both_session_guarantees_under_lag() {
 }
 
 #[test]
-fn lost_names_the_acknowledged_writes_that_the_new_leader_lacks() {
+fn lost_lists_the_acknowledged_writes_missing_from_the_new_primary() {
     assert_eq!(lost(&run("-split-brain").trace), [1, 3]);
     assert_eq!(lost(&run("-fenced").trace), [1]);
     assert_eq!(lost(&run("-mistake-received-before-fsync").trace), [1]);
@@ -133,18 +133,31 @@ fn lost_names_the_acknowledged_writes_that_the_new_leader_lacks() {
 }
 
 #[test]
-fn an_old_leader_rejoins_after_a_partition_that_outlasts_its_connections() {
+fn an_old_primary_rejoins_after_a_partition_that_breaks_its_connections() {
     assert!(holds(&run("-split-brain?cut=c1,s1/c2,s2,m@500ms+50s&until=5min"), COPIES_EQUAL));
 }
 
 #[test]
-fn the_end_of_the_watch_fences_nobody() {
+fn narration_qualifies_a_server_whose_role_has_changed() {
+    let run = run("-split-brain");
+    assert_eq!(run.scene(22).narration.en, "Replica becomes the new primary, with an empty log");
+    assert_eq!(
+        run.scene(43).narration,
+        Text::new(
+            "Primary (demoted) truncates the writes that Replica (promoted) doesn't have: 1, 3",
+            "主库（已降级）截断从库（已升主）没有的写入：1、3"
+        )
+    );
+}
+
+#[test]
+fn the_primary_is_not_fenced_when_monitoring_stops() {
     assert!(holds(&run("-follower-gone?failover=fenced"), AVAILABLE));
 }
 
-/// With a share w of writes, n followers serve 1 / (service × (w + (1 − w) / n)) requests a second.
+/// With a write ratio w, n replicas serve 1 / (service × (w + (1 − w) / n)) requests per second.
 #[test]
-fn followers_share_the_reads_and_each_repeats_the_writes() {
+fn replicas_scale_reads_but_not_writes() {
     for (followers, expected) in [(1, 100), (2, 154), (4, 211), (8, 258)] {
         let served = measured(&run(&format!("-more-followers?followers={followers}")), "served-per-second");
         assert!(served.abs_diff(expected) * 10 <= expected, "{followers}: {served}");
@@ -152,7 +165,7 @@ fn followers_share_the_reads_and_each_repeats_the_writes() {
 }
 
 #[test]
-fn the_lag_lasts_as_long_as_a_report_or_a_large_transaction() {
+fn replication_lag_lasts_as_long_as_a_lock_or_a_large_transaction() {
     assert_eq!(measured(&run("-report"), "lag"), 5_005_000 - 11_000);
     assert_eq!(measured(&run("-large-transaction"), "lag"), 1_002_000);
 }
