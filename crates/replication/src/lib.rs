@@ -1,4 +1,4 @@
-//! Several copies of the same data: who may answer, what readers see, and what is lost.
+//! Replication protocols: primary/replica, CAP, quorums and CRDTs.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

@@ -1,11 +1,11 @@
 //! The state cards and message labels of a register in a partition.
 
-use super::lease::{self, Standing};
+use super::lease::{self, LeaseState};
 use super::majority;
 use super::message::{Message, Request};
-use super::properties::{Keeper, keepers};
+use super::properties::{StoredReplica, replicas};
 use super::replica::{Tag, Version, values};
-use super::settings::{S2, Settings, Way};
+use super::settings::{S2, Settings, Strategy};
 use faultline_components::leading::{running_lease, with_leader_band};
 use faultline_components::register::Verb;
 use faultline_components::register::calls::listed;
@@ -14,14 +14,15 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
     let view = moment.view();
-    let (clients, keepers) = (Clients::of::<Message>(&view, world), keepers(&view));
-    let is_lost = |value| !clients.is_load && is_lost(value, &keepers, &clients);
+    let (clients, replicas) = (Clients::of::<Message>(&view, world), replicas(&view));
+    let is_lost = |value| !clients.is_load && is_lost(value, &replicas, &clients);
     let card = |node| {
         if !settings.servers().any(|server| server == node) {
             return clients.card(node, &is_lost);
         }
-        let keeper = keepers.iter().find(|keeper| keeper.node == node && (settings.way != Way::OneCopy || node == S2));
-        let Some(Keeper { disk, .. }) = keeper else {
+        let replica =
+            replicas.iter().find(|replica| replica.node == node && (settings.way != Strategy::OneCopy || node == S2));
+        let Some(StoredReplica { disk, .. }) = replica else {
             return Card::new(Icon::Server).field(Text::new("forwards to", "转发给"), moment.display_name(S2));
         };
         let stored = disk.content.values();
@@ -31,8 +32,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         let shown = if clients.is_load { &[][..] } else { &stored };
         let card = card.band(value_band(shown));
         match settings.way {
-            Way::Lease => with_lease(card, node, shown, &view, world, settings),
-            Way::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), "", false, None),
+            Strategy::Lease => with_lease(card, node, shown, &view, world, settings),
+            Strategy::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), "", false, None),
             _ if !clients.is_load && awaits_quorum(&view, node) => {
                 let value = assignment(shown);
                 let label = say!("{value}, awaits quorum", "{}，等待多数派", value.zh);
@@ -46,8 +47,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
 
 /// Whether every replica has dropped an acknowledged write for one that was not concurrent and had not seen it. This is
 /// exact for scripts, which have at most two writes.
-fn is_lost(value: u32, keepers: &[Keeper], clients: &Clients) -> bool {
-    let versions = || keepers.iter().filter_map(|keeper| keeper.disk.content.version);
+fn is_lost(value: u32, replicas: &[StoredReplica], clients: &Clients) -> bool {
+    let versions = || replicas.iter().filter_map(|replica| replica.disk.content.version);
     let accounts = |held: Version| {
         let is_ordered = clients.precedes(value, held.value) || clients.precedes(held.value, value);
         held.value == value || held.replaces == Some(value) || !is_ordered
@@ -59,17 +60,17 @@ fn awaits_quorum(view: &View, node: NodeId) -> bool {
     view.node::<majority::Server>(node).and_then(|(server, _)| server).is_some_and(|server| server.open.is_some())
 }
 
-fn with_version(card: Card, version: Option<Version>, siblings: usize, way: Way) -> Card {
+fn with_version(card: Card, version: Option<Version>, siblings: usize, strategy: Strategy) -> Card {
     let tag = version.map(|version| version.tag);
-    match way {
-        Way::Versions => card.field(Text::new("siblings", "并发版本"), literal(siblings)),
-        Way::LastWrite => {
+    match strategy {
+        Strategy::Versions => card.field(Text::new("siblings", "并发版本"), literal(siblings)),
+        Strategy::LastWrite => {
             let millis = tag.map(|tag| literal(format_args!("{} ms", tag.number / 1_000)));
             card.optional(Text::new("timestamp", "时间戳"), millis)
         }
         _ => {
             let text = |Tag { number, writer, .. }| match writer {
-                Some(NodeId(writer)) if matches!(way, Way::Majority | Way::WriteBack) => {
+                Some(NodeId(writer)) if matches!(strategy, Strategy::Majority | Strategy::WriteBack) => {
                     literal(format_args!("{number}.{writer}"))
                 }
                 _ => literal(number),
@@ -79,7 +80,7 @@ fn with_version(card: Card, version: Option<Version>, siblings: usize, way: Way)
     }
 }
 
-/// What a leader's band says: its value, or else its epoch.
+/// The detail on a leader's band: its value, or else its epoch.
 fn detail(shown: &[u32], epoch: u32) -> Text {
     if shown.is_empty() { say!("epoch {epoch}", "任期 {epoch}") } else { assignment(shown) }
 }
@@ -87,10 +88,10 @@ fn detail(shown: &[u32], epoch: u32) -> Text {
 fn with_lease(card: Card, node: NodeId, shown: &[u32], view: &View, world: &World, settings: &Settings) -> Card {
     let label = Text::new("lease", "租约");
     let Some((Some(server), _)) = view.node::<lease::Server>(node) else { return card.lease(label, None) };
-    let Standing::Leads(leader) = &server.standing else { return card.lease(label, None) };
+    let LeaseState::Leads(leader) = &server.state else { return card.lease(label, None) };
     let lease = running_lease(world, node, leader.lease.map(|(ends, _)| ends), settings.lease);
     let mut servers = view.all::<lease::Server>().filter_map(|(_, other)| other);
-    let is_stale = servers.any(|other| other.epoch > server.epoch && matches!(other.standing, Standing::Leads(_)));
+    let is_stale = servers.any(|other| other.epoch > server.epoch && matches!(other.state, LeaseState::Leads(_)));
     with_leader_band(card.lease(label, lease), &detail(shown, server.epoch), "", is_stale, lease)
 }
 
@@ -117,7 +118,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         Message::Update { content } => named(replicate, &assignment(&content.values())),
         Message::CatchUp { content } => named(Text::new("resync", "重新同步"), &assignment(&content.values())),
         Message::Replicate { version, .. } => named(replicate, &value(version)),
-        Message::Elect { epoch: number } => named(Text::new("elect me", "竞选"), &epoch(number)),
+        Message::Elect { epoch: number } => named(Text::new("campaign", "竞选"), &epoch(number)),
         Message::Vote { epoch: number, .. } => named(Text::new("vote", "投票"), &epoch(number)),
         Message::Superseded { epoch: number } => named(Text::new("reject", "拒绝"), &epoch(number)),
     }

@@ -1,31 +1,31 @@
-//! Ways `one-copy` and `leader`: s2 orders all writes, for ever. The others pass writes on to it.
+//! A fixed leader (`one-copy` and `leader`): s2 orders all writes, and the other servers forward writes to it.
 //!
-//! With one copy they pass reads on too. Otherwise each has a copy that follows the leader's, and reads from that.
+//! With `one-copy` they forward reads too. With `leader` they are asynchronous followers and serve reads locally.
 
 use super::message::{Message, Request, Timer};
 use super::replica::{Content, Disk, Replica, Version};
-use super::settings::{S2, Settings, Way};
-use super::spread::Spread;
+use super::replicator::Replicator;
+use super::settings::{S2, Settings, Strategy};
 use faultline_protocol::prelude::*;
 
 const LEADER: NodeId = S2;
 
 #[derive(Clone, Serialize)]
 pub struct Server {
-    pub(super) has_copy: bool,
+    pub(super) stores_data: bool,
     replica: Replica,
-    spread: Spread,
+    replicator: Replicator,
 }
 
 impl Server {
     fn serve(&mut self, request: Request, sender: NodeId, turn: &mut Turn<Self>) {
         match request.writes {
-            None if self.has_copy => request.answer(sender, turn.disk().content.values(), turn),
+            None if self.stores_data => request.answer(sender, turn.disk().content.values(), turn),
             Some(value) if turn.me() == LEADER => {
                 let version = Version::after(self.replica.latest.version, value, 0, Some(LEADER));
                 self.replica.write(Content::of(Some(version)), request, turn);
                 request.answer(sender, Vec::new(), turn);
-                self.spread.send(&self.replica.latest, turn);
+                self.replicator.send(&self.replica.latest, turn);
             }
             _ => turn.send(LEADER, Message::Forward { request }),
         }
@@ -39,10 +39,10 @@ impl Role for Server {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let (leads, has_followers) = (turn.me() == LEADER, settings.way == Way::Leader);
+        let (leads, has_followers) = (turn.me() == LEADER, settings.way == Strategy::Leader);
         let peers = settings.peers(turn.me()).filter(|peer| has_followers && (leads || *peer == LEADER));
-        let spread = Spread::start(peers, turn);
-        Server { has_copy: leads || has_followers, replica: Replica::recovered(turn.disk()), spread }
+        let replicator = Replicator::start(peers, turn);
+        Server { stores_data: leads || has_followers, replica: Replica::recovered(turn.disk()), replicator }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
@@ -53,19 +53,19 @@ impl Role for Server {
                 }
             }
             (Message::Answer { request, values }, _) => request.answer(request.client, values.clone(), turn),
-            _ => Spread::receive(from, message, &mut self.replica, turn),
+            _ => Replicator::receive(from, message, &mut self.replica, turn),
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
-        Spread::fire(timer, turn);
+        Replicator::fire(timer, turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
-        self.spread.disconnected(peer, turn);
+        self.replicator.disconnected(peer, turn);
     }
 
     fn face(&self, disk: &Disk) -> Face {
-        if self.has_copy { disk.face() } else { Face::new("Proxy", "只转发", Mood::Idle) }
+        if self.stores_data { disk.face() } else { Face::new("Proxy", "代理", Mood::Idle) }
     }
 }

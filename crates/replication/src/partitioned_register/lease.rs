@@ -1,13 +1,14 @@
-//! Way `lease`: a leader writes to a majority, and reads alone for as long as nobody else can lead. At first it is s1.
+//! A leader lease (`lease`): the leader, initially s1, writes to a majority and serves reads locally while it holds the
+//! lease.
 //!
-//! - **Round**: the leader sends its newest version. Who accepts it votes for nobody else for one lease, by its own
-//!   clock.
-//! - **Lease**: with a majority of acceptances the leader has a lease, counted from *before* it sent the round, and a
-//!   tenth shorter. So it ends first, unless the leader's clock is more than a tenth slower than a follower's.
-//! - **Take-over**: a follower that passes a request on and hears nothing waits out the lease, and asks for votes in an
-//!   epoch of its own. The votes bring it every version that a majority has.
+//! - **Round**: the leader replicates its latest version. A follower that accepts it withholds its vote for one lease
+//!   duration, by its own clock.
+//! - **Lease**: acknowledgements from a majority give the leader a lease that starts when it *sent* the round and is
+//!   10% shorter. So it expires first, unless the leader's clock is more than 10% slower than a follower's.
+//! - **Election**: a follower whose forwarded request gets no response waits out the lease, then requests votes in an
+//!   epoch that it owns. The votes carry every version that a majority has stored.
 //!
-//! Only requests cause rounds and elections: an idle system is silent.
+//! Only requests trigger rounds and elections: an idle cluster sends nothing.
 
 use super::message::{Message, Request, Timer};
 use super::replica::{Content, Disk, Record, Replica, Version, newer, tag, values};
@@ -20,20 +21,20 @@ pub struct Server {
     #[serde(skip)]
     settings: Settings,
     replica: Replica,
-    /// The latest that it knows. The servers own the epochs in turn, from s1's 1.
+    /// The latest known epoch. Servers own epochs round-robin, starting with s1 for epoch 1.
     pub(super) epoch: u32,
-    pub(super) standing: Standing,
-    /// Until then it votes for nobody.
+    pub(super) state: LeaseState,
+    /// The server doesn't vote before this time.
     granted_until: LocalTime,
-    /// The epoch that it will vote in once the lease ends.
-    pub(super) held_back: Option<u32>,
-    /// Its client's request, if a new leader may serve that: a write that was passed on may have taken effect already.
-    unserved: Option<Request>,
-    is_suspecting: bool,
+    /// The epoch to vote in once the lease expires.
+    pub(super) deferred_vote: Option<u32>,
+    /// A request to retry if this server is elected. Never a forwarded write, which may already have taken effect.
+    retryable: Option<Request>,
+    is_awaiting_leader: bool,
 }
 
 #[derive(Clone, Serialize)]
-pub(super) enum Standing {
+pub(super) enum LeaseState {
     Follows,
     Asks { epoch: u32, votes: SortedMap<NodeId, Option<Version>> },
     Leads(Leader),
@@ -42,9 +43,9 @@ pub(super) enum Standing {
 #[derive(Clone, Default, Serialize)]
 pub(super) struct Leader {
     last_round: u32,
-    /// Those that no majority has accepted yet.
+    /// Rounds that a majority has not acknowledged yet.
     rounds: SortedMap<u32, Round>,
-    /// When its lease ends, and the version that a majority has.
+    /// The lease's expiry time, and the version that a majority has stored.
     pub(super) lease: Option<(LocalTime, Option<Version>)>,
 }
 
@@ -53,14 +54,14 @@ struct Round {
     began: LocalTime,
     version: Option<Version>,
     accepted: SortedSet<NodeId>,
-    /// The request that waits for it, and who has sent that.
+    /// The request waiting for this round, and its sender.
     serves: Option<(Request, NodeId)>,
 }
 
-/// As the leader.
+/// Leader behaviour.
 impl Server {
     fn serve(&mut self, request: Request, sender: NodeId, turn: &mut Turn<Self>) {
-        let Standing::Leads(leader) = &self.standing else { return };
+        let LeaseState::Leads(leader) = &self.state else { return };
         match (request.writes, leader.lease) {
             (None, Some((ends, version))) if turn.now() < ends || self.settings.mistake == Mistake::NoLease => {
                 return request.answer(sender, values(version), turn);
@@ -76,14 +77,14 @@ impl Server {
 
     fn begin_round(&mut self, serves: Option<(Request, NodeId)>, turn: &mut Turn<Self>) {
         let (epoch, version) = (self.epoch, self.replica.latest.version);
-        // The leader counts itself, so its own disk comes first. A write has seen to that.
-        self.promise(turn);
+        // The leader counts toward the majority, so it persists first. A write has already done so.
+        self.persist_epoch(turn);
         if serves.is_none_or(|(request, _)| request.writes.is_none()) {
             self.replica.keep(&Content::of(version), turn);
         }
         self.granted_until = turn.now().after(self.settings.lease);
-        self.held_back = None;
-        let Standing::Leads(leader) = &mut self.standing else { return };
+        self.deferred_vote = None;
+        let LeaseState::Leads(leader) = &mut self.state else { return };
         leader.last_round += 1;
         let round = leader.last_round;
         leader.rounds.insert(round, Round { began: turn.now(), version, accepted: SortedSet::new(), serves });
@@ -91,15 +92,15 @@ impl Server {
     }
 
     fn accepted(&mut self, from: NodeId, number: u32, turn: &mut Turn<Self>) {
-        let Standing::Leads(leader) = &mut self.standing else { return };
+        let LeaseState::Leads(leader) = &mut self.state else { return };
         let Some(round) = leader.rounds.get_mut(&number) else { return };
         round.accepted.insert(from);
         if round.accepted.len() + 1 < self.settings.majority() {
             return;
         }
-        let (relied_on, version) = (Span::micros(self.settings.lease.as_micros() / 10 * 9), round.version);
-        leader.lease = Some((round.began.after(relied_on), version));
-        // A round vouches for those before it.
+        let (duration, version) = (Span::micros(self.settings.lease.as_micros() / 10 * 9), round.version);
+        leader.lease = Some((round.began.after(duration), version));
+        // An acknowledged round also covers all earlier ones.
         let done = leader.rounds.iter().filter(|(earlier, _)| **earlier <= number);
         for (request, sender) in done.filter_map(|(_, round)| round.serves) {
             request.answer(sender, values(version), turn);
@@ -108,28 +109,28 @@ impl Server {
     }
 }
 
-/// As a follower, and as a candidate.
+/// Follower and candidate behaviour.
 impl Server {
     fn forward(&mut self, request: Request, turn: &mut Turn<Self>) {
         let leader = self.owner(self.epoch);
-        let is_passed_on = leader != turn.me();
-        if is_passed_on {
+        let is_forwarded = leader != turn.me();
+        if is_forwarded {
             turn.send(leader, Message::Forward { request });
         }
-        self.unserved = Some(request).filter(|request| !is_passed_on || request.writes.is_none());
-        if !std::mem::replace(&mut self.is_suspecting, true) {
-            let patience = Span::micros(self.settings.timeout.as_micros() / 2);
-            turn.set(Timer::Suspect, patience.max(self.granted_until.since(turn.now())));
+        self.retryable = Some(request).filter(|request| !is_forwarded || request.writes.is_none());
+        if !std::mem::replace(&mut self.is_awaiting_leader, true) {
+            let timeout = Span::micros(self.settings.timeout.as_micros() / 2);
+            turn.set(Timer::Suspect, timeout.max(self.granted_until.since(turn.now())));
         }
     }
 
     fn follow(&mut self, epoch: u32, turn: &mut Turn<Self>) {
-        (self.epoch, self.standing, self.held_back) = (epoch, Standing::Follows, None);
-        self.stop_suspecting(turn);
+        (self.epoch, self.state, self.deferred_vote) = (epoch, LeaseState::Follows, None);
+        self.cancel_leader_timeout(turn);
     }
 
-    fn stop_suspecting(&mut self, turn: &mut Turn<Self>) {
-        if std::mem::take(&mut self.is_suspecting) {
+    fn cancel_leader_timeout(&mut self, turn: &mut Turn<Self>) {
+        if std::mem::take(&mut self.is_awaiting_leader) {
             turn.cancel(Timer::Suspect);
         }
     }
@@ -143,23 +144,24 @@ impl Server {
 
     fn campaign(&mut self, turn: &mut Turn<Self>) {
         let Some(epoch) = (self.epoch + 1..).find(|epoch| self.owner(*epoch) == turn.me()) else { return };
-        // It enters the epoch only once it has won: a server that is cut off does not unseat the leader on its return.
-        self.standing = Standing::Asks { epoch, votes: SortedMap::new() };
+        // A candidate adopts the epoch only after winning, so a partitioned server doesn't depose the leader when it
+        // rejoins.
+        self.state = LeaseState::Asks { epoch, votes: SortedMap::new() };
         self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Elect { epoch }));
     }
 
     fn vote(&mut self, epoch: u32, turn: &mut Turn<Self>) {
         if turn.now() < self.granted_until {
-            self.held_back = self.held_back.max(Some(epoch));
+            self.deferred_vote = self.deferred_vote.max(Some(epoch));
             return turn.set(Timer::LeaseEnds, self.granted_until.since(turn.now()));
         }
         self.follow(epoch, turn);
-        self.promise(turn);
+        self.persist_epoch(turn);
         turn.send(self.owner(epoch), Message::Vote { epoch, version: self.replica.latest.version });
     }
 
-    fn count(&mut self, from: NodeId, voted_in: u32, version: Option<Version>, turn: &mut Turn<Self>) {
-        let Standing::Asks { epoch, votes } = &mut self.standing else { return };
+    fn on_vote(&mut self, from: NodeId, voted_in: u32, version: Option<Version>, turn: &mut Turn<Self>) {
+        let LeaseState::Asks { epoch, votes } = &mut self.state else { return };
         if voted_in == *epoch {
             votes.insert(from, version);
         }
@@ -167,16 +169,16 @@ impl Server {
             return;
         }
         self.replica.latest.version = votes.values().copied().fold(self.replica.latest.version, newer);
-        (self.epoch, self.standing) = (*epoch, Standing::Leads(Leader::default()));
-        self.stop_suspecting(turn);
-        match self.unserved.take() {
+        (self.epoch, self.state) = (*epoch, LeaseState::Leads(Leader::default()));
+        self.cancel_leader_timeout(turn);
+        match self.retryable.take() {
             Some(request) => self.serve(request, request.client, turn),
             None => self.begin_round(None, turn),
         }
     }
 
-    /// What is sent after this leaves once the disk has the epoch. The first needs no record.
-    fn promise(&self, turn: &mut Turn<Self>) {
+    /// Messages sent after this wait until the epoch is durable. Epoch 1 needs no record.
+    fn persist_epoch(&self, turn: &mut Turn<Self>) {
         if turn.disk().epoch.max(1) < self.epoch {
             turn.write(Record::Epoch(self.epoch));
             turn.fsync();
@@ -200,21 +202,21 @@ impl Role for Server {
             settings: *settings,
             replica: Replica::recovered(disk),
             epoch: disk.epoch.max(tag(disk.content.version).map_or(1, |tag| tag.epoch)),
-            standing: if is_first_start && turn.me() == S1 {
-                Standing::Leads(Leader::default())
+            state: if is_first_start && turn.me() == S1 {
+                LeaseState::Leads(Leader::default())
             } else {
-                Standing::Follows
+                LeaseState::Follows
             },
             // It may have granted a lease just before it crashed.
             granted_until: turn.now().after(settings.lease),
-            held_back: None,
-            unserved: None,
-            is_suspecting: false,
+            deferred_vote: None,
+            retryable: None,
+            is_awaiting_leader: false,
         }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
-        let leads = matches!(self.standing, Standing::Leads(_));
+        let leads = matches!(self.state, LeaseState::Leads(_));
         match *message {
             Message::Replicate { epoch, .. } | Message::Elect { epoch } if epoch < self.epoch => {
                 turn.send(from, Message::Superseded { epoch: self.epoch });
@@ -222,12 +224,12 @@ impl Role for Server {
             Message::Replicate { round, epoch, version } => self.accept(from, round, epoch, version, turn),
             Message::Accepted { round, epoch } if epoch == self.epoch => self.accepted(from, round, turn),
             Message::Elect { epoch } => self.vote(epoch, turn),
-            Message::Vote { epoch, version } => self.count(from, epoch, version, turn),
+            Message::Vote { epoch, version } => self.on_vote(from, epoch, version, turn),
             Message::Superseded { epoch } if epoch > self.epoch => self.follow(epoch, turn),
             Message::Forward { request } if leads && self.replica.takes(request) => self.serve(request, from, turn),
             Message::Answer { request, ref values } => {
-                self.unserved.take_if(|unserved| *unserved == request);
-                self.stop_suspecting(turn);
+                self.retryable.take_if(|retryable| *retryable == request);
+                self.cancel_leader_timeout(turn);
                 request.answer(request.client, values.clone(), turn);
             }
             _ => match Request::of(from, message).filter(|(request, _)| self.replica.takes(*request)) {
@@ -240,23 +242,23 @@ impl Role for Server {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         if matches!(timer, Timer::Suspect) {
-            self.is_suspecting = false;
+            self.is_awaiting_leader = false;
             self.campaign(turn);
-        } else if let Some(epoch) = self.held_back.take() {
+        } else if let Some(epoch) = self.deferred_vote.take() {
             self.vote(epoch, turn);
         }
     }
 
     fn face(&self, disk: &Disk) -> Face {
-        match self.standing {
-            Standing::Follows => disk.face(),
-            Standing::Asks { .. } => Face::new("Candidate", "竞选中", Mood::Waiting),
-            Standing::Leads(_) => Face::new("Leader", "Leader", Mood::Holding),
+        match self.state {
+            LeaseState::Follows => disk.face(),
+            LeaseState::Asks { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
+            LeaseState::Leads(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
 
     fn conditions(&self, _disk: &Disk, _now: LocalTime) -> Vec<Condition> {
         let leads = Condition { kind: ConditionKind::Leads, subject: Subject(self.epoch) };
-        matches!(self.standing, Standing::Leads(_)).then_some(leads).into_iter().collect()
+        matches!(self.state, LeaseState::Leads(_)).then_some(leads).into_iter().collect()
     }
 }

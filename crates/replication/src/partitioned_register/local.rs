@@ -1,20 +1,19 @@
-//! Ways `last-write` and `versions`: every server answers from its own copy, and tells the others afterwards.
+//! Multi-leader replication (`last-write` and `versions`): every server responds locally and replicates asynchronously.
 //!
-//! They differ in what is left of two writes that did not know of each other: the one with the later timestamp, or
-//! both.
+//! The two differ in how they resolve conflicts: keep the write with the later timestamp, or keep both as siblings.
 
 use super::message::{Message, Request, Timer};
 use super::replica::{Disk, Replica, Tag, Version};
-use super::settings::{Settings, Way};
-use super::spread::Spread;
+use super::replicator::Replicator;
+use super::settings::{Settings, Strategy};
 use faultline_components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
 #[derive(Clone, Serialize)]
 pub struct Server {
-    pub(super) keeps_versions: bool,
+    pub(super) keeps_siblings: bool,
     replica: Replica,
-    spread: Spread,
+    replicator: Replicator,
 }
 
 impl Server {
@@ -25,18 +24,18 @@ impl Server {
 
     fn write(&mut self, request: Request, value: u32, context: &VersionVector, turn: &mut Turn<Self>) {
         let mut content = self.replica.latest.clone();
-        if self.keeps_versions {
+        if self.keeps_siblings {
             content.siblings.write(turn.me(), context, value);
         } else {
             let tag = Tag { epoch: 0, number: turn.wall().as_micros(), writer: Some(turn.me()) };
             content.version = Some(Version { tag, value, replaces: content.version.map(|known| known.value) });
         }
-        // With the context of siblings that it has not read, the client's next write would replace them unseen.
-        let is_alone = content.siblings.values().len() == 1;
-        let context = if is_alone { content.siblings.context().clone() } else { VersionVector::default() };
+        // If the context covered siblings that the client has not read, its next write would silently replace them.
+        let has_no_siblings = content.siblings.values().len() == 1;
+        let context = if has_no_siblings { content.siblings.context().clone() } else { VersionVector::default() };
         self.replica.write(content, request, turn);
         request.answer_with(Vec::new(), context, turn);
-        self.spread.send(&self.replica.latest, turn);
+        self.replicator.send(&self.replica.latest, turn);
     }
 }
 
@@ -47,13 +46,17 @@ impl Role for Server {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
-        let spread = Spread::start(settings.peers(turn.me()), turn);
-        Server { keeps_versions: settings.way == Way::Versions, replica: Replica::recovered(turn.disk()), spread }
+        let replicator = Replicator::start(settings.peers(turn.me()), turn);
+        Server {
+            keeps_siblings: settings.way == Strategy::Versions,
+            replica: Replica::recovered(turn.disk()),
+            replicator,
+        }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         let Some((request, context)) = Request::of(from, message) else {
-            return Spread::receive(from, message, &mut self.replica, turn);
+            return Replicator::receive(from, message, &mut self.replica, turn);
         };
         if self.replica.takes(request) {
             match request.writes {
@@ -64,11 +67,11 @@ impl Role for Server {
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
-        Spread::fire(timer, turn);
+        Replicator::fire(timer, turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
-        self.spread.disconnected(peer, turn);
+        self.replicator.disconnected(peer, turn);
     }
 
     fn face(&self, disk: &Disk) -> Face {

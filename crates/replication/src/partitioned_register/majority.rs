@@ -1,13 +1,14 @@
-//! Ways `majority` and `write-back`: no leader and no clock. The server that is asked does the work, and counts itself.
+//! Leaderless quorums (`majority` and `write-back`). The server that receives a request coordinates it, and counts
+//! toward the quorum.
 //!
-//! - **Write**: ask a quorum for its tags, take a greater one, and store the version at a quorum.
-//! - **Read**: ask a quorum, and take the version with the greatest tag.
-//! - **Write-back**: before a read answers, it stores that version at a quorum, unless one has it already. So no later
-//!   read can find an older one. With this it is the algorithm of Attiya, Bar-Noy and Dolev (ABD), for several writers.
+//! - **Write**: query a quorum for its tags, pick a greater one, and store the new version on a quorum.
+//! - **Read**: query a quorum, and return the version with the greatest tag.
+//! - **Write-back**: before a read returns, it stores that version on a quorum, unless a quorum already has it, so no
+//!   later read can return an older one. This is the multi-writer algorithm of Attiya, Bar-Noy and Dolev (ABD).
 
 use super::message::{Message, Request, Timer};
 use super::replica::{Content, Disk, Replica, Version, newer, tag, values};
-use super::settings::{Mistake, Settings, Way};
+use super::settings::{Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet, map_of};
 
@@ -16,27 +17,27 @@ pub struct Server {
     #[serde(skip)]
     pub(super) settings: Settings,
     replica: Replica,
-    /// A server has one client, which asks again only when it waits no more.
+    /// The pending request. A client sends a new one only after it has given up on the previous one.
     pub(super) open: Option<(Request, Phase)>,
 }
 
 #[derive(Clone, Serialize)]
 pub(super) enum Phase {
-    Asking { answers: Answers },
+    Asking { answers: Responses },
     Storing { version: Version, holders: SortedSet<NodeId> },
 }
 
-type Answers = SortedMap<NodeId, Option<Version>>;
+type Responses = SortedMap<NodeId, Option<Version>>;
 
 impl Server {
-    fn ask(&mut self, request: Request, turn: &mut Turn<Self>) {
+    fn query(&mut self, request: Request, turn: &mut Turn<Self>) {
         if self.settings.read_quorum() > 1 {
             self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Ask { request }));
         }
         self.enter(request, Phase::Asking { answers: map_of([(turn.me(), self.version(turn))]) }, turn);
     }
 
-    fn asked(&mut self, request: Request, answers: &Answers, turn: &mut Turn<Self>) {
+    fn finish_query(&mut self, request: Request, answers: &Responses, turn: &mut Turn<Self>) {
         let newest = answers.values().copied().fold(self.version(turn), newer);
         if let Some(value) = request.writes {
             let writer = (self.settings.mistake != Mistake::NoWriter).then_some(turn.me());
@@ -46,7 +47,7 @@ impl Server {
         }
         let holders = answers.values().filter(|answer| tag(**answer) == tag(newest)).count();
         match newest {
-            Some(version) if self.settings.way == Way::WriteBack && holders < self.settings.write_quorum() => {
+            Some(version) if self.settings.way == Strategy::WriteBack && holders < self.settings.write_quorum() => {
                 self.replica.keep(&Content::of(newest), turn);
                 self.store(request, version, turn);
             }
@@ -54,7 +55,7 @@ impl Server {
         }
     }
 
-    /// The server's own disk has the version before these messages leave.
+    /// The version is on the local disk before these messages are sent.
     fn store(&mut self, request: Request, version: Version, turn: &mut Turn<Self>) {
         self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Store { request, version }));
         let mut holders = SortedSet::new();
@@ -64,33 +65,33 @@ impl Server {
 
     fn enter(&mut self, request: Request, phase: Phase, turn: &mut Turn<Self>) {
         self.open = Some((request, phase));
-        if self.is_impatient(request) {
+        if self.has_quorum_timeout(request) {
             turn.set(Timer::Patience, Span::micros(self.settings.timeout.as_micros() / 5));
         }
-        self.go_on_with_quorum(turn);
+        self.advance_if_quorum(turn);
     }
 
-    fn go_on_with_quorum(&mut self, turn: &mut Turn<Self>) {
+    fn advance_if_quorum(&mut self, turn: &mut Turn<Self>) {
         let has_quorum = |(_, phase): &mut (Request, Phase)| match phase {
             Phase::Asking { answers } => answers.len() >= self.settings.read_quorum(),
             Phase::Storing { holders, .. } => holders.len() >= self.settings.write_quorum(),
         };
         if let Some((request, phase)) = self.open.take_if(has_quorum) {
-            if self.is_impatient(request) {
+            if self.has_quorum_timeout(request) {
                 turn.cancel(Timer::Patience);
             }
-            self.go_on(request, phase, turn);
+            self.advance(request, phase, turn);
         }
     }
 
-    fn go_on(&mut self, request: Request, phase: Phase, turn: &mut Turn<Self>) {
+    fn advance(&mut self, request: Request, phase: Phase, turn: &mut Turn<Self>) {
         match phase {
-            Phase::Asking { answers } => self.asked(request, &answers, turn),
+            Phase::Asking { answers } => self.finish_query(request, &answers, turn),
             Phase::Storing { version, .. } => request.answer(request.client, vec![version.value], turn),
         }
     }
 
-    fn keep(&mut self, from: NodeId, request: Request, version: Version, turn: &mut Turn<Self>) {
+    fn on_store(&mut self, from: NodeId, request: Request, version: Version, turn: &mut Turn<Self>) {
         let (content, stored) = (Content::of(Some(version)), Message::Stored { request, tag: version.tag });
         if self.settings.mistake == Mistake::EarlyAnswer {
             let needs_fsync = self.replica.note(&content, turn);
@@ -104,7 +105,7 @@ impl Server {
         }
     }
 
-    /// What this server answers when it is asked: only what it cannot forget.
+    /// The version to report to a query. It must be durable.
     fn version(&self, turn: &Turn<Self>) -> Option<Version> {
         match self.settings.mistake {
             Mistake::EarlyAnswer => self.replica.latest.version,
@@ -112,8 +113,8 @@ impl Server {
         }
     }
 
-    /// Two mistakes go on without a quorum.
-    fn is_impatient(&self, request: Request) -> bool {
+    /// Two of the mistakes proceed without a quorum.
+    fn has_quorum_timeout(&self, request: Request) -> bool {
         let mistake = self.settings.mistake;
         mistake == Mistake::Reachable || mistake == Mistake::Cache && request.writes.is_none()
     }
@@ -132,33 +133,33 @@ impl Role for Server {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match (message, &mut self.open) {
             (&Message::Ask { request }, _) => turn.send(from, Message::Have { request, version: self.version(turn) }),
-            (&Message::Store { request, version }, _) => self.keep(from, request, version, turn),
+            (&Message::Store { request, version }, _) => self.on_store(from, request, version, turn),
             (Message::Have { request, version }, Some((open, Phase::Asking { answers }))) if request == open => {
                 answers.insert(from, *version);
-                self.go_on_with_quorum(turn);
+                self.advance_if_quorum(turn);
             }
             (Message::Stored { request, tag }, Some((open, Phase::Storing { version, holders })))
                 if request == open && *tag == version.tag =>
             {
                 holders.insert(from);
-                self.go_on_with_quorum(turn);
+                self.advance_if_quorum(turn);
             }
             _ => {
                 if let Some((request, _)) = Request::of(from, message)
                     && self.replica.takes(request)
                 {
-                    self.ask(request, turn);
+                    self.query(request, turn);
                 }
             }
         }
     }
 
-    fn fire(&mut self, _patience: &Timer, turn: &mut Turn<Self>) {
+    fn fire(&mut self, _timer: &Timer, turn: &mut Turn<Self>) {
         let Some((request, phase)) = self.open.take() else { return };
         match (self.settings.mistake, request.writes) {
-            (Mistake::Reachable, _) => self.go_on(request, phase, turn),
+            (Mistake::Reachable, _) => self.advance(request, phase, turn),
             (_, None) => request.answer(request.client, values(self.version(turn)), turn),
-            // The timer was set for a read that this write has followed.
+            // The timer belongs to an earlier read.
             (_, Some(_)) => self.open = Some((request, phase)),
         }
     }

@@ -1,25 +1,26 @@
-//! What a run has lost, read from its trace.
+//! Lost writes, computed from a trace.
 
-use super::losses::Writes;
+use super::lost_writes::Writes;
 use super::message::Message;
 use super::replica::{Content, Record};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::Trace;
 
-/// The values of the acknowledged writes that no copy accounts for at the end of the run.
+/// The values of the acknowledged writes that no replica accounts for at the end of the run.
 pub fn lost(trace: &Trace) -> Vec<u32> {
-    let (mut writes, mut copies) = (Writes::default(), SortedMap::<NodeId, Content>::new());
+    let (mut writes, mut disks) = (Writes::default(), SortedMap::<NodeId, Content>::new());
     for step in &trace.steps {
         writes.see(*step, trace);
         if let Some(content) = on_disk(step.kind, trace) {
-            copies.entry(step.node).or_default().merge(content);
+            disks.entry(step.node).or_default().merge(content);
         }
     }
-    writes.lost(copies.values())
+    writes.lost(disks.values())
 }
 
-/// What a step shows to be on its node's disk. A record that outlives a crash without an fsync shows in a message.
+/// The content that a step proves to be on its node's disk. A record that survives a crash without an fsync only shows
+/// up in the resync message.
 fn on_disk(step: StepKind, trace: &Trace) -> Option<&Content> {
     match step {
         StepKind::Durable(record) => match trace.local(record).payload.get()? {

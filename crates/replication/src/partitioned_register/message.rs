@@ -1,4 +1,4 @@
-//! What travels, and what servers wait for.
+//! Messages and timers.
 
 use super::replica::{Content, Tag, Version};
 use faultline_components::carries;
@@ -11,49 +11,49 @@ pub enum Message {
     #[inner]
     Client(register::Message<VersionVector>),
 
-    /// A server passes its client's request on to the leader.
-    #[request("forward", "转发", "把客户端的请求转给主库。")]
+    /// A server forwards a client request to the leader.
+    #[request("forward", "转发", "把客户端请求转发给 Leader。")]
     Forward { request: Request },
-    /// The leader's answer to a request that was passed on.
-    #[word("answer", "主库答复", "主库对转发来的请求的答复。")]
+    /// The leader's response to a forwarded request.
+    #[word("answer" = "response", "Leader 响应", "Leader 对转发请求的响应。")]
     Answer { request: Request, values: Vec<u32> },
 
-    /// Which version do you have?
-    #[request("ask", "询问版本", "询问对方手里是哪个版本。")]
+    /// Asks a replica for its current version.
+    #[request("ask" = "query", "查询版本", "查询副本的当前版本。")]
     Ask { request: Request },
-    /// The version on this server's disk.
-    #[word("have", "报告版本", "这台服务器磁盘上的版本。")]
+    /// The version on this replica's disk.
+    #[word("have" = "query response", "返回版本", "这个副本已落盘的版本。")]
     Have { request: Request, version: Option<Version> },
-    /// Keep this version, unless you have a newer one.
-    #[request("store", "保存", "保存这个版本，除非已经有更新的。")]
+    /// Asks a replica to store a version, unless it has a newer one.
+    #[request("store", "保存", "请副本保存这个版本，已有更新的版本则忽略。")]
     Store { request: Request, version: Version },
-    /// This server has that version, or a newer one.
-    #[word("stored", "已保存", "这台服务器已有该版本或更新的版本。")]
+    /// The replica has stored this version or a newer one.
+    #[word("stored" = "store ACK", "保存确认", "副本已保存该版本或更新的版本。")]
     Stored { request: Request, tag: Tag },
 
-    /// A server's whole copy. Nobody waits for it to arrive.
+    /// A server's full state, replicated asynchronously.
     #[about]
-    #[word("update", "同步副本", "发送自己的整个副本，不等对方收到。")]
+    #[word("update" = "async replicate", "异步复制", "把本地的完整状态发给其他副本，不等确认。")]
     Update { content: Content },
-    /// After a restart or a broken connection a server sends its copy, and asks for the other's.
+    /// After a restart or reconnect, a server sends its state and requests the peer's.
     #[about]
-    #[request("catch-up" = "catch up", "请求同步", "重启或重连后，服务器发出自己的副本，并索要对方的。")]
+    #[request("catch-up" = "resync", "重新同步", "重启或重连后，服务器发送本地状态，并请求对方的状态。")]
     CatchUp { content: Content },
 
-    /// The leader sends its newest version, and asks for a lease.
-    #[request("replicate", "复制并续约", "主库发出最新的版本，同时申请租约。")]
+    /// The leader replicates its latest version and renews its lease.
+    #[request("replicate", "复制并续约", "Leader 复制最新版本，同时续约。")]
     Replicate { round: u32, epoch: u32, version: Option<Version> },
-    /// The follower has the version, and votes for nobody else until the lease ends.
-    #[word("accepted", "已接受", "从库已有这个版本，租约到期前不给别人投票。")]
+    /// The follower has stored the version, and won't vote until the lease expires.
+    #[word("accepted" = "replicate ACK", "复制确认", "Follower 已保存该版本，租约到期前不给其他节点投票。")]
     Accepted { round: u32, epoch: u32 },
-    /// A server asks to lead in a new epoch.
-    #[request("elect", "竞选", "请求在新任期里当主库。")]
+    /// A candidate requests votes for a new epoch.
+    #[request("elect" = "vote request", "请求投票", "Candidate 请求其他节点在新任期投票给自己。")]
     Elect { epoch: u32 },
-    /// A vote, with the voter's version. It follows no earlier epoch any more.
-    #[word("vote", "投票", "投票并附上自己的版本，此后不再接受更早的任期。")]
+    /// A vote, with the voter's version. The voter now rejects earlier epochs.
+    #[word("vote", "投票", "投票并附上自己的版本，此后拒绝更早的任期。")]
     Vote { epoch: u32, version: Option<Version> },
-    /// There is a later epoch than yours.
-    #[word("superseded", "任期已过", "已经有了更新的任期。")]
+    /// The request is rejected because its epoch is stale.
+    #[word("superseded" = "stale epoch", "任期过期", "请求的任期已过期，被拒绝。")]
     Superseded { epoch: u32 },
 }
 
@@ -61,33 +61,33 @@ carries!(Message {
     Client: register::Message<VersionVector>;
 });
 
-/// Only `way=versions` puts anything into a client's context.
+/// Only `way=versions` uses the client's causal context.
 impl Keeps for Message {
     type Session = VersionVector;
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
-    /// It is time to connect again to a server whose connection broke.
-    #[word("reconnect", "重连", "连接断开后，该重新连接了。")]
+    /// The server retries a broken connection.
+    #[word("reconnect", "重连", "连接断开后尝试重连。")]
     Reconnect(u32),
-    /// The server waits no longer for a quorum.
-    #[word("patience" = "quorum timeout", "不再等待", "服务器不再等法定人数的答复。")]
+    /// The server stops waiting for a quorum.
+    #[word("patience" = "quorum timeout", "多数派超时", "服务器不再等待多数派的响应。")]
     Patience,
-    /// The leader is silent, and its lease has ended.
-    #[word("suspect" = "leader timeout", "主库失联", "主库没有回应，它的租约也已到期。")]
+    /// The leader is unresponsive and its lease has expired.
+    #[word("suspect" = "leader timeout", "Leader 超时", "Leader 没有响应，它的租约也已到期。")]
     Suspect,
-    /// The lease has ended that held a vote back.
-    #[word("lease-ends" = "lease expires", "租约到期", "租约到期，可以投票了。")]
+    /// The lease expires, so a deferred vote can be granted.
+    #[word("lease-ends" = "lease expires", "租约到期", "租约到期，可以投出之前推迟的选票。")]
     LeaseEnds,
 }
 
-/// A client's request, as servers speak of it.
+/// A client request, as servers identify it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Request {
     pub client: NodeId,
     pub number: u32,
-    /// None for a read.
+    /// The value to write, or `None` for a read.
     pub writes: Option<u32>,
 }
 
@@ -98,7 +98,7 @@ impl About for Request {
 }
 
 impl Request {
-    /// What a client's message asks, and the context that came with it. No client here deletes.
+    /// The request in a client's message, and its causal context. Clients of this protocol never delete.
     pub fn of(client: NodeId, message: &Message) -> Option<(Request, &VersionVector)> {
         let Message::Client(register::Message::Request { number, verb, session }) = message else { return None };
         let writes = match verb {
@@ -109,7 +109,7 @@ impl Request {
         Some((Request { client, number: *number, writes }, session))
     }
 
-    /// Tells the client that its write is done, or that its read has found these values.
+    /// Acknowledges a write, or returns these values to a read.
     pub fn answer_with<R: Role<Message = Message>>(self, values: Vec<u32>, session: VersionVector, turn: &mut Turn<R>) {
         let answer = match self.writes {
             Some(_) => register::Message::Done { number: self.number, session },
@@ -118,7 +118,7 @@ impl Request {
         turn.send(self.client, Message::Client(answer));
     }
 
-    /// The same, by way of whoever has sent the request: its client, or a server that passed it on.
+    /// Responds through `sender`: the client itself, or the server that forwarded the request.
     pub fn answer<R: Role<Message = Message>>(self, sender: NodeId, values: Vec<u32>, turn: &mut Turn<R>) {
         if sender == self.client {
             self.answer_with(values, VersionVector::default(), turn);

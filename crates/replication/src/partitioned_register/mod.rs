@@ -1,25 +1,25 @@
-//! # One value, two sides of a partition
+//! # A replicated register under a network partition (CAP)
 //!
-//! **The problem.** Several servers keep one value, and the line between them is cut. A server that hears nothing
-//! cannot know whether the other side has written. If it answers, it may be wrong; if it waits, it is not available.
+//! **The problem.** Several servers replicate one value, and the network partitions. An isolated server cannot know
+//! whether the other side has accepted a write. If it responds, its value may be stale; if it waits, it is unavailable.
 //!
-//! **The theorem.** No algorithm is both *linearizable* (clients see one copy) and *available* (every request to a
-//! server that is up gets an answer that is no error) in all runs in which messages may be lost. It forbids nothing
-//! while the line is whole. There, seeing one copy costs round trips.
+//! **The CAP theorem.** No algorithm is both *linearizable* and *available* (every request to a live server gets a
+//! non-error response) in all executions in which messages may be lost. Without a partition both are possible, and
+//! linearizability costs round trips.
 //!
-//! **The ways.** Seven, in four roles:
+//! **The strategies.** Seven, implemented by four roles:
 //!
-//! | `way` | role | linearizable | who answers in a partition |
+//! | `way` | Role | Linearizable | Available during a partition |
 //! | --- | --- | --- | --- |
 //! | `one-copy` | [`leader`] | yes | the side of s2 |
-//! | `leader` | [`leader`] | no | the side of s2; the other one reads old values |
-//! | `majority` | [`majority`] | no, even on a whole line | the side with a majority |
-//! | `write-back` | [`majority`] | yes | the side with a majority |
-//! | `lease` | [`lease`] | while clocks keep their rate | the leader reads until its lease ends; then the majority |
-//! | `last-write` | [`local`] | no, and acknowledged writes get lost | both |
-//! | `versions` | [`local`] | no, and readers must merge | both |
+//! | `leader` | [`leader`] | no | the side of s2; the other serves stale reads |
+//! | `majority` | [`majority`] | no, even without a partition | the majority side |
+//! | `write-back` | [`majority`] | yes | the majority side |
+//! | `lease` | [`lease`] | with bounded clock drift | reads at the leader until its lease expires; then the majority side |
+//! | `last-write` | [`local`] | no, and acknowledged writes are lost | both sides |
+//! | `versions` | [`local`] | no, and readers must merge siblings | both sides |
 //!
-//! [`replica`] is what each server keeps, and what is durable. Client c1 stands beside s1, and c2 beside s2.
+//! [`replica`] has each server's volatile and durable state. Client c1 is next to s1, and c2 next to s2.
 //!
 //! **Sources.** S. Gilbert, N. Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available,
 //! Partition-Tolerant Web Services*, 2002. · H. Attiya, A. Bar-Noy, D. Dolev, *Sharing Memory Robustly in
@@ -30,7 +30,7 @@ mod cards;
 pub mod leader;
 pub mod lease;
 pub mod local;
-mod losses;
+mod lost_writes;
 pub mod majority;
 pub mod measures;
 pub mod message;
@@ -39,8 +39,8 @@ mod panels;
 mod plans;
 pub mod properties;
 pub mod replica;
+mod replicator;
 pub mod settings;
-mod spread;
 #[cfg(test)]
 mod tests;
 mod words;
@@ -53,12 +53,12 @@ use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
 use faultline_sim::trace::{self, Ending, Trace};
 use message::Message;
-use settings::{C1, S1, S2, Settings, Way, server_name};
+use settings::{C1, S1, S2, Settings, Strategy, server_name};
 
-/// So many times nearer is a client to its server than the servers are to each other.
-const NEARER: u64 = 20;
+/// The latency between servers, as a multiple of the latency between a client and its server.
+const LATENCY_RATIO: u64 = 20;
 
-/// The protocol of this folder.
+/// The CAP register protocol.
 pub struct PartitionedRegister;
 
 faultline_protocol::scenarios!(PartitionedRegister, "partitioned_register");
@@ -67,7 +67,7 @@ impl Definition for PartitionedRegister {
     type Settings = Settings;
     const ID: &'static str = "partitioned-register";
     const FAMILY: Family = Family::Replication;
-    const NAME: Text = Text::new("One value in a partition (CAP)", "网络分区下的一个值（CAP）");
+    const NAME: Text = Text::new("Register under partition (CAP)", "网络分区下的读写（CAP）");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -91,10 +91,10 @@ impl Definition for PartitionedRegister {
             node::<Client<Message>>(name, Text::new("Client", "客户端"), position, fsync, &setup)
         };
         let server = match settings.way {
-            Way::OneCopy | Way::Leader => node::<leader::Server>,
-            Way::Majority | Way::WriteBack => node::<majority::Server>,
-            Way::Lease => node::<lease::Server>,
-            Way::LastWrite | Way::Versions => node::<local::Server>,
+            Strategy::OneCopy | Strategy::Leader => node::<leader::Server>,
+            Strategy::Majority | Strategy::WriteBack => node::<majority::Server>,
+            Strategy::Lease => node::<lease::Server>,
+            Strategy::LastWrite | Strategy::Versions => node::<local::Server>,
         };
         let server = |id: NodeId| {
             server(server_name(id), Text::new("Server", "服务器"), Position::Service(id.0), fsync, settings)
@@ -104,9 +104,9 @@ impl Definition for PartitionedRegister {
         nodes.extend(settings.servers().map(server));
         nodes.push(client("c2", Position::Service(settings.c2().0), second));
 
-        let latency = settings.latency_model.around(Span::micros(settings.latency.as_micros().div_ceil(NEARER)));
-        let both_ways = |(from, to)| [LinkSpec { from, to, latency }, LinkSpec { from: to, to: from, latency }];
-        let links = [(C1, S1), (settings.c2(), S2)].into_iter().flat_map(both_ways).collect();
+        let latency = settings.latency_model.around(Span::micros(settings.latency.as_micros().div_ceil(LATENCY_RATIO)));
+        let both_directions = |(from, to)| [LinkSpec { from, to, latency }, LinkSpec { from: to, to: from, latency }];
+        let links = [(C1, S1), (settings.c2(), S2)].into_iter().flat_map(both_directions).collect();
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
 
@@ -123,7 +123,7 @@ impl Definition for PartitionedRegister {
     }
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::History(register::history::<Message>(moment)), panels::copies(&moment.view(), settings)]
+        vec![Panel::History(register::history::<Message>(moment)), panels::disks(&moment.view(), settings)]
     }
 
     fn shown_by(property: &str) -> ShownBy {

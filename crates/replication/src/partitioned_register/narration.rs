@@ -1,9 +1,9 @@
-//! Sentences that say more than an arrow. Each is read from what the server did in that event.
+//! Narration, derived from what a server did in each event.
 
-use super::lease::Standing;
+use super::lease::LeaseState;
 use super::majority::Phase;
 use super::message::{Message, Request, Timer};
-use super::properties::keepers;
+use super::properties::replicas;
 use super::replica::{Content, Record, Version, values};
 use super::settings::Mistake;
 use super::{lease, local, majority};
@@ -12,22 +12,22 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::Loss;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = moment.name(moment.step().node);
+    let here = &moment.display_name(moment.step().node);
     register::narrate::<Message>(moment)
-        .or_else(|| lost(moment, here))
+        .or_else(|| dropped(moment, here))
         .or_else(|| synced(moment, here))
-        .or_else(|| by_majority(moment, here))
-        .or_else(|| with_lease(moment, here))
-        .or_else(|| alone(moment, here))
+        .or_else(|| quorum_event(moment, here))
+        .or_else(|| lease_event(moment, here))
+        .or_else(|| local_event(moment, here))
 }
 
-/// Who has sent the message that arrives, and that message.
+/// The delivered message and its sender.
 fn arrival<'a>(moment: &'a Moment) -> Option<(NodeId, &'a Message)> {
     let StepKind::Deliver(message) = moment.step().kind else { return None };
     Some((moment.trace.message(message).name.from, moment.delivered()?))
 }
 
-/// The request that arrives, from its client or passed on.
+/// The delivered request, whether direct or forwarded.
 fn request(moment: &Moment) -> Option<Request> {
     match arrival(moment)? {
         (_, Message::Forward { request }) => Some(*request),
@@ -35,8 +35,8 @@ fn request(moment: &Moment) -> Option<Request> {
     }
 }
 
-/// What a read is told in this event.
-fn found(moment: &Moment) -> Option<Text> {
+/// The read result sent in this event.
+fn read_result(moment: &Moment) -> Option<Text> {
     moment.sent().find_map(|(_, message)| match message {
         Message::Client(register::Message::Value { values, .. })
         | Message::Answer { request: Request { writes: None, .. }, values } => Some(listed(values)),
@@ -44,120 +44,122 @@ fn found(moment: &Moment) -> Option<Text> {
     })
 }
 
-fn shown(version: Option<Version>) -> Text {
+fn value_text(version: Option<Version>) -> Text {
     listed(&values(version))
 }
 
-/// The server's copy on disk before the event.
-fn copy_before(moment: &Moment) -> Option<Content> {
+/// The server's durable data before the event.
+fn disk_before(moment: &Moment) -> Option<Content> {
     let view = View::new(moment.step(), moment.trace, moment.before);
-    Some(keepers(&view).iter().find(|keeper| keeper.node == moment.step().node)?.disk.content.clone())
+    Some(replicas(&view).iter().find(|replica| replica.node == moment.step().node)?.disk.content.clone())
 }
 
-/// Many messages are lost in these runs, so each gets few words.
-fn lost(moment: &Moment, here: &str) -> Option<Text> {
+/// These runs drop many messages, so each gets a short sentence.
+fn dropped(moment: &Moment, here: &Text) -> Option<Text> {
     let StepKind::Lose(message, loss) = moment.step().kind else { return None };
-    let sender = moment.name(moment.trace.message(message).name.from);
+    let sender = &moment.display_name(moment.trace.message(message).name.from);
     match loss {
         Loss::Partitioned => {
-            Some(say!("{sender}'s message to {here} is lost in the partition", "{sender} 发给 {here} 的消息因分区丢失"))
+            Some(say!("The partition drops {sender}'s message to {here}", "{sender:#}发给{here:#}的消息因分区丢失"))
         }
         Loss::ReceiverDown => {
-            Some(say!("{sender}'s message is lost: {here} is down", "{here} 已宕机，{sender} 发来的消息丢失"))
+            Some(say!("{sender}'s message is lost because {here} is down", "{here:#}已宕机，{sender:#}发来的消息丢失"))
         }
         Loss::Dropped | Loss::ConnectionBroken => None,
     }
 }
 
-fn synced(moment: &Moment, here: &str) -> Option<Text> {
+fn synced(moment: &Moment, here: &Text) -> Option<Text> {
     let content = match moment.durable()? {
         Record::Copy { content, .. } => content,
-        Record::Epoch(epoch) => return Some(say!("{here} has epoch {epoch} on disk", "{here} 已把任期 {epoch} 落盘")),
+        Record::Epoch(epoch) => return Some(say!("{here} persists epoch {epoch}", "{here:#}持久化任期 {epoch}")),
     };
-    let mut copy = copy_before(moment)?;
-    copy.merge(content);
-    let has = listed(&copy.values());
+    let mut merged = disk_before(moment)?;
+    merged.merge(content);
+    let has = listed(&merged.values());
     Some(if moment.sends("update") {
         say!(
-            "{here} has {has} on disk. It confirms without waiting for the others",
-            "{here} 已把 {} 落盘，不等其他副本就确认",
-            has.zh
+            "{here} persists x = {has} and acknowledges without waiting for other replicas",
+            "{here:#}持久化 x = {has:#}，不等其他副本就返回成功"
         )
     } else if moment.sends("store") || moment.sends("replicate") {
-        say!("{here} has {has} on disk, and asks the others to keep it", "{here} 已把 {has} 落盘，请其他副本也保存")
+        say!("{here} persists x = {has} and replicates it", "{here:#}持久化 x = {has:#}，并复制给其他副本")
     } else {
-        say!("{here} has {has} on disk", "{here} 已把 {} 落盘", has.zh)
+        say!("{here} persists x = {has}", "{here:#}持久化 x = {has:#}")
     })
 }
 
-fn by_majority(moment: &Moment, here: &str) -> Option<Text> {
+fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
     let ((before, _), (after, _)) = (moment.ran::<majority::Server>()?, moment.runs::<majority::Server>()?);
     if moment.fired::<Timer>().is_some() {
-        return match (after.settings.mistake, found(moment)) {
+        return match (after.settings.mistake, read_result(moment)) {
             (Mistake::Reachable, _) => Some(say!(
-                "{here} has no quorum, and makes do with those it can reach",
-                "{here} 凑不够法定人数，就只算连得上的副本"
+                "{here} has no quorum, and wrongly proceeds with the replicas it can reach",
+                "{here:#}凑不够法定人数，却只按可达的副本继续"
             )),
             (_, value) => value.map(|value| {
                 say!(
-                    "{here} has no quorum, and answers with the last value it knows: {value}",
-                    "{here} 凑不够法定人数，就拿手头的 {value} 答复"
+                    "{here} has no quorum, and falls back to its cached value, {value}",
+                    "{here:#}凑不够法定人数，降级返回缓存值 {value}"
                 )
             }),
         };
     }
     let (from, message) = arrival(moment)?;
-    let sender = moment.name(from);
+    let sender = &moment.display_name(from);
     Some(match (message, &before.open, &after.open) {
         (Message::Client(_), ..) if moment.sends("ask") => {
             let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
             say!(
-                "{here} asks for the others' versions. It needs {needed} of {all}, with its own",
-                "{here} 询问其他副本的版本：连自己在内，{all} 个里要凑够 {needed} 个"
+                "{here} queries the other replicas. It needs {needed} of {all}, counting itself",
+                "{here:#}查询其他副本的版本：算上自己，需要 {all} 个中的 {needed} 个"
             )
         }
         (Message::Ask { .. }, ..) => {
             let (_, Message::Have { version, .. }) = moment.sent().next()? else { return None };
-            let value = shown(*version);
-            say!("{here} tells {sender} that it has {value}", "{here} 告诉 {sender}：自己的值是 {value}")
+            let value = value_text(*version);
+            say!("{here} reports x = {value} to {sender}", "{here:#}向{sender:#}返回 x = {value}")
         }
         (Message::Store { version: Version { value, .. }, .. }, ..) => {
             match (moment.writes("copy"), moment.sends("stored")) {
                 (true, true) => {
-                    say!("{here} confirms {value} before it is on disk", "{value} 还没落盘，{here} 就确认了")
+                    say!(
+                        "{here} acknowledges x = {value} before its fsync",
+                        "x = {value} 还没刷盘，{here:#}就返回了 ACK"
+                    )
                 }
-                (true, false) => say!("{here} writes {value} to its disk", "{here} 把 {value} 写入磁盘"),
+                (true, false) => say!("{here} writes x = {value} to disk", "{here:#}把 x = {value} 写入磁盘"),
                 (false, _) => say!(
-                    "{here}'s own tag is at least as great: it keeps its copy, and confirms",
-                    "{here} 本地的版本号不比收到的小，副本不变，直接确认"
+                    "{here}'s version is at least as new, so it keeps its value and acknowledges",
+                    "{here:#}的本地版本不比收到的旧，保持不变，直接返回 ACK"
                 ),
             }
         }
         (Message::Have { request, .. }, Some((open, Phase::Asking { .. })), now) if request == open => {
-            match (now, request.writes, found(moment)) {
+            match (now, request.writes, read_result(moment)) {
                 (Some((_, Phase::Asking { .. })), ..) => {
                     say!(
-                        "{here} has {sender}'s version, and needs more",
-                        "{here} 收到 {sender} 的版本，还没凑够法定人数"
+                        "{here} receives {sender}'s version, but has no quorum yet",
+                        "{here:#}收到{sender:#}的版本，还没凑够法定人数"
                     )
                 }
                 (_, Some(value), _) => {
                     say!(
-                        "{here} has a quorum, and gives {value} a greater tag than theirs",
-                        "{here} 凑够了法定人数，给 {value} 取一个更大的版本号"
+                        "{here} has a quorum, and assigns x = {value} a higher version",
+                        "{here:#}凑够法定人数，为 x = {value} 分配更大的版本号"
                     )
                 }
                 (Some((_, Phase::Storing { version: Version { value, .. }, .. })), ..) => {
                     say!(
-                        "The newest is {value}. {here} is not sure that a quorum has it, and writes it back first",
-                        "最新的是 {value}，{here} 还不能确定它已存到足够多的副本，于是先回写"
+                        "The latest value, {value}, may not be on a quorum yet, so {here} writes it back first",
+                        "最新值 {value} 的副本数可能还不够，{here:#}先回写"
                     )
                 }
                 (None, _, value) => {
                     let value = value?;
                     say!(
-                        "{here} has a quorum. The newest in it is {value}",
-                        "{here} 凑够了法定人数，其中最新的是 {value}"
+                        "{here} has a quorum, and returns its latest value, {value}",
+                        "{here:#}凑够法定人数，返回其中的最新值 {value}"
                     )
                 }
             }
@@ -166,93 +168,102 @@ fn by_majority(moment: &Moment, here: &str) -> Option<Text> {
             let value = version.value;
             match now {
                 Some(_) => say!(
-                    "{sender} has confirmed {value}; {here} needs more",
-                    "{sender} 已确认 {value}，{here} 还要再等"
+                    "{sender} acknowledges x = {value}, but {here} has no quorum yet",
+                    "{sender:#}已确认 x = {value}，{here:#}还没凑够法定人数"
                 ),
                 None => {
-                    say!("A quorum has confirmed {value}: {here} answers", "确认 {value} 的副本够了，{here} 答复客户端")
+                    say!(
+                        "A quorum has acknowledged x = {value}, so {here} responds",
+                        "确认 x = {value} 的副本已达法定人数，{here:#}响应客户端"
+                    )
                 }
             }
         }
-        (Message::Have { .. } | Message::Stored { .. }, ..) => needless(here, sender),
+        (Message::Have { .. } | Message::Stored { .. }, ..) => late_response(here, sender),
         _ => return None,
     })
 }
 
-fn needless(here: &str, sender: &str) -> Text {
-    say!("{here} no longer needs {sender}'s answer", "{here} 已不需要 {sender} 的这个答复")
+fn late_response(here: &Text, sender: &Text) -> Text {
+    say!("{here} ignores {sender}'s late response", "{here:#}忽略{sender:#}迟到的响应")
 }
 
-fn with_lease(moment: &Moment, here: &str) -> Option<Text> {
+fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
     let ((before, _), (after, _)) = (moment.ran::<lease::Server>()?, moment.runs::<lease::Server>()?);
     let epoch = after.epoch;
     let votes = || {
         say!(
-            "The lease that {here} granted has ended: it votes in epoch {epoch}",
-            "{here} 给出的租约已到期，在任期 {epoch} 投票"
+            "The lease that {here} granted has expired, so it votes in epoch {epoch}",
+            "{here:#}授予的租约已到期，在任期 {epoch} 投票"
         )
     };
     match moment.fired() {
         Some(Timer::Suspect) => {
             return Some(say!(
-                "{here} hears from no leader, and by its clock the lease has ended: it asks for votes",
-                "{here} 联系不上主库，按它的时钟租约已到期，于是发起选举"
+                "{here} can't reach the leader and sees the lease as expired, so it starts an election",
+                "{here:#}联系不上 Leader，按本地时钟租约已到期，于是发起选举"
             ));
         }
-        Some(_) => return before.held_back.map(|_| votes()),
+        Some(_) => return before.deferred_vote.map(|_| votes()),
         None => {}
     }
     let (from, message) = arrival(moment)?;
-    let sender = moment.name(from);
+    let sender = &moment.display_name(from);
     let lease =
-        |server: &lease::Server| if let Standing::Leads(leader) = &server.standing { leader.lease } else { None };
-    let leads = |server: &lease::Server| matches!(server.standing, Standing::Leads(_));
+        |server: &lease::Server| if let LeaseState::Leads(leader) = &server.state { leader.lease } else { None };
+    let leads = |server: &lease::Server| matches!(server.state, LeaseState::Leads(_));
     Some(match message {
         _ if moment.sends("superseded") => {
-            say!("{here} refuses {sender}: it is in epoch {epoch}", "{here} 已在任期 {epoch}，拒绝了 {sender}")
+            say!(
+                "{here} is in epoch {epoch}, and rejects {sender}'s stale request",
+                "{here:#}已在任期 {epoch}，拒绝{sender:#}的过期请求"
+            )
         }
         _ if leads(before) && !leads(after) => {
-            say!("{here} learns of epoch {epoch}, and steps down", "{here} 得知已有任期 {epoch}，不再当主库")
+            say!("{here} learns of epoch {epoch} and steps down", "{here:#}发现更大的任期 {epoch}，退为 Follower")
         }
         Message::Replicate { .. } => {
             say!(
-                "{here} accepts, and will vote for nobody during {sender}'s lease",
-                "{here} 接受，并承诺在 {sender} 的租约内不投票"
+                "{here} accepts, and promises not to vote during {sender}'s lease",
+                "{here:#}接受，并承诺在{sender:#}的租约期内不投票"
             )
         }
         Message::Accepted { .. } if lease(before) != lease(after) => {
-            let value = shown(lease(after)?.1);
+            let value = value_text(lease(after)?.1);
             say!(
-                "A majority has accepted {value}, and has given {here} a lease",
-                "多数派已接受 {value}，{here} 同时拿到租约"
+                "A majority has accepted x = {value}, which gives {here} a lease",
+                "多数派已接受 x = {value}，{here:#}同时获得租约"
             )
         }
-        Message::Elect { .. } if after.held_back.is_some() => {
-            say!("{here} holds its vote back until the lease ends", "{here} 要等租约到期才投票")
+        Message::Elect { .. } if after.deferred_vote.is_some() => {
+            say!("{here} defers its vote until the lease expires", "{here:#}推迟到租约到期再投票")
         }
         Message::Elect { .. } => votes(),
         Message::Vote { .. } if !leads(before) && leads(after) => {
             say!(
-                "{here} has a majority of votes, and leads in epoch {epoch}",
-                "{here} 得到多数票，成为任期 {epoch} 的主库"
+                "{here} wins a majority and becomes the leader of epoch {epoch}",
+                "{here:#}获得多数票，成为任期 {epoch} 的 Leader"
             )
         }
         Message::Vote { .. } | Message::Accepted { .. } => {
-            say!("{sender}'s answer reaches {here}, which goes on as before", "{here} 收到 {sender} 的答复，状态不变")
+            say!("{here} receives {sender}'s response, which changes nothing", "{here:#}收到{sender:#}的响应，状态不变")
         }
-        Message::Client(_) | Message::Forward { .. } if leads(after) => match found(moment) {
+        Message::Client(_) | Message::Forward { .. } if leads(after) => match read_result(moment) {
             Some(value) if moment.view().now(moment.step().node) < lease(after)?.0 => {
                 say!(
-                    "By its own clock {here} still has the lease: it answers {value} alone",
-                    "按自己的时钟，{here} 的租约还有效，直接答复 {value}"
+                    "By its own clock {here} still holds the lease, so it returns x = {value} locally",
+                    "按本地时钟租约仍有效，{here:#}直接返回 x = {value}"
                 )
             }
             Some(value) => say!(
-                "{here}'s lease has ended, yet it answers {value} alone",
-                "{here} 的租约已到期，却仍直接答复 {value}"
+                "{here}'s lease has expired, but it still returns x = {value} locally",
+                "{here:#}的租约已到期，却仍直接返回 x = {value}"
             ),
             None if request(moment)?.writes.is_none() && moment.sends("replicate") => {
-                say!("{here} has no valid lease: it must ask a majority first", "{here} 没有有效的租约，得先问过多数派")
+                say!(
+                    "{here} has no valid lease, so it must contact a majority first",
+                    "{here:#}没有有效的租约，必须先向多数派确认"
+                )
             }
             None => return None,
         },
@@ -260,55 +271,59 @@ fn with_lease(moment: &Moment, here: &str) -> Option<Text> {
     })
 }
 
-/// What a server does without asking anybody.
-fn alone(moment: &Moment, here: &str) -> Option<Text> {
+/// Events that involve no quorum: local reads and writes, forwarding and asynchronous replication.
+fn local_event(moment: &Moment, here: &Text) -> Option<Text> {
     let (from, message) = arrival(moment)?;
-    let sender = moment.name(from);
+    let sender = &moment.display_name(from);
     if let Some((leader, Message::Forward { .. })) = moment.sent().next() {
-        let leader = moment.name(leader);
-        return Some(say!("{here} passes the request on to {leader}", "{here} 把请求转给 {leader}"));
+        let leader = &moment.display_name(leader);
+        return Some(say!("{here} forwards the request to {leader}", "{here:#}把请求转发给{leader:#}"));
     }
     match message {
         Message::Answer { .. } => {
-            Some(say!("{here} passes {sender}'s answer on", "{here} 把 {sender} 的答复转给客户端"))
+            Some(say!("{here} relays {sender}'s response to the client", "{here:#}把{sender:#}的响应转发给客户端"))
         }
-        Message::Update { content } | Message::CatchUp { content } => merges(moment, here, sender, content),
-        _ => match (request(moment)?.writes, found(moment)) {
+        Message::Update { content } | Message::CatchUp { content } => merge_event(moment, here, sender, content),
+        _ => match (request(moment)?.writes, read_result(moment)) {
             (Some(value), _) if moment.writes("copy") => {
-                Some(say!("{here} writes {value} to its disk", "{here} 把 {value} 写入磁盘"))
+                Some(say!("{here} writes x = {value} to disk", "{here:#}把 x = {value} 写入磁盘"))
             }
-            (None, Some(values)) => {
-                Some(say!("{here} answers from its own copy: {values}", "{here} 用自己的副本答复：{}", values.zh))
-            }
+            (None, Some(values)) => Some(say!(
+                "{here} serves the read locally: x = {values}",
+                "{here:#}直接读本地副本，返回 x = {values:#}"
+            )),
             _ => None,
         },
     }
 }
 
-fn merges(moment: &Moment, here: &str, sender: &str, content: &Content) -> Option<Text> {
-    let before = copy_before(moment)?;
+fn merge_event(moment: &Moment, here: &Text, sender: &Text, content: &Content) -> Option<Text> {
+    let before = disk_before(moment)?;
     let mut after = before.clone();
     after.merge(content);
-    let (had, told, has) = (listed(&before.values()), listed(&content.values()), listed(&after.values()));
-    let by_timestamps = moment.runs::<local::Server>().is_some_and(|(server, _)| !server.keeps_versions);
-    let is_contest = by_timestamps && before.version.is_some() && content.version.is_some() && had != told;
+    let (had, received, has) = (listed(&before.values()), listed(&content.values()), listed(&after.values()));
+    let by_timestamps = moment.runs::<local::Server>().is_some_and(|(server, _)| !server.keeps_siblings);
+    let is_conflict = by_timestamps && before.version.is_some() && content.version.is_some() && had != received;
     Some(match () {
-        () if is_contest && after == before => {
+        () if is_conflict && after == before => {
             say!(
-                "{here} discards {sender}'s {told}: {had} has the later timestamp",
-                "{here} 丢弃 {sender} 发来的 {told}：{had} 的时间戳更晚"
+                "{here} discards {received} from {sender}, because {had} has a later timestamp",
+                "{here:#}丢弃{sender:#}发来的 {received}：{had} 的时间戳更大"
             )
         }
-        () if is_contest => say!(
-            "{here} replaces {had} by {told}, whose timestamp is later",
-            "{told} 的时间戳更晚，{here} 用它覆盖 {had}"
+        () if is_conflict => say!(
+            "{here} overwrites {had} with {received}, which has a later timestamp",
+            "{received} 的时间戳更大，{here:#}用它覆盖 {had}"
         ),
         () if after == before => {
-            say!("{sender}'s copy brings {here} nothing new", "{sender} 的副本里没有 {here} 缺的内容")
+            say!("{here} already has everything that {sender} sent", "{sender:#}发来的数据，{here:#}都已经有了")
         }
-        () if has != told => {
-            say!("Neither copy includes the other: {here} keeps {has}", "两个副本互不包含，{here} 同时保留 {}", has.zh)
+        () if has != received => {
+            say!(
+                "The writes are concurrent, so {here} keeps the siblings {has}",
+                "写入是并发的，{here:#}同时保留 {has:#}"
+            )
         }
-        () => say!("{here} takes {told} from {sender}", "{here} 从 {sender} 同步到 {}", told.zh),
+        () => say!("{here} applies x = {received} from {sender}", "{here:#}从{sender:#}同步到 x = {received:#}"),
     })
 }

@@ -1,4 +1,4 @@
-//! What the two clients ask. In a script c1 writes 1, and c2 writes 2.
+//! Client workloads. In the scripts, c1 writes 1 and c2 writes 2.
 
 use super::settings::{Clients, S1, S2, Settings};
 use faultline_components::register::Verb::{Read, Write};
@@ -11,7 +11,7 @@ pub(super) fn plans(settings: &Settings) -> [Plan; 2] {
     let then = |verb, server| Planned::after(Span::millis(5), verb, server);
     let scripts = |first: &[Planned], second: &[Planned]| [Plan::Script(first.into()), Plan::Script(second.into())];
     match settings.clients {
-        // A cut from 100 ms to 400 ms leaves only the last read to the healed line.
+        // With a partition from 100 ms to 400 ms, only the last read comes after it heals.
         Clients::BothWrite => scripts(
             &[at(110, Write(1), S1), at(280, Read, S1), at(500, Read, S1)],
             &[at(170, Read, S2), then(Write(2), S2)],

@@ -1,4 +1,4 @@
-//! What a server keeps of the value, in every way: on its disk, and in memory what is on its way there.
+//! A server's durable and in-memory replica state, shared by all strategies.
 
 use super::message::Request;
 use faultline_components::causality::Siblings;
@@ -6,14 +6,14 @@ use faultline_components::register::calls::listed;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// Orders versions, field by field.
+/// A version's sort key, compared field by field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Tag {
-    /// The leader's, where leaders change; otherwise 0.
+    /// The leader's epoch in `way=lease`; otherwise 0.
     pub epoch: u32,
-    /// A counter; where the last write wins, the writer's wall clock in microseconds.
+    /// A counter, or for last write wins, the writer's wall clock in microseconds.
     pub number: i64,
-    /// The server that made the tag: two may pick the same number.
+    /// Breaks ties between servers that pick the same number.
     pub writer: Option<NodeId>,
 }
 
@@ -21,12 +21,12 @@ pub struct Tag {
 pub struct Version {
     pub tag: Tag,
     pub value: u32,
-    /// The newest value that its writer knew. No server reads this: lost writes are judged by it.
+    /// The latest value that the writer had seen. Only the lost-write check reads this.
     pub replaces: Option<u32>,
 }
 
 impl Version {
-    /// The version that follows the newest one that the writer knows.
+    /// The successor of the latest version that the writer knows.
     pub fn after(known: Option<Version>, value: u32, epoch: u32, writer: Option<NodeId>) -> Version {
         let number = known.map_or(0, |known| known.tag.number) + 1;
         Version { tag: Tag { epoch, number, writer }, value, replaces: known.map(|known| known.value) }
@@ -37,17 +37,17 @@ pub fn tag(version: Option<Version>) -> Option<Tag> {
     version.map(|version| version.tag)
 }
 
-/// The one with the greater tag; of two equal ones the first.
+/// The version with the greater tag, or the first on a tie.
 pub fn newer(one: Option<Version>, other: Option<Version>) -> Option<Version> {
     if tag(other) > tag(one) { other } else { one }
 }
 
-/// What a read finds in a version.
+/// The values that a read of this version returns.
 pub fn values(version: Option<Version>) -> Vec<u32> {
     version.iter().map(|version| version.value).collect()
 }
 
-/// One copy of the value. `way=versions` uses only the siblings, all other ways only the version.
+/// A replica's data. `way=versions` uses only `siblings`, and the other strategies only `version`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Content {
     pub version: Option<Version>,
@@ -59,7 +59,7 @@ impl Content {
         Content { version, siblings: Siblings::default() }
     }
 
-    /// Copies that have merged the same are equal, whatever the order.
+    /// Commutative and idempotent, so replicas that merge the same updates converge.
     pub fn merge(&mut self, other: &Content) {
         self.version = newer(self.version, other.version);
         self.siblings.merge(&other.siblings);
@@ -70,7 +70,7 @@ impl Content {
         tag(other.version) > tag(self.version) || !self.siblings.context().includes(other.siblings.context())
     }
 
-    /// What a read finds here.
+    /// The values that a local read returns.
     pub fn values(&self) -> Vec<u32> {
         values(self.version).into_iter().chain(self.siblings.values().copied()).collect()
     }
@@ -79,18 +79,18 @@ impl Content {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Record {
-    /// What the server adds to its copy.
-    #[word("copy", "副本", "服务器写进自己副本的内容。")]
+    /// A value and its version, written to the local replica.
+    #[word("copy" = "data", "数据", "写入本地副本的值和版本。")]
     Copy { content: Content, made_for: Option<Request> },
-    /// The server follows no earlier epoch than this one.
-    #[word("epoch", "任期", "服务器不再接受比这更早的任期。")]
+    /// The server rejects all earlier epochs.
+    #[word("epoch", "任期", "服务器拒绝比它更早的任期。")]
     Epoch(u32),
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub content: Content,
-    /// Each client's last write that this server has made a version of.
+    /// Each client's last write that this server assigned a version to, for deduplication after a restart.
     written: SortedMap<NodeId, u32>,
     pub epoch: u32,
 }
@@ -112,56 +112,55 @@ impl Durable for Disk {
 }
 
 impl Disk {
-    /// The face of a server that has nothing else to show.
+    /// The status of a server that has no special role.
     pub fn face(&self) -> Face {
         let values = listed(&self.content.values());
         Face { word: say!("Has {values}", "值为 {}", values.zh), mood: Mood::Idle }
     }
 }
 
-/// A server's copy in memory. It may be ahead of the disk, so it is told to others only behind an fsync.
+/// The in-memory replica. It may be ahead of the disk, so it is sent to others only after an fsync.
 #[derive(Clone, Debug, Serialize)]
 pub struct Replica {
     pub latest: Content,
-    /// Each client's last request.
-    taken: SortedMap<NodeId, u32>,
+    last_requests: SortedMap<NodeId, u32>,
 }
 
 impl Replica {
     pub fn recovered(disk: &Disk) -> Replica {
-        Replica { latest: disk.content.clone(), taken: disk.written.clone() }
+        Replica { latest: disk.content.clone(), last_requests: disk.written.clone() }
     }
 
-    /// Whether the request is new. A write that the network has doubled would otherwise bring an old value back.
+    /// Records the request and returns whether it is new. A duplicated write would otherwise resurrect an old value.
     pub fn takes(&mut self, request: Request) -> bool {
-        let is_new = self.taken.get(&request.client).is_none_or(|last| *last < request.number);
+        let is_new = self.last_requests.get(&request.client).is_none_or(|last| *last < request.number);
         if is_new {
-            self.taken.insert(request.client, request.number);
+            self.last_requests.insert(request.client, request.number);
         }
         is_new
     }
 
-    /// Makes a client's write durable. A server does so before it tells anybody, and thus never makes a tag twice.
+    /// Persists a client's write before any message about it is sent, so that a server never reuses a tag.
     pub fn write<R: Role<Durable = Disk>>(&mut self, content: Content, request: Request, turn: &mut Turn<R>) {
         self.latest.merge(&content);
         turn.write(Record::Copy { content, made_for: Some(request) });
         turn.fsync();
     }
 
-    /// Merges what another server has. What is sent after this leaves once the disk has it.
+    /// Merges another server's data. Messages sent after this wait for the fsync.
     pub fn keep<R: Role<Durable = Disk>>(&mut self, content: &Content, turn: &mut Turn<R>) {
         if self.note(content, turn) {
             turn.fsync();
         }
     }
 
-    /// The same without the fsync. Says whether one is needed.
+    /// Like [`Self::keep`], without the fsync. Returns whether one is needed.
     pub fn note<R: Role<Durable = Disk>>(&mut self, content: &Content, turn: &mut Turn<R>) -> bool {
         self.latest.merge(content);
-        let is_news = turn.disk().content.lacks(content);
-        if is_news {
+        let is_new = turn.disk().content.lacks(content);
+        if is_new {
             turn.write(Record::Copy { content: content.clone(), made_for: None });
         }
-        is_news
+        is_new
     }
 }

@@ -1,4 +1,4 @@
-//! The protocol's parameters, who is which node, and which values do not go together.
+//! Settings, node IDs and conflicts between settings.
 
 use faultline_components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
@@ -6,104 +6,101 @@ use faultline_protocol::prelude::*;
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
-            .named("Way", "复制方案")
-            .help("Whom a server asks before it answers.", "服务器答复之前，要先问过谁。"),
+        way: Strategy = choice("way")
+            .named("Strategy", "复制策略")
+            .help("Which replicas a server must contact before it responds.", "服务器响应之前必须联系哪些副本。"),
         replicas: u8 = number("replicas", 2..=5, 3)
             .named("Servers", "服务器数量")
-            .help("How many servers there are.", "一共有几台服务器。")
-            .source("the smallest number with a majority that is not everybody", "多数派不等于全体的最小数量"),
+            .help("The cluster size, N.", "集群的节点数 N。")
+            .source("the smallest cluster that tolerates one failure", "能容忍一台故障的最小集群"),
         quorums: Quorums = choice("quorums")
-            .named("Quorums", "读写法定人数")
+            .named("Quorums", "读写 Quorum")
             .help(
-                "In the two majority ways: how many copies a write and a read wait for. Always R + W > N.",
-                "两种多数派方案中，写和读各要等几个副本。都满足 R + W > N。",
+                "For the quorum strategies: how many replicas a write (W) and a read (R) wait for. R + W > N in each case.", "多数派策略中，写（W）和读（R）各要等几个副本。都满足 R + W > N。",
             ),
         lease: Span = time("lease", Span::millis(1)..=Span::seconds(60), Span::seconds(1))
-            .named("Lease", "租约时长")
+            .named("Lease duration", "租约时长")
             .help(
-                "For so long a follower votes for nobody else. The leader relies on nine tenths of it.",
-                "在这段时间里，从库不给别人投票。主库只用其中的九成。",
+                "How long a follower withholds its vote. The leader relies on 90% of it, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
             ),
         clients: Clients = choice("clients")
-            .named("The clients", "客户端行为")
-            .help("What c1 and c2 ask, and when.", "c1 和 c2 在什么时候发什么请求。"),
+            .named("Workload", "客户端负载")
+            .help("The requests that the two clients send, and when.", "两个客户端在什么时候发什么请求。"),
         requests: u32 = number("requests", 1..=400, 40)
             .named("Requests", "请求数")
             .help(
-                "Under load: each client has so many turns, 15 ms apart, and skips those in which it still waits.",
-                "持续读写时，每个客户端有这么多轮，每轮 15 ms；还在等答复就跳过这一轮。",
+                "For the random load: requests per client, 15 ms apart. One is skipped if the previous one is pending.", "随机读写时每个客户端的请求数，间隔 15 ms；上一个请求未返回则跳过。",
             ),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
-            .named("Time-out", "请求超时")
-            .help("How long a client waits for an answer.", "客户端等答复的时长。"),
+            .named("Client timeout", "客户端超时")
+            .help("How long a client waits for a response.", "客户端等待响应的时长。"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY.help(
-            "One way between two servers. A client reaches its own server in a twentieth of that.",
-            "两台服务器之间的单程时间。客户端到身边的服务器只需它的二十分之一。",
+            "One-way latency between servers. From a client to its server it is 1/20 of that.", "服务器之间的单程延迟。客户端到就近服务器的延迟是它的 1/20。",
         ),
         fsync: Span = FSYNC,
         mistake: Mistake = mistakes(),
     }
 }
 
+/// The replication strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
-    /// majority, reads write back (ABD)
+pub enum Strategy {
+    /// quorum with write-back (ABD)
     #[word("write-back", "多数派，读时回写（ABD）")]
     WriteBack,
-    /// majority without write-back
+    /// quorum, no write-back
     #[word("majority", "多数派，读时不回写")]
     Majority,
-    /// one copy, at s2
-    #[word("one-copy", "只有一份，在 s2")]
+    /// single copy on Server 2
+    #[word("one-copy", "单副本，在服务器 2")]
     OneCopy,
-    /// leader s2, copies answer reads
-    #[word("leader", "s2 为主库，从库可读")]
+    /// single leader, follower reads
+    #[word("leader", "单 Leader，Follower 可读")]
     Leader,
-    /// leader s1, with a lease
-    #[word("lease", "s1 为主库，带租约")]
+    /// leader lease
+    #[word("lease", "Leader 租约")]
     Lease,
-    /// all answer, the last write wins
-    #[word("last-write", "各自答复，最后写入者胜")]
+    /// multi-leader, last write wins
+    #[word("last-write", "多主，最后写入者胜（LWW）")]
     LastWrite,
-    /// all answer, versions are kept
-    #[word("versions", "各自答复，保留并发版本")]
+    /// multi-leader, keep siblings
+    #[word("versions", "多主，保留并发版本")]
     Versions,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Quorums {
-    /// a majority for both
-    #[word("majority", "读写都要多数派")]
+    /// majority reads and writes
+    #[word("majority", "读写都过多数派")]
     Majority,
-    /// write to all, read from one
+    /// write all, read one
     #[word("write-all", "写全部，读一个")]
     WriteAll,
-    /// write to one, read from all
+    /// write one, read all
     #[word("read-all", "写一个，读全部")]
     ReadAll,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Clients {
-    /// both write and read
+    /// both clients read and write
     #[word("both-write", "两边都读写")]
     BothWrite,
-    /// both write at the same instant
-    #[word("write-at-once", "两边同时写")]
+    /// two concurrent writes
+    #[word("write-at-once", "两边并发写")]
     WriteAtOnce,
-    /// c1 writes; c2 reads at two servers meanwhile
-    #[word("read-meanwhile", "c1 写入期间，c2 先后读两台")]
+    /// two reads during a write
+    #[word("read-meanwhile", "写入期间先后读两台")]
     ReadMeanwhile,
-    /// c1 writes; c2 reads twice, later
-    #[word("read-later", "c1 写入，c2 稍后读两次")]
+    /// a write, then two reads
+    #[word("read-later", "写入后再读两次")]
     ReadLater,
-    /// c1 writes; c2 writes a second later
-    #[word("write-later", "c1 写入，一秒后 c2 写入")]
+    /// two writes, a second apart
+    #[word("write-later", "两次写入，间隔一秒")]
     WriteLater,
-    /// a load of reads and writes
-    #[word("load", "持续读写")]
+    /// random reads and writes
+    #[word("load", "随机读写")]
     Load,
 }
 
@@ -112,20 +109,20 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// a tag without the writer's name
-    #[mistake("no-writer", "版本号不带写入者", LINEARIZABLE)]
+    /// versions have no writer ID
+    #[mistake("no-writer", "版本号不带节点 ID", LINEARIZABLE)]
     NoWriter,
-    /// a majority of those that can be reached
-    #[mistake("reachable", "只在连得上的副本里凑多数", LINEARIZABLE)]
+    /// quorum of reachable replicas only
+    #[mistake("reachable", "只按可达的副本算多数派", LINEARIZABLE)]
     Reachable,
-    /// “stored” is sent before the fsync
-    #[mistake("early-answer", "没落盘就确认", LINEARIZABLE)]
+    /// ACK before fsync
+    #[mistake("early-answer", "刷盘前就返回 ACK", LINEARIZABLE)]
     EarlyAnswer,
-    /// a read falls back on a cached value
-    #[mistake("cache", "读不到多数派就返回缓存", LINEARIZABLE)]
+    /// reads fall back to a cache
+    #[mistake("cache", "凑不够多数派就读缓存", LINEARIZABLE)]
     Cache,
     /// the leader reads without a lease
-    #[mistake("no-lease", "主库不看租约就答复读", LINEARIZABLE)]
+    #[mistake("no-lease", "Leader 读时不检查租约", LINEARIZABLE)]
     NoLease,
 }
 
@@ -137,13 +134,13 @@ pub fn server_name(server: NodeId) -> &'static str {
     ["s1", "s2", "s3", "s4", "s5"].get(server.index().wrapping_sub(1)).unwrap_or(&"")
 }
 
-/// The servers stand between the two clients, so that a cut is one line in the picture.
+/// The servers are numbered between the two clients, so that a partition is drawn as one line.
 impl Settings {
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.replicas).map(NodeId)
     }
 
-    /// The servers but this one.
+    /// All servers except `me`.
     pub fn peers(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers().filter(move |server| *server != me)
     }
@@ -156,7 +153,7 @@ impl Settings {
         usize::from(self.replicas) / 2 + 1
     }
 
-    /// W: how many copies must have a version.
+    /// W: the number of replicas that must store a write.
     pub fn write_quorum(&self) -> usize {
         match self.quorums {
             Quorums::Majority => self.majority(),
@@ -165,7 +162,7 @@ impl Settings {
         }
     }
 
-    /// R: how many copies must be asked.
+    /// R: the number of replicas that a read must query.
     pub fn read_quorum(&self) -> usize {
         match self.quorums {
             Quorums::Majority => self.majority(),
@@ -175,9 +172,9 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        let has_quorums = matches!(self.way, Way::Majority | Way::WriteBack);
+        let has_quorums = matches!(self.way, Strategy::Majority | Strategy::WriteBack);
         match self.mistake {
-            Mistake::NoLease if self.way != Way::Lease => {
+            Mistake::NoLease if self.way != Strategy::Lease => {
                 Some(Text::new("mistake=no-lease needs way=lease", "mistake=no-lease 需要 way=lease"))
             }
             Mistake::NoWriter | Mistake::Reachable | Mistake::EarlyAnswer | Mistake::Cache if !has_quorums => {
@@ -196,9 +193,13 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "lease" => self.way == Way::Lease,
+            "lease" => self.way == Strategy::Lease,
             "requests" => self.clients == Clients::Load,
             _ => true,
         }
     }
 }
+
+#[deprecated = "renamed to `Strategy`"]
+#[doc(hidden)]
+pub type Way = Strategy;

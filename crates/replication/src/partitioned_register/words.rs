@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, and the protocol's words.
+//! The summary, the model's scope and the glossary.
 
 use super::message::{Message, Timer};
 use super::replica::Record;
@@ -7,42 +7,42 @@ use faultline_components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Several servers keep one value, and the line between them is cut. A server that answers alone may be wrong; one \
-     that waits is not available. Seven ways to choose, under the same cut.",
-    "几台服务器保存同一个值，它们之间的网络断了。自己答复，可能答错；一直等着，就不可用。同一次分区，七种取舍。",
+    "The CAP theorem on one replicated value. During a partition, a server either waits for a quorum and is \
+         unavailable (CP), or responds locally and may be stale (AP). Seven strategies face the same partition.",
+    "用一个多副本的值演示 CAP 定理。网络分区时，服务器要么等待多数派，牺牲可用性（CP）；要么直接响应，牺牲一致性（AP）。同一次分区，对比七种策略。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "One value with reads and writes, and a client beside each of two servers.",
-        "一个可读可写的值；两台服务器身边各有一个客户端。",
+        "A read/write register, with two clients, each next to its own server.",
+        "一个可读写的寄存器；两个客户端各连一台就近的服务器。",
     ),
     Text::new(
-        "Quorums with and without write-back; a leader with followers, or with a lease and elections.",
-        "读时回写与不回写的多数派；固定的主从，以及带租约和选举的主库。",
+        "Quorums with and without write-back; a fixed leader with followers; an elected leader with a lease.",
+        "多数派读写（回写或不回写）；固定 Leader 的主从复制；带租约和选举的 Leader。",
     ),
     Text::new(
-        "Timestamps from wall clocks; concurrent versions, told apart by version vectors.",
-        "取自墙上时钟的时间戳；用版本向量区分的并发版本。",
+        "Last write wins with wall-clock timestamps; siblings detected by version vectors.",
+        "基于物理时钟的最后写入者胜（LWW）；用版本向量识别并发版本。",
     ),
     Text::new(
-        "Availability with a limit: the client's time-out. The theorem allows an answer at any later time.",
-        "可用性以客户端超时为限；定理本身允许答复任意晚。",
+        "Availability is bounded by the client timeout. The theorem itself puts no bound on response time.",
+        "可用性以客户端超时为限；定理本身不限制响应时间。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Compare-and-set, increments and transactions. Write-back is not enough for them: they need consensus.",
-        "CAS、自增和事务。这些靠回写不够，需要共识。",
+        "Compare-and-set, increments and transactions: they need consensus, not just write-back.",
+        "CAS、自增和事务：它们只靠回写不够，需要共识算法。",
     ),
     Text::new(
-        "Retries: a lost request is not sent again, and a client does not turn to another server.",
-        "重试：丢失的请求不会重发，客户端也不会换一台服务器。",
+        "Retries: a dropped request is not resent, and a client never switches servers.",
+        "重试：丢失的请求不会重发，客户端也不会切换服务器。",
     ),
     Text::new(
-        "Heartbeats and repair in the background. A broken connection is tried again three times.",
-        "心跳和后台修复。连接断开后只重连三次。",
+        "Heartbeats and anti-entropy. A broken connection is retried three times.",
+        "心跳和后台反熵。连接断开后只重连三次。",
     ),
 ];
 

@@ -1,8 +1,8 @@
-//! Which acknowledged writes are lost.
+//! Detection of lost writes.
 //!
-//! A copy *accounts for* a write if it holds its value, or one that descends from it: each writer knew the value
-//! before. It also does if the write was passed over by one that was under way at the same time: a single server might
-//! have taken those two in that order. A write is lost if no copy accounts for it.
+//! A replica *accounts for* a write if it holds its value or a causal descendant of it, or if the write was superseded
+//! by a concurrent one, since a single server could have ordered the two like that. An acknowledged write is lost if no
+//! replica accounts for it.
 
 use super::message::{Message, Request};
 use super::replica::{Content, Record, Version};
@@ -18,11 +18,11 @@ use faultline_sim::trace::{Step, Trace};
 pub(super) struct Writes {
     order: WriteOrder,
     all: SortedMap<u32, Write>,
-    /// The siblings that writers have said they had seen.
+    /// The union of the causal contexts that writers have sent.
     seen: VersionVector,
 }
 
-/// What a server has made of a write: one of the two.
+/// The version or the dot that a server assigned to a write, depending on the strategy.
 #[derive(Clone, Copy, Default, Serialize)]
 struct Write {
     version: Option<Version>,
@@ -30,7 +30,7 @@ struct Write {
 }
 
 impl Writes {
-    /// Takes in one step more. Says whether it acknowledges a write.
+    /// Processes the next step. Returns whether it acknowledges a write.
     pub fn see(&mut self, step: Step, trace: &Trace) -> bool {
         if let StepKind::Write(record) = step.kind
             && let Some(Record::Copy { content, made_for: Some(request) }) = trace.local(record).payload.get()
@@ -52,10 +52,11 @@ impl Writes {
         matches!(event, Some(Event::Ended(Verb::Write(_), Reply::Done)))
     }
 
-    /// The values of the acknowledged writes that none of these copies accounts for.
-    pub fn lost<'a>(&self, copies: impl Iterator<Item = &'a Content>) -> Vec<u32> {
-        let copies: Vec<_> = copies.map(|copy| (copy, self.ancestry(copy))).collect();
-        let is_lost = |value: &u32| !copies.iter().any(|(copy, ancestry)| self.accounts(copy, ancestry, *value));
+    /// The values of the acknowledged writes that none of these replicas accounts for.
+    pub fn lost<'a>(&self, replicas: impl Iterator<Item = &'a Content>) -> Vec<u32> {
+        let replicas: Vec<_> = replicas.map(|replica| (replica, self.ancestry(replica))).collect();
+        let is_lost =
+            |value: &u32| !replicas.iter().any(|(replica, ancestry)| self.accounts(replica, ancestry, *value));
         self.order.acknowledged().filter(is_lost).collect()
     }
 
@@ -63,17 +64,18 @@ impl Writes {
         self.all.get(&value).copied().unwrap_or_default()
     }
 
-    /// The value that the copy holds, the one that it replaced, and so on: by falling tags.
-    fn ancestry(&self, copy: &Content) -> Vec<u32> {
+    /// The replica's value and the chain of values that it replaced, in descending tag order.
+    fn ancestry(&self, replica: &Content) -> Vec<u32> {
         let replaced = |value: &u32| self.write(*value).version?.replaces;
-        std::iter::successors(copy.version.map(|version| version.value), replaced).take(self.all.len()).collect()
+        std::iter::successors(replica.version.map(|version| version.value), replaced).take(self.all.len()).collect()
     }
 
-    fn accounts(&self, copy: &Content, ancestry: &[u32], value: u32) -> bool {
+    fn accounts(&self, replica: &Content, ancestry: &[u32], value: u32) -> bool {
         if let Some(dot) = self.write(value).dot {
-            return copy.siblings.holds(dot) || copy.siblings.context().contains(dot) && self.seen.contains(dot);
+            return replica.siblings.holds(dot) || replica.siblings.context().contains(dot) && self.seen.contains(dot);
         }
-        // The oldest ancestor that is not older than the write is the write itself, or the one that passed it over.
+        // The oldest ancestor that is not older than the write is either the write itself or the one that superseded
+        // it.
         let tag = |value: u32| super::replica::tag(self.write(value).version);
         let not_older = ancestry.partition_point(|ancestor| tag(*ancestor) >= tag(value));
         ancestry[..not_older].last().is_some_and(|ancestor| self.order.overlap(*ancestor, value))
