@@ -1,5 +1,5 @@
-//! Links of the real catalogue: random scenarios written down and read again, the corpus that must open for ever, and
-//! the reference that people read.
+//! Link tests on the real catalogue: round trips of random scenarios, the corpus of released links, and the examples in
+//! `docs/links.md`.
 
 #[path = "support/lease.rs"]
 mod lease;
@@ -21,14 +21,14 @@ use wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-/// The catalogue, and a protocol that it does not have.
+/// The catalogue plus one external protocol.
 static ALL: LazyLock<Vec<&'static dyn Protocol>> = LazyLock::new(|| {
     let mut all = CATALOGUE.to_vec();
     all.push(&lease::Lease);
     all
 });
 
-/// A scenario of any protocol, with faults taken from what it really does.
+/// A scenario of any protocol, with faults on events that actually occur.
 fn scenario() -> impl Strategy<Value = Scenario> {
     let faults = prop::collection::vec(any_picks(), 0..6);
     (any::<prop::sample::Index>(), any::<u64>(), any::<[u32; 24]>(), faults).prop_map(
@@ -42,18 +42,18 @@ proptest! {
     #![proptest_config(cases(192))]
 
     #[test]
-    fn a_random_scenario_reads_back_and_runs_to_the_same_digest(scenario in scenario()) {
+    fn a_random_scenario_round_trips_and_runs_to_the_same_digest(scenario in scenario()) {
         let run = Run::within(scenario.clone(), LIMITS);
         let link = Link::of(scenario).sharing(&run, None);
         let text = link.to_string();
         prop_assert!(text.len() < 2_000, "{}", text);
         let again = Link::read(&text, Catalogue(&ALL));
-        let again = again.map_err(|bad| TestCaseError::fail(format!("{text}: {}", bad.sentence())))?;
+        let again = again.map_err(|error| TestCaseError::fail(format!("{text}: {}", error.sentence())))?;
         prop_assert_eq!(again.to_string(), text.clone());
         let rerun = Run::within(again.scenario.clone(), LIMITS);
         prop_assert_eq!(again.digest.and_then(|digest| mismatch(digest, rerun.digest)), None);
         prop_assert_eq!((rerun.digest, rerun.len()), (run.digest, run.len()), "{}", text);
-        // Whatever it is, it can be looked at: its first, middle and last event, in both languages.
+        // The first, middle and last events are narrated in both languages.
         for event in [0, run.len() / 2, run.len().saturating_sub(1)] {
             let scene = run.scene(event);
             prop_assert!(!scene.narration.en.is_empty() && !scene.narration.zh.is_empty(), "{} event {}", text, event);
@@ -61,24 +61,24 @@ proptest! {
     }
 
     #[test]
-    fn a_broken_link_opens_or_says_what_is_wrong(scenario in scenario(), at in 0usize..400, noise in "\\PC{0,6}") {
+    fn a_corrupted_link_parses_or_gives_a_valid_error(scenario in scenario(), at in 0usize..400, noise in "\\PC{0,6}") {
         let mut text = Link::of(scenario).to_string();
         let at = at.min(text.len());
         text.insert_str(at, &noise);
-        if let Err(bad) = Link::read(&text, Catalogue(&ALL)) {
-            prop_assert!(text.get(bad.range.clone()).is_some(), "{:?} in {}", bad.range, text);
-            prop_assert!(bad.nearest.is_some());
-            prop_assert!(!bad.sentence().zh.is_empty());
+        if let Err(error) = Link::read(&text, Catalogue(&ALL)) {
+            prop_assert!(text.get(error.range.clone()).is_some(), "{:?} in {}", error.range, text);
+            prop_assert!(error.nearest.is_some());
+            prop_assert!(!error.sentence().zh.is_empty());
         }
     }
 }
 
-/// What chat programs, mail, sites and people make of a link, and what it says then of what was left out.
+/// Each case is a link as chat apps, email or people mangle it, and the text that the notice lists as ignored.
 #[test]
-fn a_link_opens_whatever_was_added_to_it_on_its_way() {
-    const MEANT: &str = "1/redis-lock-pause?seed=7&t=41s";
-    let once = MEANT.replace('?', "%3F").replace('&', "%26").replace('=', "%3D").replace('/', "%2F");
-    for (arrived, left_out) in [
+fn a_mangled_link_opens_and_lists_the_ignored_text() {
+    const ORIGINAL: &str = "1/redis-lock-pause?seed=7&t=41s";
+    let once = ORIGINAL.replace('?', "%3F").replace('&', "%26").replace('=', "%3D").replace('/', "%2F");
+    for (mangled, ignored) in [
         ("1/redis-lock-pause?seed=7&amp;t=41s", ""),
         ("1/redis-lock-pause?seed=7&amp;amp;t=41s", ""),
         ("1/redis-lock-pause&seed=7&t=41s", ""),
@@ -113,18 +113,18 @@ fn a_link_opens_whatever_was_added_to_it_on_its_way() {
         ("1/redis-lock-pause?fbclid=IwAR0&seed=7&t=41s", "“fbclid=IwAR0”"),
         ("1/redis-lock-pause?seed=7&t=41s)&fbclid=IwAR0", "“fbclid=IwAR0”, “)”"),
     ] {
-        let link = Link::read(arrived, KNOWN).unwrap_or_else(|bad| panic!("{arrived}: {}", bad.sentence()));
-        assert_eq!(link.to_string(), MEANT, "{arrived}");
+        let link = Link::read(mangled, KNOWN).unwrap_or_else(|error| panic!("{mangled}: {}", error.sentence()));
+        assert_eq!(link.to_string(), ORIGINAL, "{mangled}");
         let note = link.warning().map_or_else(String::new, |note| note.en.to_string());
-        assert_eq!(note.strip_prefix("Opened without what was added to the link: ").unwrap_or(&note), left_out);
+        assert_eq!(note.strip_prefix("Ignored extra text in the link: ").unwrap_or(&note), ignored);
     }
-    assert_eq!(Link::read(MEANT, KNOWN).ok().and_then(|link| link.warning()), None);
+    assert_eq!(Link::read(ORIGINAL, KNOWN).ok().and_then(|link| link.warning()), None);
 }
 
-/// What could be meant is never dropped: it is told of, where it stands in the text as given.
+/// Ambiguous text is never dropped silently. It is an error, with its position in the original input.
 #[test]
-fn what_could_be_meant_is_told_of() {
-    for (arrived, part, instead) in [
+fn ambiguous_text_is_reported_as_an_error() {
+    for (mangled, part, instead) in [
         ("1/2pc?seed=7&amp;crahs=c@12ms", "crahs", Some("crash")),
         ("1/2pc?colour=red&t=2ms)", "colour=red", Some("")),
         ("1/2pc-coordinator-dyes?t=2ms", "2pc-coordinator-dyes", Some("2pc-coordinator-dies")),
@@ -138,15 +138,14 @@ fn what_could_be_meant_is_told_of() {
         ("1/2pc?until=5s和t=1ms", "5s和t=1ms", None),
         ("1/2pc?until=5s and more", "5s and more", None),
     ] {
-        let bad = Link::read(arrived, KNOWN).expect_err(arrived);
-        assert_eq!((bad.part.as_str(), &arrived[bad.range.clone()]), (part, part), "{}", bad.sentence());
-        assert_eq!(bad.instead.as_deref(), instead, "{arrived}");
+        let error = Link::read(mangled, KNOWN).expect_err(mangled);
+        assert_eq!((error.part.as_str(), &mangled[error.range.clone()]), (part, part), "{}", error.sentence());
+        assert_eq!(error.instead.as_deref(), instead, "{mangled}");
     }
 }
 
-/// What sites add to follow readers is no parameter of any protocol.
 #[test]
-fn no_parameter_is_called_like_what_follows_readers() {
+fn no_parameter_collides_with_a_tracking_parameter() {
     for protocol in CATALOGUE {
         for parameter in protocol.parameters() {
             assert!(!follows(parameter.key), "{} of {}", parameter.key, protocol.id());
@@ -154,9 +153,8 @@ fn no_parameter_is_called_like_what_follows_readers() {
     }
 }
 
-/// A talk's address is no link to a run.
 #[test]
-fn no_scenario_and_no_protocol_is_called_like_a_talk() {
+fn no_id_collides_with_the_talk_path() {
     assert!(KNOWN.entry(talk::NAME).is_none() && KNOWN.protocol(talk::NAME).is_none());
 }
 
@@ -164,9 +162,9 @@ fn corpus_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/corpus/links.txt")
 }
 
-/// The links that must open for ever: one `link digest` a line. `FAULTLINE_BLESS=1` adds what the catalogue has and the
-/// corpus lacks; nothing is ever taken away. A line of today's model that no longer matches its digest is a change of
-/// behaviour, and wants a new version of the model instead of a new digest.
+/// The corpus holds released links, which must open forever, as one `link digest` per line. `FAULTLINE_BLESS=1` adds
+/// new catalogue scenarios and never removes a line. If a link of the current model no longer matches its digest, the
+/// behaviour has changed: bump the model version instead of editing the digest.
 #[test]
 fn every_link_of_the_corpus_opens_and_replays() {
     let path = corpus_path();
@@ -183,29 +181,29 @@ fn every_link_of_the_corpus_opens_and_replays() {
         }
         fs::write(&path, &corpus).unwrap();
     }
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for line in corpus.lines() {
         let (text, digest) = line.split_once(' ').unwrap_or((line, ""));
         match Link::read(text, KNOWN) {
-            Err(bad) => wrong.push(format!("{text}: {}", bad.sentence())),
+            Err(error) => failures.push(format!("{text}: {}", error.sentence())),
             Ok(link) if link.warning().is_some() => {}
             Ok(link) => {
                 let now = Run::of(link.scenario).digest.to_string();
                 if now != digest {
-                    wrong.push(format!("{text}: {now} instead of {digest}"));
+                    failures.push(format!("{text}: {now} instead of {digest}"));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     let missing = KNOWN.entries().filter(|listed| !corpus.contains(&format!("1/{}?", listed.entry.id)));
     let missing: Vec<&str> = missing.map(|listed| listed.entry.id).collect();
     assert!(missing.is_empty(), "FAULTLINE_BLESS=1 adds {}", missing.join(", "));
 }
 
-/// Everything between backquotes in the reference that looks like a part of a link is one.
+/// Every code span in `docs/links.md` that looks like a link, or part of one, must parse.
 #[test]
-fn the_reference_is_true() {
+fn the_examples_in_the_reference_parse() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/links.md");
     let reference = fs::read_to_string(path).unwrap();
     let mut read = 0;
@@ -215,7 +213,7 @@ fn the_reference_is_true() {
             "key=value" => continue,
             _ if key == "scene" => {
                 let text = format!("1/{}?{quoted}", talk::NAME);
-                let talk = Talk::read(&text, KNOWN).unwrap_or_else(|bad| panic!("{quoted}: {}", bad.sentence()));
+                let talk = Talk::read(&text, KNOWN).unwrap_or_else(|error| panic!("{quoted}: {}", error.sentence()));
                 assert!(talk.scenes.iter().all(|scene| scene.link.is_ok()), "{quoted}");
                 assert_eq!(talk.to_string(), text, "the reference shows canonical forms");
                 continue;
@@ -225,7 +223,7 @@ fn the_reference_is_true() {
             _ => continue,
         };
         let link = whole.rsplit([' ', '\'']).find(|part| !part.is_empty()).unwrap_or(&whole);
-        let opened = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{quoted}: {}", bad.sentence()));
+        let opened = Link::read(link, KNOWN).unwrap_or_else(|error| panic!("{quoted}: {}", error.sentence()));
         if is_fault_key(key) {
             let topology = opened.scenario.protocol.topology(&opened.scenario.values);
             let notation = Notation::new(opened.scenario.protocol, &topology);

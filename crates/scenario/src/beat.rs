@@ -1,4 +1,4 @@
-//! Beats: the events that change what a reader believes. Computed from the run, never listed by index.
+//! Key events ("beats"): faults, decisions, waits and verdicts. They are derived from the trace, never listed by index.
 
 use faultline_sim::payload::Tone;
 use faultline_sim::show::ConditionKind;
@@ -6,19 +6,19 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{EventIndex, StepKind, StretchKind, Trace};
 use serde::{Deserialize, Serialize};
 
-/// An event that changes what a reader believes.
+/// A key event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Beat {
     pub event: EventIndex,
     pub kind: BeatKind,
 }
 
-/// Why an event is a beat; where several reasons meet, the first of these.
+/// Why an event is a key event. If several reasons apply, the first one listed wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum BeatKind {
-    /// A property is settled.
+    /// A property's verdict is decided.
     Verdict,
-    /// A fault strikes or ends, or a message is lost for the first time: a retry that fails as before is no news.
+    /// A fault begins or ends, or a message is lost. A retry that is lost for the same reason does not count.
     Fault,
     /// A decision becomes durable for the first time.
     Decision,
@@ -26,7 +26,7 @@ pub enum BeatKind {
     WaitEnds,
 }
 
-/// The beats of a run in order, one at most for each event.
+/// The key events of a run, in order and without duplicates.
 pub fn beats(trace: &Trace, settled: &[EventIndex]) -> Vec<Beat> {
     let mut found: SortedMap<EventIndex, BeatKind> = SortedMap::new();
     let mut add = |event: EventIndex, kind: BeatKind| {

@@ -1,5 +1,5 @@
-//! The protocols that a program knows, with their scenarios. Everything takes a catalogue, so that a test can pass a
-//! protocol of its own through links, the command line and the player.
+//! The catalogue of protocols and their scenarios. It is always passed in, so that a test can use its own protocol with
+//! links, the CLI and the player.
 
 use super::notation::Notation;
 use super::parsing::nearest;
@@ -38,8 +38,8 @@ impl Catalogue {
         self.protocols().flat_map(entries_of)
     }
 
-    /// The scenario of this id. Those of protocols whose id it begins with are looked at first, so that the page need not
-    /// have the texts of all others to open one.
+    /// The scenario with this ID. Protocols whose ID is a prefix of it are searched first, so that the page need not
+    /// load every protocol's chunk to open one scenario.
     pub fn entry(self, id: &str) -> Option<Listed> {
         let of = |named| {
             self.protocols().filter(move |protocol| id.starts_with(protocol.id()) == named).flat_map(entries_of)
@@ -47,12 +47,12 @@ impl Catalogue {
         of(true).chain(of(false)).find(|listed| listed.entry.id == id)
     }
 
-    /// The scenario that the front page opens on; in a catalogue without it, the first.
+    /// The front page's scenario, or the first scenario if this catalogue does not have it.
     pub fn opening(self) -> Option<Listed> {
         self.entry(FRONT_SCENARIOS[0]).or_else(|| self.entries().next())
     }
 
-    /// The chapters in their order, each with its scenarios; chapters without any are left out.
+    /// The families that have scenarios, in order, each with its scenarios.
     pub fn families(self) -> Vec<(Family, Vec<Listed>)> {
         let mut families: Vec<(Family, Vec<Listed>)> = Vec::new();
         for listed in self.entries() {
@@ -66,7 +66,7 @@ impl Catalogue {
         families
     }
 
-    /// The scenario whose id comes nearest to a misspelt one; a protocol's id leads to its first scenario.
+    /// The scenario whose ID is closest to a misspelt one. A protocol ID selects that protocol's first scenario.
     pub fn nearest(self, id: &str) -> Option<Listed> {
         let ids = self.entries().map(|listed| listed.entry.id);
         let known = nearest(id, ids.chain(self.protocols().map(|protocol| protocol.id())))?;
@@ -79,7 +79,7 @@ impl Catalogue {
     }
 }
 
-/// A protocol's scenarios. The others are asked for only when the first has been passed.
+/// A protocol's scenarios. All but the first are loaded lazily.
 pub(super) fn entries_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
     let others = iter::once_with(|| protocol.entries()).flat_map(|entries| entries.iter().skip(1));
     iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
@@ -89,14 +89,14 @@ impl Listed {
     /// The scenario that the entry describes.
     ///
     /// # Panics
-    /// If the protocol wrote an entry that is no scenario. Entries are no input: a test reads every one.
+    /// If the entry is invalid. Entries are not user input, and a test parses all of them.
     pub fn scenario(self) -> Scenario {
         let Listed { protocol, entry } = self;
         let mut scenario = Scenario { seed: entry.seed, until: entry.until, ..Scenario::of(protocol) };
         for (key, value) in entry.parameters {
             let parameter = protocol.parameters().iter().find(|parameter| parameter.key == *key);
             let parameter = parameter.unwrap_or_else(|| panic!("{}: no parameter {key}", entry.id));
-            let value = parameter.parse(value).unwrap_or_else(|bad| panic!("{}: {}", entry.id, bad.0));
+            let value = parameter.parse(value).unwrap_or_else(|error| panic!("{}: {}", entry.id, error.0));
             scenario.values.set(parameter.key, value);
         }
         let topology = protocol.topology(&scenario.values);
@@ -104,18 +104,18 @@ impl Listed {
         scenario.faults = entry
             .faults
             .iter()
-            .map(|fault| notation.fault(fault).unwrap_or_else(|bad| panic!("{}: {}", entry.id, bad.sentence())))
+            .map(|fault| notation.fault(fault).unwrap_or_else(|error| panic!("{}: {}", entry.id, error.sentence())))
             .collect();
         scenario.about = Some(About { property: entry.about, faults: Some(scenario.faults.clone()) });
         scenario
     }
 
-    /// What the entry says of a property; none if it says nothing.
+    /// The expected verdict of a property, if the entry lists one.
     pub fn expected(self, property: &str) -> Option<Expected> {
         self.entry.expected.iter().find(|expectation| expectation.property == property).map(|e| e.verdict)
     }
 
-    /// Whether a verdict on the entry's own run is what the entry says; a property that it leaves out is not judged.
+    /// Whether a verdict matches the expected one. Any verdict matches if the entry does not list the property.
     pub fn agrees(self, property: &str, verdict: &Verdict) -> bool {
         self.expected(property).is_none_or(|expected| expected.word() == verdict.word())
     }

@@ -1,4 +1,4 @@
-//! A comparison under way: every way under every load under many seeds, one sampling after the other.
+//! Comparison tables: a seed sweep of every strategy under every load.
 
 use super::Scenario;
 use super::catalogue::Catalogue;
@@ -9,31 +9,31 @@ use super::share::Share;
 use faultline_protocol::comparison::{Column, Comparison, Load, Way};
 use serde::{Deserialize, Serialize};
 
-/// A comparison under way: [`Tabulation::go_on`] takes it further a slice at a time.
+/// A comparison in progress. [`Tabulation::go_on`] advances it incrementally.
 pub struct Tabulation {
     seeds: u32,
-    /// Those that have not begun, the next one last.
-    waiting: Vec<Scenario>,
-    of: u32,
+    /// The cells that have not started, in reverse order.
+    pending: Vec<Scenario>,
+    total: u32,
     sampling: Option<Sampling>,
     done: Vec<Survey>,
 }
 
-/// What is known of a comparison so far.
+/// The results of a comparison so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ComparisonTable {
-    /// How many cells there are in all.
+    /// The total number of cells.
     pub of: u32,
-    /// Trial by trial, in it way by way, in it load by load, as far as they are done; without histograms.
+    /// The finished cells, without histograms, ordered by trial, then strategy, then load.
     pub cells: Vec<Survey>,
 }
 
-/// What a table says at one place.
+/// The content of one column of a cell.
 #[derive(Clone, Copy, Debug)]
 pub enum Figure<'a> {
     Cost(&'a Spread),
     Failed(&'a Tally),
-    /// All that is claimed.
+    /// The tallies of all properties.
     Guarantees(&'a [Tally]),
 }
 
@@ -45,29 +45,29 @@ fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static Way,
     })
 }
 
-/// The scenario of a way under a load, with its own seed.
+/// The scenario of a strategy under a load, with its default seed.
 fn scenario(way: &Way, load: &Load, catalogue: Catalogue) -> Read<Scenario> {
     Link::read(&way.under(load), catalogue).map(|link| link.scenario)
 }
 
 impl Tabulation {
-    /// A share of a comparison's cells under so many seeds, at most [`SEEDS_MAX`].
+    /// One worker's share of the cells, each run with `seeds` seeds, up to [`SEEDS_MAX`].
     ///
     /// # Errors
-    /// If a way's link cannot be read; comparisons are no input, and a test reads every one.
+    /// If a strategy's link does not parse. Comparisons are not user input, and a test parses all of them.
     pub fn new(comparison: &'static Comparison, seeds: u32, share: Share, catalogue: Catalogue) -> Read<Tabulation> {
         let all: Vec<Scenario> =
             cells(comparison).map(|(way, load)| scenario(way, load, catalogue)).collect::<Read<_>>()?;
         let of = all.len() as u32;
-        let own = (0..).zip(all).filter(|(place, _)| share.has(*place)).map(|(_, scenario)| scenario);
-        let mut waiting: Vec<Scenario> = own.collect();
-        waiting.reverse();
-        Ok(Tabulation { seeds: seeds.min(SEEDS_MAX), waiting, of, sampling: None, done: Vec::new() })
+        let own = (0..).zip(all).filter(|(index, _)| share.has(*index)).map(|(_, scenario)| scenario);
+        let mut pending: Vec<Scenario> = own.collect();
+        pending.reverse();
+        Ok(Tabulation { seeds: seeds.min(SEEDS_MAX), pending, total: of, sampling: None, done: Vec::new() })
     }
 
-    /// Goes on for about so many actions of runs; says whether every cell is done.
+    /// Simulates about this many actions. Returns whether every cell is done.
     pub fn go_on(&mut self, actions: u32) -> bool {
-        let next = || self.waiting.pop().map(|scenario| Sampling::new(scenario, self.seeds));
+        let next = || self.pending.pop().map(|scenario| Sampling::new(scenario, self.seeds));
         let Some(mut sampling) = self.sampling.take().or_else(next) else { return true };
         if sampling.go_on(actions) {
             let mut survey = sampling.survey();
@@ -76,24 +76,24 @@ impl Tabulation {
         } else {
             self.sampling = Some(sampling);
         }
-        self.sampling.is_none() && self.waiting.is_empty()
+        self.sampling.is_none() && self.pending.is_empty()
     }
 
-    /// What is known so far.
+    /// The results so far.
     pub fn table(&self) -> ComparisonTable {
-        ComparisonTable { of: self.of, cells: self.done.clone() }
+        ComparisonTable { of: self.total, cells: self.done.clone() }
     }
 }
 
 impl ComparisonTable {
-    /// What the workers know together that have a share of the cells each.
+    /// Merges the workers' shares.
     pub fn together(parts: &[&ComparisonTable]) -> ComparisonTable {
-        let cell = |place: usize| parts[place % parts.len()].cells.get(place / parts.len()).cloned();
+        let cell = |index: usize| parts[index % parts.len()].cells.get(index / parts.len()).cloned();
         let of = parts.first().map_or(0, |part| part.of);
         ComparisonTable { of, cells: (0..of as usize).map_while(cell).collect() }
     }
 
-    /// What was measured of a way under a load, if it was by now; all by their places.
+    /// The result for a trial, a strategy and a load, given by index, if that cell is done.
     pub fn cell(&self, comparison: &Comparison, trial: usize, way: usize, load: usize) -> Option<&Survey> {
         let before: usize = comparison.trials.iter().take(trial).map(|trial| trial.loads.len()).sum();
         let loads = comparison.trials.get(trial)?.loads.len();
@@ -101,7 +101,7 @@ impl ComparisonTable {
     }
 }
 
-/// What a survey says in a column; nothing if its protocol does not know of it.
+/// A seed sweep's value for a column; `None` if its protocol has no such measure or property.
 pub fn figure(survey: &Survey, column: Column) -> Option<Figure<'_>> {
     match column {
         Column::Cost(id) => survey.costs.iter().find(|spread| spread.id == id).map(Figure::Cost),
@@ -110,14 +110,14 @@ pub fn figure(survey: &Survey, column: Column) -> Option<Figure<'_>> {
     }
 }
 
-/// Those of a protocol's claims that failed in some run.
+/// The safety and liveness properties that failed in at least one run.
 pub fn failed(tallies: &[Tally]) -> impl Iterator<Item = &Tally> {
     tallies.iter().filter(|tally| !tally.only_possible && tally.broken() > 0)
 }
 
-/// The link of the run under a seed of a way under a load.
+/// The link to one run of a cell.
 pub fn link(way: &Way, load: &Load, seed: u64) -> String {
     let link = way.under(load);
-    let mark = if link.contains('?') { '&' } else { '?' };
-    format!("{link}{mark}seed={seed}")
+    let separator = if link.contains('?') { '&' } else { '?' };
+    format!("{link}{separator}seed={seed}")
 }

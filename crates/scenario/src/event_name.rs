@@ -23,7 +23,8 @@ impl Run {
     fn event_name(&self, event: EventIndex, with_subject: bool) -> String {
         let step = self.trace.event(event);
         let node = self.topology.name(step.node);
-        let what = |kind, subject| crate::notation::what(kind, if with_subject { subject } else { Subject::NONE });
+        let what =
+            |kind, subject| crate::notation::qualified_kind(kind, if with_subject { subject } else { Subject::NONE });
         let local = |index| {
             let name = self.trace.local(index).name;
             what(name.kind, name.subject)
@@ -63,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_follows_its_event_when_the_run_changes() {
+    fn an_event_name_survives_changes_to_the_run() {
         let name = "a receives all-done from w2";
         let found = ["1/errand", "1/errand?workers=4"].map(run).map(|run| {
             let event = run.find_event(name, 0).expect("it happens");

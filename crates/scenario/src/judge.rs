@@ -1,4 +1,4 @@
-//! Watches a run with the monitors of its protocol's properties, as far as these are judged, and gives the verdicts at its end.
+//! Property checking for one run: feeds each step to the monitors and computes the final verdicts.
 
 use super::Scenario;
 use super::run::Judged;
@@ -14,8 +14,8 @@ use faultline_text::say;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-/// A monitor at work.
-struct Watched {
+/// A property's monitor and its latest result.
+struct Monitored {
     property: &'static Property,
     monitor: Box<dyn Monitor>,
     state: State,
@@ -23,105 +23,105 @@ struct Watched {
     turns: Vec<EventIndex>,
 }
 
-impl Watched {
-    fn is_so(&self) -> bool {
+impl Monitored {
+    fn is_satisfied(&self) -> bool {
         match self.state {
-            State::Nothing => self.property.is_so_at_first(),
+            State::Initial => self.property.is_so_at_first(),
             State::Met => true,
-            State::Broken(..) | State::Pending(_) => false,
+            State::Violated(..) | State::Pending(_) => false,
         }
     }
 }
 
 enum State {
-    Nothing,
-    Broken(EventIndex, Text),
+    Initial,
+    Violated(EventIndex, Text),
     Met,
     Pending(Text),
 }
 
-/// All monitors at work on one run, and what its protocol sees that no node knows.
+/// The monitors of one run, and the conditions that only a global observer can see.
 pub struct Judge {
     protocol: &'static dyn Protocol,
-    watched: Vec<Watched>,
+    monitored: Vec<Monitored>,
     witnessed: Vec<(NodeId, Condition)>,
     /// The scenario's horizon.
     until: Instant,
-    /// When a property last came to stand otherwise than before.
-    pub(super) turned: Instant,
+    /// When the state of any property last changed.
+    pub(super) last_change: Instant,
 }
 
 impl Judge {
     pub fn new(scenario: &Scenario) -> Judge {
-        let watch = |property: &'static Property| Watched {
+        let monitor = |property: &'static Property| Monitored {
             property,
             monitor: (property.monitor)(),
-            state: State::Nothing,
+            state: State::Initial,
             turns: Vec::new(),
         };
         Judge {
             protocol: scenario.protocol,
-            watched: scenario.properties().map(watch).collect(),
+            monitored: scenario.properties().map(monitor).collect(),
             witnessed: Vec::new(),
             until: Instant::START + scenario.until,
-            turned: Instant::START,
+            last_change: Instant::START,
         }
     }
 
-    /// The verdicts in the order of the properties, and the events at which one of them was settled.
+    /// The verdicts in property order, and the events that decided them.
     pub fn finish(self, trace: &Trace, ending: Ending) -> (Vec<Judged>, Vec<EventIndex>) {
         let end = if ending == Ending::Horizon { self.until } else { trace.end() };
         let last = trace.events.len().saturating_sub(1) as EventIndex;
         let mut settled = Vec::new();
         let mut verdicts = Vec::new();
-        for watched in self.watched {
-            let verdict = match (watched.property.kind, watched.state) {
-                (_, State::Broken(at, why)) => Verdict::Violated { at, why },
+        for monitored in self.monitored {
+            let verdict = match (monitored.property.kind, monitored.state) {
+                (_, State::Violated(at, why)) => Verdict::Violated { at, why },
                 (PropertyKind::Always, _) | (_, State::Met) => Verdict::Holds,
                 (PropertyKind::Sometimes, _) => Verdict::NotSeen,
-                (PropertyKind::Eventually, State::Nothing) => Verdict::Holds,
+                (PropertyKind::Eventually, State::Initial) => Verdict::Holds,
                 (PropertyKind::Eventually, State::Pending(why)) if ending == Ending::Quiescent => {
                     Verdict::Violated { at: last, why }
                 }
-                (PropertyKind::Eventually, State::Pending(why)) => Verdict::NotYet { why: by_the_end(&why, end) },
+                (PropertyKind::Eventually, State::Pending(why)) => Verdict::NotYet { why: unresolved_at(&why, end) },
             };
             if let Verdict::Violated { at, .. } = &verdict {
                 settled.push(*at);
             }
-            if matches!(watched.property.kind, PropertyKind::Eventually | PropertyKind::Sometimes)
+            if matches!(monitored.property.kind, PropertyKind::Eventually | PropertyKind::Sometimes)
                 && verdict == Verdict::Holds
             {
-                settled.extend(watched.turns.last());
+                settled.extend(monitored.turns.last());
             }
-            verdicts.push(Judged { property: watched.property, verdict, turns: watched.turns });
+            verdicts.push(Judged { property: monitored.property, verdict, turns: monitored.turns });
         }
         (verdicts, settled)
     }
 }
 
 impl Watcher for Judge {
-    /// Shows a step to every monitor; the first violation of a safety property is final.
+    /// Feeds a step to every monitor. A violation is final.
     fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>]) {
         let view = View::new(step, trace, nodes);
         let event = trace.events.len().saturating_sub(1) as EventIndex;
         self.witnessed = self.protocol.witnessed(&view);
-        for watched in &mut self.watched {
-            if matches!(watched.state, State::Broken(..)) {
+        for monitored in &mut self.monitored {
+            if matches!(monitored.state, State::Violated(..)) {
                 continue;
             }
-            let state = match watched.monitor.observe(&view) {
+            let state = match monitored.monitor.observe(&view) {
                 Judgement::Unchanged => continue,
-                Judgement::Broken(why) => State::Broken(event, why),
+                Judgement::Broken(why) => State::Violated(event, why),
                 Judgement::Met => State::Met,
                 Judgement::Pending(why) => State::Pending(why),
             };
-            if discriminant(&state) != discriminant(&watched.state) {
-                self.turned = step.at;
+            if discriminant(&state) != discriminant(&monitored.state) {
+                self.last_change = step.at;
             }
-            let was_so = watched.is_so();
-            watched.state = state;
-            if watched.is_so() != was_so {
-                watched.turns.push(event);
+            let was_satisfied = monitored.is_satisfied();
+            monitored.state = state;
+            if monitored.is_satisfied() != was_satisfied {
+                monitored.turns.push(event);
             }
         }
     }
@@ -131,7 +131,7 @@ impl Watcher for Judge {
     }
 }
 
-fn by_the_end(why: &Text, end: Instant) -> Text {
+fn unresolved_at(why: &Text, end: Instant) -> Text {
     let (en, zh) = (&why.en, &why.zh);
-    say!("{en} (still so when the run ends at {end})", "{zh}（到 {end} 运行结束时仍是如此）")
+    say!("{en} (unresolved when the run ends at {end})", "{zh}（运行到 {end} 结束时仍未解决）")
 }

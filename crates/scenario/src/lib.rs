@@ -1,5 +1,6 @@
 //! Scenarios, their links and their runs, and the searches and seed sweeps over them.
 
+pub mod alias;
 pub mod beat;
 pub mod catalogue;
 pub mod comparison_table;
@@ -44,48 +45,47 @@ use faultline_text::say;
 use node_map::NodeMap;
 use std::fmt;
 
-/// A run written down: the same scenario gives the same run, to the last event.
+/// The complete input of a run. Equal scenarios give identical runs.
 #[derive(Clone)]
 pub struct Scenario {
     pub protocol: &'static dyn Protocol,
-    /// The model's version that it was made with; today's, unless an old link says otherwise.
+    /// The version of the protocol's model: the current one, unless an old link gives another.
     pub version: u16,
     pub values: Values,
     pub seed: u64,
     pub faults: Vec<Fault>,
     /// The run's horizon.
     pub until: Span,
-    /// The order in which things happen, where it is not their times that give it.
+    /// A fixed interleaving, which replaces ordering by time.
     pub schedule: Option<Schedule>,
-    /// What its question is about, whatever has been changed since; the run is the same without it.
+    /// The headline property. It survives edits and does not affect the run.
     pub about: Option<About>,
 }
 
-/// What a scenario of the catalogue asks, or a link.
+/// The headline property of a catalogue scenario or a link.
 #[derive(Clone, Debug)]
 pub struct About {
-    /// The property whose verdict answers it.
+    /// The property whose verdict answers the scenario's question.
     pub property: &'static str,
-    /// The faults of which it is asked; none where a link asks it whatever the faults.
+    /// The faults that the question assumes; `None` if it applies under any faults.
     pub faults: Option<Vec<Fault>>,
 }
 
 impl About {
-    /// This property, whatever else breaks.
+    /// Keeps this property as the headline, even if another one is violated.
     pub fn only(property: &'static str) -> About {
         About { property, faults: None }
     }
 }
 
-/// The seed of a scenario that names none.
+/// The default seed.
 pub const SEED_DEFAULT: u64 = 1;
 
-/// The horizon of a scenario that names none: longer than the time-outs that products ship with, of a
-/// minute at most.
+/// The default run length. It exceeds the products' default timeouts, which are at most a minute.
 pub const UNTIL_DEFAULT: Span = Span::seconds(120);
 
 impl Scenario {
-    /// The protocol as it is by default, and nothing goes wrong.
+    /// The protocol with default parameters and no faults.
     pub fn of(protocol: &'static dyn Protocol) -> Scenario {
         Scenario {
             protocol,
@@ -105,8 +105,8 @@ impl Scenario {
         let from = self.protocol.topology(&self.values);
         self.values.set(key, value);
         let map = NodeMap { protocol: self.protocol, from: &from, to: &self.protocol.topology(&self.values) };
-        let asked_of = self.about.as_mut().and_then(|about| about.faults.as_mut());
-        for faults in [&mut self.faults].into_iter().chain(asked_of) {
+        let assumed = self.about.as_mut().and_then(|about| about.faults.as_mut());
+        for faults in [&mut self.faults].into_iter().chain(assumed) {
             *faults = faults.iter().filter_map(|fault| map.fault(fault)).collect();
         }
         if let Some(schedule) = &mut self.schedule {
@@ -114,27 +114,27 @@ impl Scenario {
         }
     }
 
-    /// The properties that are judged with these values, in the protocol's order.
+    /// The properties that are checked with these parameters, in the protocol's order.
     pub fn properties(&self) -> impl Iterator<Item = &'static Property> + Clone {
         let all = self.protocol.properties().iter();
         all.filter(|property| self.protocol.is_judged(&self.values, property))
     }
 
-    /// The judged property of that id; the error goes on after the id: what keeps it from being judged.
+    /// The checked property with this ID. The error is a predicate that follows the ID in a sentence.
     pub fn property(&self, id: &str) -> Result<&'static Property, Text> {
         let protocol = self.protocol.id();
         match self.protocol.properties().iter().find(|property| property.id == id) {
-            None => Err(say!("is no property of {protocol}", "不是 {protocol} 的性质")),
+            None => Err(say!("is not a property of {protocol}", "不是 {protocol} 的性质")),
             Some(property) if self.protocol.is_judged(&self.values, property) => Ok(property),
             Some(_) => Err(say!(
-                "is not judged here, as {protocol} does not promise it with these parameters",
-                "在此不作判定，因为 {protocol} 在这组参数下并不承诺它"
+                "is not checked, because {protocol} does not guarantee it with these parameters",
+                "不在检查范围内，因为 {protocol} 在这组参数下不保证该性质"
             )),
         }
     }
 }
 
-/// Equal scenarios give equal runs; protocols are told apart by their ids.
+/// Protocols are compared by ID.
 impl PartialEq for Scenario {
     fn eq(&self, other: &Scenario) -> bool {
         self.protocol.id() == other.protocol.id()

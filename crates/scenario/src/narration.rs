@@ -1,8 +1,9 @@
-//! What happened at an event and why it matters, in one sentence: the protocol's own, or one for what happens to every
-//! protocol alike. A sentence that only restates the arrow is a defect.
+//! Narration: one sentence for each event, saying what happened and why it matters.
+//!
+//! A protocol narrates its own events. This module covers faults, lost messages and any event that the protocol skips.
 
 use super::run::Run;
-use super::words::{Words, span, tidy};
+use super::words::{Words, clock_jump, span};
 use faultline_protocol::{Family, Moment};
 use faultline_sim::fault::{Fault, Place};
 use faultline_sim::name::Moment as NodeAction;
@@ -14,45 +15,44 @@ use faultline_sim::trace::{
 use faultline_text::Text;
 use faultline_text::say;
 
+/// The most effects, or receivers of one message, that a sentence lists.
+const LISTED_MAX: usize = 3;
+
 /// The sentence for an event of a run.
 pub fn narrate(run: &Run, moment: &Moment) -> Text {
     let protocol = run.scenario.protocol;
     let words = Words::new(protocol, &run.topology);
-    let family = protocol.family();
-    let common = || tidy(Narrator { faults: &run.scenario.faults, moment, words, family }.sentence());
-    let said = protocol.narrate(moment).unwrap_or_else(common);
-    match period(moment) {
-        None => said,
-        Some(period) => {
-            let (en, zh, period) = (said.en, said.zh, period.short());
-            say!("{en} (every {period})", "{zh}（每 {period} 一次）")
-        }
+    let generic = || Narrator { faults: &run.scenario.faults, moment, words, family: protocol.family() }.sentence();
+    let sentence = protocol.narrate(moment).unwrap_or_else(generic);
+    match period(moment).map(Span::short) {
+        None => sentence,
+        Some(period) => say!("{sentence} (every {period})", "{sentence:#}（每 {period} 一次）"),
     }
 }
 
-/// The time between the firings of a timer, if as much has passed since the last as will pass until the next, and all three
-/// send the same kind of message first.
+/// The period of the timer that fires at this event. It has one if its previous and next firings are equally far away,
+/// and all three send the same kind of message first.
 fn period(moment: &Moment) -> Option<Span> {
-    /// A timer that fires more rarely among all that happens is not looked for.
+    /// How far to scan in each direction.
     const EVENTS_MAX: usize = 500;
     let (trace, now) = (moment.trace, moment.step());
     let timer = |step: Step| match step.kind {
         StepKind::Fire(timer) => Some(trace.local(timer).name).map(|name| (name.node, name.kind, name.subject)),
         _ => None,
     };
-    let fires = timer(now)?;
-    let fires_too = |event: &EventIndex| timer(trace.event(*event)) == Some(fires);
-    let last = (0..moment.event).rev().take(EVENTS_MAX).find(fires_too)?;
-    let next = (moment.event + 1..trace.events.len() as EventIndex).take(EVENTS_MAX).find(fires_too)?;
-    let sends = |event| {
+    let fired = timer(now)?;
+    let is_same_timer = |event: &EventIndex| timer(trace.event(*event)) == Some(fired);
+    let previous = (0..moment.event).rev().take(EVENTS_MAX).find(is_same_timer)?;
+    let next = (moment.event + 1..trace.events.len() as EventIndex).take(EVENTS_MAX).find(is_same_timer)?;
+    let first_sent = |event| {
         trace.steps_of(event).iter().find_map(|step| match step.kind {
             StepKind::Send(message) => Some(trace.message(message).name.kind),
             _ => None,
         })
     };
-    let period = now.at.since(trace.event(last).at);
-    let is_alike = sends(last) == sends(moment.event) && sends(next) == sends(moment.event);
-    (is_alike && period == trace.event(next).at.since(now.at) && period > Span::ZERO).then_some(period)
+    let period = now.at.since(trace.event(previous).at);
+    let sends_same = first_sent(previous) == first_sent(moment.event) && first_sent(next) == first_sent(moment.event);
+    (sends_same && period == trace.event(next).at.since(now.at) && period > Span::ZERO).then_some(period)
 }
 
 struct Narrator<'a> {
@@ -64,67 +64,75 @@ struct Narrator<'a> {
 
 impl Narrator<'_> {
     fn sentence(&self) -> Text {
-        let Step { node, kind, .. } = self.moment.step();
-        let name = self.moment.name(node);
+        let (Step { node, kind, .. }, trace) = (self.moment.step(), self.moment.trace);
+        let name = self.name(node);
         match kind {
-            StepKind::Start => self.start(node),
-            StepKind::Deliver(message) => self.deliver(self.moment.trace.message(message)),
-            StepKind::Fire(timer) => {
-                let timer = self.words.local(&self.moment.trace.local(timer).name);
-                let (en, zh) = (timer.en, timer.zh);
-                let (then, then_zh) = self.then("does nothing", "，没有要做的事", "，于是");
-                say!("The timer {en} of {name} runs out: it {then}", "{name} 的{zh}定时器到期{then_zh}")
-            }
-            StepKind::Durable(record) => {
-                let record = self.words.local(&self.moment.trace.local(record).name);
-                let (en, zh) = (record.en, record.zh);
-                let (then, then_zh) = self.then("", "，宕机也不会丢失", "，这才");
-                let then = if then.is_empty() {
-                    "no crash can take it back".to_owned()
-                } else {
-                    format!("only now it {then}")
-                };
-                say!("{en} is on the disk of {name}: {then}", "{zh}已在 {name} 落盘{then_zh}")
-            }
-            StepKind::Disconnected(peer) => {
-                let peer = self.moment.name(peer);
-                say!(
-                    "The connection between {name} and {peer} is broken: {name} cannot tell which of its last messages \
-                     {peer} has acted on",
-                    "{name} 与 {peer} 的连接断开：{name} 不知道最后发出的消息是否已被 {peer} 处理"
+            StepKind::Start => self.with_effects(self.start(node), ", then"),
+            StepKind::Deliver(message) => {
+                let message = trace.message(message).name;
+                let (what, from) = (self.words.label(message.kind), self.name(message.from));
+                self.with_effects(
+                    say!("{name} receives {what} from {from}", "{name:#}收到{from:#}的{what:#}"),
+                    ", then",
                 )
             }
-            StepKind::Lose(message, loss) => self.lose(self.moment.trace.message(message), loss),
-            StepKind::Strike(fault) => self.strike(fault),
-            StepKind::Heal(fault) => self.heal(fault),
-            // Effects are no events; a moment always stands at an event.
+            StepKind::Fire(timer) => {
+                let what = self.words.label(trace.local(timer).name.kind);
+                self.with_effects(say!("The {what} timer fires on {name}", "{name:#}的定时器{what:#}触发"), ", which")
+            }
+            StepKind::Durable(record) => {
+                let what = self.words.label(trace.local(record).name.kind);
+                match self.effects() {
+                    Some(effects) => say!(
+                        "{name} syncs {what} to disk, and only then {effects}",
+                        "{name:#}等{what:#}落盘后，才{effects:#}"
+                    ),
+                    None => say!(
+                        "{name} syncs {what} to disk, so the record is durable",
+                        "{name:#}的{what:#}已落盘，断电也不会丢失"
+                    ),
+                }
+            }
+            StepKind::Disconnected(peer) => {
+                let peer = self.name(peer);
+                say!(
+                    "{name} loses its connection to {peer}, and can't tell which of its last messages were processed",
+                    "{name:#}与{peer:#}的连接断开，无法确定最后发出的消息是否已被处理"
+                )
+            }
+            StepKind::Lose(message, loss) => self.loss(trace.message(message), loss),
+            StepKind::Strike(fault) => self.fault_begins(fault),
+            StepKind::Heal(fault) => self.fault_ends(fault),
+            // These are effects, and a moment is always at an event.
             StepKind::Send(_) | StepKind::Write(_) | StepKind::Fsync | StepKind::Set(_) | StepKind::Cancel(_) => {
-                say!("{name} goes on", "{name} 继续执行")
+                say!("{name} continues", "{name:#}继续执行")
             }
         }
     }
 
+    fn name(&self, node: NodeId) -> Text {
+        self.moment.display_name(node)
+    }
+
+    fn node_event(&self, node: NodeId, predicate: Text) -> Text {
+        let name = self.name(node);
+        say!("{name} {predicate}", "{name:#}{predicate:#}")
+    }
+
     fn start(&self, node: NodeId) -> Text {
-        let name = self.moment.name(node);
-        let (then, then_zh) = self.then("", "", "，随后");
-        let then = if then.is_empty() { then } else { format!("; it {then}") };
         let was_down = self.moment.trace.stretches.iter().any(|stretch| {
             stretch.node == node && stretch.what == StretchKind::Down && stretch.from < self.moment.event
         });
-        if was_down {
-            return match self.has_log(node) {
-                true => say!("{name} is back with what is in its log{then}", "{name} 已从日志恢复{then_zh}"),
-                false => say!("{name} is back with an empty memory{then}", "{name} 恢复运行，内存是空的{then_zh}"),
-            };
-        }
-        match (self.moment.after[node.index()].has_disk(), self.family) {
-            (true, Family::Transactions) => say!(
-                "{name} starts: its disk has no transaction yet{then}",
-                "{name} 启动，本地还没有任何事务记录{then_zh}"
-            ),
-            (true, _) => say!("{name} starts with an empty disk{then}", "{name} 启动，磁盘是空的{then_zh}"),
-            (false, _) => say!("{name} starts{then}", "{name} 启动{then_zh}"),
-        }
+        let predicate = match (was_down, self.moment.after[node.index()].has_disk()) {
+            (true, _) if self.has_log(node) => Text::new("recovers from its log", "从日志恢复"),
+            (true, _) => Text::new("is back up with empty memory", "恢复运行，内存为空"),
+            (false, true) if self.family == Family::Transactions => {
+                Text::new("starts with an empty transaction log", "启动，事务日志为空")
+            }
+            (false, true) => Text::new("starts with an empty disk", "启动，磁盘为空"),
+            (false, false) => Text::new("starts", "启动"),
+        };
+        self.node_event(node, predicate)
     }
 
     /// Whether a node has written anything so far.
@@ -134,293 +142,231 @@ impl Narrator<'_> {
         so_far.iter().any(|step| step.node == node && matches!(step.kind, StepKind::Write(_)))
     }
 
-    fn deliver(&self, message: &Message) -> Text {
-        let name = self.moment.name(message.name.to);
-        let from = self.moment.name(message.name.from);
-        let what = self.words.named(message.name.kind, message.name.subject);
-        let (en, zh) = (what.en, what.zh);
-        let (then, then_zh) = self.then("has nothing to do for it", "，无需再做什么", "，随后");
-        say!("With {en} from {from} in hand, {name} {then}", "{name} 收到 {from} 的{zh}{then_zh}")
+    fn with_effects(&self, event: Text, conjunction: &str) -> Text {
+        match self.effects() {
+            Some(effects) => say!("{event}{conjunction} {effects}", "{event:#}，随后{effects:#}"),
+            None => event,
+        }
     }
 
-    /// What the handler ordered besides: in English as a predicate, in Chinese as the end of the sentence, led in by a word. If
-    /// that is nothing that others see, the given ends.
-    fn then(&self, nothing: &str, nothing_zh: &str, lead_in_zh: &str) -> (String, String) {
-        const LISTED_MAX: usize = 3;
-        let mut said: Vec<(Text, Vec<&'static str>, bool)> = Vec::new();
+    /// The handler's sends and writes as a predicate: "writes “prepared” (unsynced) and sends “yes” to Coordinator".
+    fn effects(&self) -> Option<Text> {
+        let trace = self.moment.trace;
+        // Each kind with its receivers. A write has none.
+        let mut effects: Vec<(&'static str, Vec<NodeId>)> = Vec::new();
         for effect in self.moment.effects() {
-            let (what, to) = match effect.kind {
-                StepKind::Send(message) => {
-                    let name = self.moment.trace.message(message).name;
-                    (self.words.named(name.kind, name.subject), Some(self.moment.name(name.to)))
-                }
-                StepKind::Write(record) => {
-                    let name = self.moment.trace.local(record).name;
-                    (self.words.named(name.kind, name.subject), None)
-                }
+            let (kind, to) = match effect.kind {
+                StepKind::Send(message) => (trace.message(message).name.kind, Some(trace.message(message).name.to)),
+                StepKind::Write(record) => (trace.local(record).name.kind, None),
                 _ => continue,
             };
-            match said.iter_mut().find(|(known, _, sent)| *known == what && *sent == to.is_some()) {
-                Some((_, receivers, _)) => receivers.extend(to),
-                None => said.push((what, to.into_iter().collect(), to.is_some())),
+            match effects.iter_mut().find(|(known, receivers)| *known == kind && receivers.is_empty() == to.is_none()) {
+                Some((_, receivers)) => receivers.extend(to.filter(|to| !receivers.contains(to))),
+                None => effects.push((kind, to.into_iter().collect())),
             }
         }
-        if said.is_empty() {
-            return (nothing.to_owned(), nothing_zh.to_owned());
-        }
-        let more = said.len() > LISTED_MAX;
-        said.truncate(LISTED_MAX);
-        let mut en: Vec<String> = Vec::new();
-        let mut zh: Vec<String> = Vec::new();
-        for (what, receivers, sent) in said {
-            if sent {
-                en.push(format!("sends {} to {}", what.en, receivers.join(", ")));
-                zh.push(format!("向 {} 发送{}", receivers.join("、"), what.zh));
-            } else {
-                en.push(format!("writes {}, not yet safe from a power loss", what.en));
-                zh.push(format!("写入{}（断电仍可能丢失）", what.zh));
-            }
-        }
-        if more {
-            en.push("more".to_owned());
-            zh.push("还有其他操作".to_owned());
-        }
-        (en.join(" and "), format!("{lead_in_zh}{}", zh.join("，")))
+        let listed = effects.iter().take(LISTED_MAX).map(|(kind, receivers)| {
+            let what = self.words.label(kind);
+            let to = match receivers.len() {
+                0 => return say!("writes {what} (unsynced)", "写入{what:#}（尚未刷盘）"),
+                1..=LISTED_MAX => self.words.names(receivers),
+                count => say!("{count} nodes", "{count} 个节点"),
+            };
+            say!("sends {what} to {to}", "向{to:#}发送{what:#}")
+        });
+        let listed = listed.reduce(|all, next| say!("{all} and {next}", "{all:#}，{next:#}"))?;
+        Some(if effects.len() > LISTED_MAX { say!("{listed}, among other things", "{listed:#}等") } else { listed })
     }
 
-    fn lose(&self, message: &Message, loss: Loss) -> Text {
-        let what = self.words.message(&message.name);
-        let (en, zh) = (what.en, what.zh);
-        let (from, to) = (self.moment.name(message.name.from), self.moment.name(message.name.to));
-        let why = match loss {
-            Loss::Dropped => Text::new("is lost on its way", "在途中丢失"),
-            Loss::Partitioned => Text::new("is lost in the partition", "因网络分区丢失"),
-            Loss::ReceiverDown => say!("finds {to} down and is lost", "到达时 {to} 已宕机，消息丢失"),
-            Loss::ConnectionBroken => Text::new("is lost with its connection", "随连接断开而丢失"),
+    fn loss(&self, message: &Message, loss: Loss) -> Text {
+        let what = self.words.label(message.name.kind);
+        let (from, to) = (self.name(message.name.from), self.name(message.name.to));
+        let dropped =
+            |cause: Text| say!("{cause} drops {what} from {from} to {to}", "{from:#}发给{to:#}的{what:#}{cause:#}丢失");
+        let event = match loss {
+            Loss::Dropped => dropped(Text::new("The network", "在途中")),
+            Loss::Partitioned => dropped(Text::new("The partition", "因网络分区")),
+            Loss::ConnectionBroken => dropped(Text::new("A broken connection", "因连接断开")),
+            Loss::ReceiverDown => {
+                say!("{from} sends {what}, but {to} is down", "{from:#}发出{what:#}，但{to:#}已宕机")
+            }
         };
-        let (why, why_zh) = (why.en, why.zh);
-        let tone = message.payload.tone();
-        // What that means is said of the first of its kind: heartbeats get lost by the dozen.
-        if message.name.ordinal > 1 && !matches!(tone, Tone::Decision(_)) {
-            return say!("{en} {why}", "{zh}{why_zh}");
-        }
-        match tone {
-            Tone::Request => say!(
-                "{en} {why}: {to} does not know it was asked; {from} cannot tell a lost question from a lost answer",
-                "{zh}{why_zh}：{to} 不知道有过这个请求，{from} 也分不清丢的是请求还是应答"
-            ),
-            Tone::Reply => say!(
-                "{en} {why}: to {to} it is as if {from} had never sent it",
-                "{zh}{why_zh}：对 {to} 来说，等于 {from} 没有发过"
-            ),
+        match message.payload.tone() {
             Tone::Decision(outcome) => {
-                let (outcome, outcome_zh) = match outcome {
-                    Outcome::Commit => ("commit", "提交"),
-                    Outcome::Abort => ("abort", "回滚"),
+                let outcome = match outcome {
+                    Outcome::Commit => Text::new("commit", "提交"),
+                    Outcome::Abort => Text::new("abort", "回滚"),
                 };
-                say!(
-                    "{en} {why}: the decision to {outcome} exists, and {to} does not know it",
-                    "{zh}{why_zh}：已经决定{outcome_zh}，但 {to} 还不知道"
-                )
+                say!("{event}: the decision to {outcome} is not delivered", "{event:#}：{outcome:#}的决定没有送达")
             }
+            // Explain only the first loss: heartbeats and retries are lost by the dozen.
+            _ if message.name.ordinal > 1 => event,
+            Tone::Request => say!(
+                "{event}: the sender can't tell whether the request or the response was lost",
+                "{event:#}：发送方分不清丢的是请求还是响应"
+            ),
+            Tone::Reply => say!("{event}: the response never arrives", "{event:#}：对方收不到这个响应"),
         }
     }
 
-    fn strike(&self, index: FaultIndex) -> Text {
+    fn fault_begins(&self, index: FaultIndex) -> Text {
         let Some(fault) = self.faults.get(usize::from(index)) else {
-            return Text::new("A fault strikes", "发生故障");
+            return Text::new("A fault is injected", "注入故障");
         };
         match fault {
             Fault::Crash { node, place } => {
-                let (name, rest) = (self.moment.name(*node), self.aftermath(*node, place));
-                let (en, zh) = (rest.en, rest.zh);
-                match self.has_log(*node) {
-                    true => say!(
-                        "{name} crashes: what it held in memory is gone, its log survives{en}",
-                        "{name} 宕机：内存中的数据全部丢失，日志还在{zh}"
-                    ),
-                    false => say!(
-                        "{name} crashes: what it held in memory is gone{en}",
-                        "{name} 宕机：内存中的数据全部丢失{zh}"
-                    ),
-                }
+                let predicate = match self.has_log(*node) {
+                    true => Text::new("crashes, losing its memory but not its log", "宕机：内存数据丢失，日志还在"),
+                    false => Text::new("crashes, losing its memory", "宕机：内存数据丢失"),
+                };
+                self.goes_down(*node, predicate, place)
             }
             Fault::PowerLoss { node, kept, place } => {
-                let (name, rest) = (self.moment.name(*node), self.aftermath(*node, place));
-                let (en, zh) = (rest.en, rest.zh);
-                let survives = match kept {
-                    0 => Text::new("none survives", "一条都没有留下"),
-                    _ => say!("only the first {kept} can survive", "最多只有前 {kept} 条留下"),
+                let predicate = match kept {
+                    0 => Text::new(
+                        "loses power: its unsynced writes are lost, even if other nodes have seen them",
+                        "断电：未刷盘的写入全部丢失，即使其他节点已经看到",
+                    ),
+                    _ => say!(
+                        "loses power: unsynced writes after the first {kept} are lost, even if other nodes have seen them",
+                        "断电：未刷盘的写入只保留前 {kept} 条，其余的即使其他节点已经看到也会丢失"
+                    ),
                 };
-                let (survives, survives_zh) = (survives.en, survives.zh);
-                say!(
-                    "{name} loses its power: of the writes that no fsync had finished {survives}, though others may \
-                     have been told of them{en}",
-                    "{name} 断电：还没完成 fsync 的写入{survives_zh}，而其他节点可能已经得知这些写入{zh}"
-                )
+                self.goes_down(*node, predicate, place)
             }
             Fault::Restart { node, .. } => {
-                let name = self.moment.name(*node);
-                match self.has_log(*node) {
-                    true => say!(
-                        "{name} restarts: its memory is empty, and it goes by its log",
-                        "{name} 重启：内存已清空，从日志恢复"
-                    ),
-                    false => say!("{name} restarts: its memory is empty", "{name} 重启：内存已清空"),
-                }
+                let predicate = match self.has_log(*node) {
+                    true => Text::new("restarts with only its log", "重启：内存已清空，只剩日志"),
+                    false => Text::new("restarts with empty memory", "重启：内存已清空"),
+                };
+                self.node_event(*node, predicate)
             }
             Fault::Pause { node, lasting, .. } => {
-                let (name, lasting) = (self.moment.name(*node), span(*lasting));
+                let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
-                    "{name} stops for {lasting} without noticing: time-outs and leases run on",
-                    "{name} 停顿 {lasting}，自己毫无察觉：超时和租期照常计时"
+                    "{name} pauses for {duration} without noticing: timeouts and leases keep running",
+                    "{name:#}停顿 {duration}，自身无感知：超时和租约照常计时"
                 )
             }
             Fault::Partition { groups, one_way: true, .. } => {
-                let [from, to, from_zh, to_zh] = self.first_and_others(groups);
+                let (from, to) = self.words.sides(groups);
                 say!(
-                    "What {from} sends no longer reaches {to}, but it still hears them: it looks dead and is not",
-                    "{from_zh} 发出的消息到不了 {to_zh}，但仍能收到对方的消息：看似宕机，其实还在运行"
+                    "A one-way partition drops messages from {from} to {to}, but not in the other direction",
+                    "单向网络分区：{from:#}发往{to:#}的消息全部丢失，反方向正常"
                 )
             }
             Fault::Partition { groups, .. } => {
-                let [one, others, one_zh, others_zh] = self.first_and_others(groups);
+                let (first, others) = self.words.sides(groups);
                 say!(
-                    "One side ({one}) is cut off from the other ({others}): neither can tell silence from death",
-                    "{one_zh} 与 {others_zh} 之间网络中断：双方都无法区分对方是没有响应还是已经宕机"
+                    "A partition separates {first} from {others}: neither side can tell it from a crash",
+                    "{first:#}与{others:#}之间发生网络分区：双方都分不清是分区还是对方宕机"
                 )
             }
             Fault::Drop { message } => {
-                let (name, from) = (self.words.message(message), self.moment.name(message.from));
-                let (en, zh) = (name.en, name.zh);
-                say!("{en} will not arrive, and {from} is not told", "{zh}不会送达，{from} 也不会得到通知")
+                let message = self.words.message(message);
+                say!("The network will silently drop {message}", "{message:#}会丢失，发送方不会得到通知")
             }
             Fault::Duplicate { message, .. } => {
-                let (name, to) = (self.words.message(message), self.moment.name(message.to));
-                let (en, zh) = (name.en, name.zh);
+                let message = self.words.message(message);
                 say!(
-                    "{en} will arrive twice: {to} must see that it has acted on it already",
-                    "{zh}会送达两次：{to} 必须认出自己已经处理过"
+                    "The network duplicates {message}: the receiver must be idempotent",
+                    "{message:#}会重复投递：接收方必须保证幂等"
                 )
             }
             Fault::Delay { message, by } => {
-                let (name, by) = (self.words.message(message), span(*by));
-                let (en, zh) = (name.en, name.zh);
+                let (message, by) = (self.words.message(message), span(*by));
                 say!(
-                    "{en} is held up for {by}: whoever waits for it may give up first",
-                    "{zh}晚到 {by}：等待的一方可能先放弃"
+                    "The network delays {message} by {by}: a timeout may fire first",
+                    "{message:#}延迟 {by}：等待方可能先超时"
                 )
             }
             Fault::SlowLink { from, to, by, .. } => {
-                let (from, to, by) = (self.moment.name(*from), self.moment.name(*to), span(*by));
+                let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
                 say!(
-                    "All from {from} to {to} now takes {by} longer: slow enough may look like dead",
-                    "{from} 到 {to} 的每条消息都多花 {by}：慢到一定程度，看起来就像宕机"
+                    "Latency from {from} to {to} rises by {by}: a slow link can look like a crash",
+                    "{from:#}到{to:#}的延迟增加 {by}：链路太慢时，看起来和宕机一样"
                 )
             }
             Fault::ClockJump { node, by_micros, .. } => {
-                let name = self.moment.name(*node);
-                let by = span(faultline_sim::time::Span::micros(by_micros.unsigned_abs()));
-                let (way, way_zh) = if *by_micros < 0 { ("back", "拨慢") } else { ("forward", "拨快") };
+                let (name, jump) = (self.name(*node), clock_jump(*by_micros));
                 say!(
-                    "The wall clock of {name} jumps {way} by {by}: times that it compares with others' are wrong, its \
-                     timers are not",
-                    "{name} 的系统时钟{way_zh} {by}：与其他节点比较时间会出错，定时器不受影响"
+                    "The wall clock of {name} jumps {jump}: its timestamps are skewed, but its timers are unaffected",
+                    "{name:#}的系统时钟{jump:#}：时间戳出现偏差，定时器不受影响"
                 )
             }
             Fault::ClockRate { node, error_ppm, .. } => {
-                let name = self.moment.name(*node);
-                let (way, way_zh) = if *error_ppm < 0 { ("late", "变晚") } else { ("early", "提前") };
+                let name = self.name(*node);
+                let error = if *error_ppm < 0 { Text::new("late", "推迟") } else { Text::new("early", "提前") };
                 say!(
-                    "The clocks of {name} run wrong from here on: its timers and leases end {way} by everybody else's",
-                    "{name} 的时钟从此走得不准：在其他节点看来，它的定时器和租期会{way_zh}到期"
+                    "The clocks of {name} start to drift: its timers and leases expire {error}",
+                    "{name:#}的时钟开始漂移：它的定时器和租约会{error:#}到期"
                 )
             }
             Fault::Intervention { node, key, arguments, .. } => {
-                let node = self.moment.name(*node);
-                let name = self.words.intervention(key, arguments);
-                let (en, zh) = (name.en, name.zh);
-                say!("At {node}: {en}", "{node} {zh}")
+                let (node, name) = (self.name(*node), self.words.intervention(key, arguments));
+                say!("{node}: {name}", "{node:#}：{name:#}")
             }
             Fault::First { .. } => self.words.fault(fault),
         }
     }
 
-    fn heal(&self, index: FaultIndex) -> Text {
-        let waking = |node: NodeId, lasting: String| {
-            let name = self.moment.name(node);
-            say!(
-                "{name} wakes and does not know that {lasting} have passed: what it believes may be out of date",
-                "{name} 恢复运行，不知道已经过去 {lasting}：它掌握的情况可能已经过时"
-            )
-        };
+    fn fault_ends(&self, index: FaultIndex) -> Text {
         match self.faults.get(usize::from(index)) {
-            Some(Fault::Pause { node, lasting, .. }) => waking(*node, span(*lasting)),
-            Some(Fault::Partition { groups, .. }) => {
-                let [one, others, one_zh, others_zh] = self.first_and_others(groups);
+            Some(Fault::Pause { node, lasting, .. }) => {
+                let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
-                    "One side ({one}) reaches the other ({others}) again. What was lost must be sent anew",
-                    "{one_zh} 与 {others_zh} 恢复连通，但丢失的消息不会回来：只有重发才能送达"
+                    "{name} resumes, unaware that it was paused for {duration}: its state may be stale",
+                    "{name:#}恢复运行，不知道已经过去 {duration}：它的状态可能已经过时"
+                )
+            }
+            Some(Fault::Partition { groups, .. }) => {
+                let (first, others) = self.words.sides(groups);
+                say!(
+                    "The partition that separated {first} from {others} heals: dropped messages must be resent",
+                    "{first:#}与{others:#}之间的网络恢复：丢失的消息需要重发"
                 )
             }
             Some(Fault::SlowLink { from, to, .. }) => {
-                let (from, to) = (self.moment.name(*from), self.moment.name(*to));
+                let (from, to) = (self.name(*from), self.name(*to));
                 say!(
-                    "The link from {from} to {to} is as fast as before; what was sent meanwhile may now be overtaken",
-                    "{from} 到 {to} 的链路恢复正常；后发的消息可能比先前的先到"
+                    "Latency from {from} to {to} returns to normal: new messages may overtake those in flight",
+                    "{from:#}到{to:#}的延迟恢复正常：后发的消息可能先到"
                 )
             }
-            _ => Text::new("A fault is over; what it did stays", "故障结束，但后果还在"),
+            _ => Text::new("The fault ends, but its effects remain", "故障结束，但影响还在"),
         }
     }
 
-    /// The nodes of the first side and those of the others, in English and in Chinese.
-    fn first_and_others(&self, groups: &[Vec<NodeId>]) -> [String; 4] {
-        let (first, others) = groups.split_first().unwrap_or((&NOBODY, &[]));
-        let names =
-            |nodes: &[NodeId], comma| nodes.iter().map(|node| self.moment.name(*node)).collect::<Vec<_>>().join(comma);
-        let others = others.concat();
-        [names(first, ", "), names(&others, ", "), names(first, "、"), names(&others, "、")]
-    }
-
-    /// The end of the sentence about a crash or a power loss.
-    fn aftermath(&self, node: NodeId, place: &Place) -> Text {
-        let (down, sent) = (self.and_never_returns(node), self.just_sent(place).unwrap_or(Text::NONE));
-        say!("{down}{sent}", "{}{}", down.zh, sent.zh)
+    /// A crash or a power loss, with its consequences.
+    fn goes_down(&self, node: NodeId, predicate: Text, place: &Place) -> Text {
+        let event = self.node_event(node, predicate);
+        let outlook = match stays_down(self.moment.trace, node, self.moment.event) {
+            true => Text::new("; it stays down", "；此后不再恢复"),
+            false => Text::NONE,
+        };
+        let in_flight = self.last_message(place).unwrap_or(Text::NONE);
+        say!("{event}{outlook}{in_flight}", "{event:#}{outlook:#}{in_flight:#}")
     }
 
     /// The fate of the message that the node sent just before it went down, which depends on the transport.
-    fn just_sent(&self, place: &Place) -> Option<Text> {
+    fn last_message(&self, place: &Place) -> Option<Text> {
         let Place::After(NodeAction::Sends(name)) = place else { return None };
         let trace = self.moment.trace;
         let message = trace.messages.iter().find(|message| message.name == *name)?;
-        let (what, to) = (self.words.named(name.kind, name.subject), self.moment.name(name.to));
+        let (what, to) = (self.words.label(name.kind), self.name(name.to));
         match message.ends.first().map(|end| trace.steps[*end as usize].kind) {
             Some(StepKind::Lose(_, Loss::ConnectionBroken)) => Some(say!(
                 ". Its connection to {to} breaks, so {what} is lost in flight",
-                "。它与 {to} 的连接随之断开，在途的{}丢失",
-                what.zh
+                "。它与{to:#}的连接随之断开，在途的{what:#}丢失"
             )),
             Some(StepKind::Deliver(_)) => Some(say!(
-                ". Sent as a datagram, {what} still reaches {to}",
-                "。已发出的{}是数据报，仍会送达 {to}",
-                what.zh
+                ". Its {what} to {to} is a datagram, so it still arrives",
+                "。已发出的{what:#}是数据报，仍会送达{to:#}"
             )),
             _ => None,
         }
     }
-
-    /// Said of a node that goes down here and stays down.
-    fn and_never_returns(&self, node: NodeId) -> Text {
-        if stays_down(self.moment.trace, node, self.moment.event) {
-            Text::new("; it stays down", "；此后没有再恢复")
-        } else {
-            Text::new("", "")
-        }
-    }
 }
-
-static NOBODY: Vec<NodeId> = Vec::new();
 
 fn stays_down(trace: &Trace, node: NodeId, since: EventIndex) -> bool {
     let down = |stretch: &&Stretch| stretch.node == node && stretch.what == StretchKind::Down;

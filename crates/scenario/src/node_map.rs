@@ -1,5 +1,5 @@
-//! Moves faults to another topology of the same protocol. Node IDs are positions in a list, so they shift when a parameter
-//! adds or removes nodes; names stay.
+//! Mapping of faults between two topologies of one protocol. A `NodeId` is an index, so it shifts when a parameter adds
+//! or removes nodes; names are stable.
 
 use faultline_protocol::{Protocol, disk};
 use faultline_sim::fault::{Fault, Place};
@@ -17,7 +17,7 @@ pub struct NodeMap<'a> {
 }
 
 impl NodeMap<'_> {
-    /// The same fault in the new topology; none if it needs a node that is gone.
+    /// The same fault in the new topology; `None` if it needs a node that was removed.
     pub fn fault(&self, fault: &Fault) -> Option<Fault> {
         let mut fault = fault.clone();
         match &mut fault {
@@ -77,7 +77,7 @@ impl NodeMap<'_> {
         })
     }
 
-    /// The sides of a partition, with the new nodes; none if nothing is left to separate.
+    /// The sides of a partition, including new nodes; `None` if fewer than two sides remain.
     fn sides(&self, old: &[Vec<NodeId>], one_way: bool) -> Option<Vec<Vec<NodeId>>> {
         let surviving = |side: &Vec<NodeId>| side.iter().filter_map(|node| self.node(*node)).collect();
         let mut sides: Vec<Vec<NodeId>> = old.iter().map(surviving).collect();
@@ -99,14 +99,14 @@ impl NodeMap<'_> {
         Some(sides)
     }
 
-    /// The side that a new node joins: the one with most nodes of its kind, so a majority stays a majority, but not that
-    /// of an isolated node. It joins none if the partition leaves out nodes of its kind: it then cuts single links.
+    /// The side that a new node joins: the one with the most nodes of its kind, so that a majority stays a majority,
+    /// but not an isolated node's. It joins no side of a partial partition, which leaves out some nodes of its kind.
     fn side_for(&self, node: NodeId, old: &[Vec<NodeId>], sides: &[Vec<NodeId>]) -> Option<usize> {
         let kind = &self.to.nodes[node.index()].title;
         let has_peers = self.from.nodes.iter().any(|other| other.title == *kind);
-        let mut models =
+        let mut templates =
             (0..=u8::MAX).map(NodeId).zip(&self.from.nodes).filter(|(_, other)| !has_peers || other.title == *kind);
-        if !models.all(|(other, _)| old.iter().any(|side| side.contains(&other))) {
+        if !templates.all(|(other, _)| old.iter().any(|side| side.contains(&other))) {
             return None;
         }
         let peers = |side: &[NodeId]| side.iter().filter(|other| self.to.nodes[other.index()].title == *kind).count();
@@ -151,12 +151,12 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_link_stays_a_cut_link() {
+    fn new_nodes_stay_out_of_a_partial_partition() {
         assert_eq!(faults_after("1/raft?cut=s1/s2@1s", "servers", 5), "cut=s1/s2@1s");
     }
 
     #[test]
-    fn a_partition_outlives_some_of_its_nodes() {
+    fn a_partition_survives_the_removal_of_some_nodes() {
         assert_eq!(faults_after("1/raft?servers=5&cut=s1,s5/s2,s3,s4@1s", "servers", 4), "cut=s1/s2,s3,s4@1s");
         assert_eq!(faults_after("1/raft?servers=5&oneway=s5/s1/s2@1s", "servers", 4), "");
     }

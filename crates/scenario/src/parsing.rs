@@ -1,53 +1,53 @@
-//! What is wrong with a text that should be a link or a part of one: a value that names the part, says where it stands
-//! and how to mend it.
+//! Parsing helpers shared by links, faults and search requests: text slices with positions, errors and spelling
+//! suggestions.
 
 use faultline_text::Text;
 use faultline_text::say;
 use std::ops::Range;
 
-/// How much of a wrong part is quoted back, in characters.
+/// The maximum number of characters that an error quotes.
 const QUOTED_MAX: usize = 60;
 
-/// Why a text cannot be read.
+/// A parse error with its position and a suggested fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {
-    /// The part that is wrong, as it was written, cut short where it is very long.
+    /// The invalid text, truncated if it is long.
     pub part: String,
-    /// Where the part stands in the text that was given, in bytes.
+    /// Its byte range in the input.
     pub range: Range<usize>,
-    /// What is wrong with it.
+    /// The problem, as a lower-case phrase.
     pub what: Text,
-    /// What to write instead.
+    /// The fix, as a sentence without a full stop.
     pub mend: Text,
-    /// What most likely belongs in its place, word for word; empty if nothing does.
+    /// The likely replacement for `part`. An empty string means that the part should be removed.
     pub instead: Option<String>,
-    /// The id of the catalogue scenario that comes nearest to what was meant; none for a fault read by itself.
+    /// The ID of the closest catalogue scenario; `None` if the input was not a whole link.
     pub nearest: Option<&'static str>,
 }
 
-/// What reading gives: boxed, because success is the usual case.
+/// A parse result. The error is boxed to keep the success path small.
 pub type Read<T> = Result<T, Box<ParseError>>;
 
 impl ParseError {
-    /// The same, with what most likely belongs in its place.
+    /// Sets the likely replacement.
     pub fn meaning(mut self: Box<ParseError>, instead: &str) -> Box<ParseError> {
         self.instead = Some(instead.to_owned());
         self
     }
 
-    /// All of it in one sentence or two, for the command line and for live regions.
+    /// The whole error as text, for the CLI and for screen readers.
     pub fn sentence(&self) -> Text {
         let ParseError { part, what, mend, .. } = self;
-        let (what_zh, mend_zh) = (&what.zh, &mend.zh);
+        let fix = if mend.en.ends_with('?') { mend.clone() } else { say!("{mend}.", "{mend:#}。") };
         let from = self.range.start + 1;
         if part.is_empty() {
-            return say!("At character {from}: {what}. {mend}.", "第 {from} 个字符处：{what_zh}。{mend_zh}。");
+            return say!("At character {from}: {what}. {fix}", "第 {from} 个字符处：{what:#}。{fix:#}");
         }
-        say!("“{part}” at character {from}: {what}. {mend}.", "第 {from} 个字符处的“{part}”：{what_zh}。{mend_zh}。")
+        say!("“{part}” at character {from}: {what}. {fix}", "第 {from} 个字符处的“{part}”：{what:#}。{fix:#}")
     }
 }
 
-/// A part of a text that remembers where it stands in it.
+/// A slice of the input that knows its position.
 #[derive(Clone, Copy, Debug)]
 pub struct Piece<'a> {
     text: &'a str,
@@ -55,7 +55,6 @@ pub struct Piece<'a> {
 }
 
 impl<'a> Piece<'a> {
-    /// The whole of a text.
     pub fn of(text: &'a str) -> Piece<'a> {
         Piece { text, start: 0 }
     }
@@ -64,32 +63,32 @@ impl<'a> Piece<'a> {
         self.text
     }
 
-    /// Where it stands in the whole text, in bytes.
+    /// The byte range in the input.
     pub fn range(self) -> Range<usize> {
         self.start..self.start + self.text.len()
     }
 
-    /// What comes after so many bytes.
+    /// Skips this many bytes.
     pub fn after(self, bytes: usize) -> Piece<'a> {
         Piece { text: &self.text[bytes..], start: self.start + bytes }
     }
 
-    /// What comes before and after the first `mark`.
+    /// Splits at the first `mark`.
     pub fn split(self, mark: char) -> Option<(Piece<'a>, Piece<'a>)> {
-        self.text.find(mark).map(|at| self.apart(at, mark))
+        self.text.find(mark).map(|at| self.split_at(at, mark))
     }
 
-    /// What comes before and after the last `mark`.
+    /// Splits at the last `mark`.
     pub fn split_last(self, mark: char) -> Option<(Piece<'a>, Piece<'a>)> {
-        self.text.rfind(mark).map(|at| self.apart(at, mark))
+        self.text.rfind(mark).map(|at| self.split_at(at, mark))
     }
 
-    fn apart(self, at: usize, mark: char) -> (Piece<'a>, Piece<'a>) {
+    fn split_at(self, at: usize, mark: char) -> (Piece<'a>, Piece<'a>) {
         let (before, after) = (&self.text[..at], &self.text[at + mark.len_utf8()..]);
         (Piece { text: before, start: self.start }, Piece { text: after, start: self.start + at + mark.len_utf8() })
     }
 
-    /// What stands between the `mark`s.
+    /// Splits at every `mark`.
     pub fn pieces(self, mark: char) -> impl Iterator<Item = Piece<'a>> {
         let mut start = self.start;
         self.text.split(mark).map(move |text| {
@@ -99,7 +98,7 @@ impl<'a> Piece<'a> {
         })
     }
 
-    /// This piece is wrong.
+    /// An error at this piece, with the problem and the fix.
     pub fn bad(self, what: Text, mend: Text) -> Box<ParseError> {
         let part = match self.text.char_indices().nth(QUOTED_MAX) {
             Some((end, _)) => format!("{}…", &self.text[..end]),
@@ -108,48 +107,47 @@ impl<'a> Piece<'a> {
         Box::new(ParseError { part, range: self.range(), what, mend, instead: None, nearest: None })
     }
 
-    /// A whole number without sign, from `minimum` to `maximum`.
+    /// Parses an unsigned integer from `minimum` to `maximum`.
     pub fn number(self, minimum: u64, maximum: u64) -> Read<u64> {
         let digits = !self.text.is_empty() && self.text.len() <= 20 && self.text.bytes().all(|b| b.is_ascii_digit());
         match self.text.parse::<u64>() {
             Ok(number) if digits && (minimum..=maximum).contains(&number) => Ok(number),
             _ => Err(self.bad(
-                Text::new("not a whole number in range", "不是范围内的整数"),
-                say!("Write a number from {minimum} to {maximum}", "请写 {minimum} 到 {maximum} 的整数"),
+                Text::new("invalid number", "数值无效"),
+                say!("Expected an integer from {minimum} to {maximum}", "应为 {minimum} 到 {maximum} 的整数"),
             )),
         }
     }
 
-    /// A time with its unit: an instant or a span.
+    /// Parses an instant or a duration with its unit.
     pub fn time<T: std::str::FromStr>(self) -> Read<T> {
         self.text.parse().map_err(|_| {
             self.bad(
-                Text::new("not a time", "不是时间"),
+                Text::new("invalid time", "时间格式无效"),
                 Text::new(
-                    "Write a number with its unit, such as 250us, 12ms or 1.5s",
-                    "请写带单位的数，例如 250us、12ms、1.5s",
+                    "Write a number with a unit, such as 250us, 12ms or 1.5s",
+                    "请带上单位，例如 250us、12ms、1.5s",
                 ),
             )
         })
     }
 }
 
-/// The candidate that differs least from `text`, if there is any. Very long texts are compared by their beginning, so
-/// that the work stays bounded.
+/// The candidate with the smallest edit distance. Long input is truncated to bound the work.
 pub fn nearest<'c>(text: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
     const COMPARED_MAX: usize = 48;
     let text: String = text.chars().take(COMPARED_MAX).collect();
     candidates.into_iter().min_by_key(|candidate| strsim::levenshtein(&text, candidate))
 }
 
-/// Whether one word can be the other misspelt.
+/// Whether `text` is a plausible typo of `candidate`.
 pub fn is_near(text: &str, candidate: &str) -> bool {
-    const SLIPS_MAX: usize = 2;
+    const EDITS_MAX: usize = 2;
     text.len() <= 2 * candidate.len()
-        && (1..=SLIPS_MAX.min(candidate.len() / 2)).contains(&strsim::levenshtein(text, candidate))
+        && (1..=EDITS_MAX.min(candidate.len() / 2)).contains(&strsim::levenshtein(text, candidate))
 }
 
-/// The candidates as one list in each language, for people: at most twelve of them.
+/// Lists up to twelve candidates for an error message.
 pub(super) fn listed<'c>(candidates: impl IntoIterator<Item = &'c str>) -> Text {
     const LISTED_MAX: usize = 12;
     let mut candidates = candidates.into_iter();
@@ -163,7 +161,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_piece_knows_where_it_stands() {
+    fn splitting_preserves_positions() {
         let whole = Piece::of("drop=c:vote:p1");
         let (key, value) = whole.split('=').unwrap();
         assert_eq!((key.range(), value.range()), (0..4, 5..14));
@@ -173,22 +171,22 @@ mod tests {
     }
 
     #[test]
-    fn numbers_have_no_sign_and_a_range() {
+    fn numbers_must_be_unsigned_and_in_range() {
         assert_eq!(Piece::of("17").number(1, 17).ok(), Some(17));
-        for wrong in ["", "+1", "-1", "18", "0", "1e3", "１", "99999999999999999999999"] {
-            assert!(Piece::of(wrong).number(1, 17).is_err(), "{wrong}");
+        for invalid in ["", "+1", "-1", "18", "0", "1e3", "１", "99999999999999999999999"] {
+            assert!(Piece::of(invalid).number(1, 17).is_err(), "{invalid}");
         }
     }
 
     #[test]
-    fn the_nearest_name_is_the_one_that_differs_least() {
+    fn nearest_minimises_edit_distance() {
         assert_eq!(nearest("comit", ["prepare", "commit", "abort"]), Some("commit"));
         assert_eq!(nearest(&"x".repeat(60_000), ["a", "b"]), Some("a"));
         assert_eq!(nearest("a", []), None);
     }
 
     #[test]
-    fn a_very_long_part_is_quoted_short() {
+    fn a_long_part_is_truncated_in_the_error() {
         let long = "长".repeat(1_000);
         let bad = Piece::of(&long).bad(Text::same("x"), Text::same("y"));
         assert_eq!(bad.part.chars().count(), QUOTED_MAX + 1);

@@ -1,16 +1,16 @@
-//! A run's world where it was last looked at: what lies just ahead costs no more than the events between, and what lies
-//! far away can be gone to in slices.
+//! Seeking within a run. The last replayed state is cached, so stepping forward is cheap and a long seek can be split
+//! into slices.
 
 use super::run::{Run, Scene};
 use faultline_sim::driver::Driver;
 use faultline_sim::trace::EventIndex;
 
-/// A place in one run; a new one stands nowhere.
+/// The cached replay state of one run; initially empty.
 #[derive(Default)]
 pub struct Replay(Option<Driver>);
 
 impl Run {
-    /// The world just after an event and its effects. None if the run was made elsewhere.
+    /// The simulator just after an event and its effects; `None` if the run was made in the worker.
     pub(super) fn driver_after(&self, event: EventIndex) -> Option<Driver> {
         let end = self.end_of(event);
         let nearest = self.snapshots.partition_point(|driver| driver.steps() <= end).checked_sub(1)?;
@@ -19,17 +19,17 @@ impl Run {
         Some(driver.settled())
     }
 
-    /// Goes towards an event from the nearest world that is known, by so many events at most; what can be seen just after
-    /// it, once it is reached. Never if the run was made elsewhere.
+    /// Replays at most `events_max` events towards `event`, from the cache or the nearest snapshot. Returns the scene
+    /// once it is reached, which is never for a run that was made in the worker.
     pub fn approach(&self, replay: &mut Replay, event: EventIndex, events_max: u32) -> Option<Scene> {
         let event = event.min(self.len().checked_sub(1)?);
         let target = self.trace.events[event as usize];
         let nearest = self.snapshots.partition_point(|driver| driver.steps() <= target).checked_sub(1)?;
         let snapshot = &self.snapshots[nearest];
-        let on_the_way = |driver: &Driver| (snapshot.steps()..=target).contains(&driver.steps());
-        let mut driver = replay.0.take().filter(on_the_way).unwrap_or_else(|| snapshot.clone());
-        let within_reach = self.trace.events.get(driver.events().saturating_add(events_max) as usize);
-        driver.replay_to(within_reach.map_or(target, |step| target.min(*step)));
+        let is_usable = |driver: &Driver| (snapshot.steps()..=target).contains(&driver.steps());
+        let mut driver = replay.0.take().filter(is_usable).unwrap_or_else(|| snapshot.clone());
+        let limit = self.trace.events.get(driver.events().saturating_add(events_max) as usize);
+        driver.replay_to(limit.map_or(target, |step| target.min(*step)));
         let scene = (driver.steps() >= target).then(|| self.next_scene(event, &mut driver));
         replay.0 = Some(driver);
         scene
@@ -43,10 +43,10 @@ mod tests {
     use crate::fixture::Errand;
 
     #[test]
-    fn every_way_to_an_event_leads_to_the_same_scene() {
+    fn a_scene_does_not_depend_on_earlier_seeks() {
         let run = Run::of(Scenario::of(&Errand));
         let mut replay = Replay::default();
-        // On, back, far on, far back, to the same event again, and beyond the end.
+        // Short and long seeks in both directions, a repeated seek, and one past the end.
         let stops = [0, 1, 2, 3, 1, 1, run.len() / 2, run.len() / 2 + 1, 4, run.len() - 1, run.len() + 5, 0];
         for stop in stops {
             let scene = run.approach(&mut replay, stop, u32::MAX);
@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_far_away_is_reached_in_slices_and_what_comes_next_at_once() {
+    fn a_long_seek_takes_several_slices_and_the_next_event_takes_one() {
         let run = Run::of(Scenario::of(&Errand));
         let far = run.len() - 2;
         let mut replay = Replay::default();

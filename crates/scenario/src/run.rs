@@ -1,4 +1,4 @@
-//! A scenario, run: its trace, verdicts, beats and digest; and any instant of it again, from the nearest snapshot.
+//! A finished run: its trace, verdicts, key events and digest, with snapshots for seeking.
 
 use super::Scenario;
 use super::beat::{Beat, beats};
@@ -21,14 +21,14 @@ use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::sync::OnceLock;
 
-/// How many events lie between the snapshots of a short run: from the nearest, any of them is reached within a frame.
+/// The initial snapshot interval. Any event can be replayed from the nearest snapshot within one frame.
 pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
 
-/// With more snapshots than this, every second one goes: few enough to keep memory low, and on a run of 100,000 events
-/// close enough to replay from within a frame.
+/// Above this count, every second snapshot is dropped. That bounds memory, and a seek in a run of 100,000 events still
+/// takes less than a frame.
 const SNAPSHOTS_MAX: usize = 48;
 
-/// A scenario with all that came of it.
+/// A scenario and the results of simulating it.
 pub struct Run {
     pub scenario: Scenario,
     pub topology: Topology,
@@ -38,18 +38,17 @@ pub struct Run {
     pub verdicts: Vec<Judged>,
     pub beats: Vec<Beat>,
     pub digest: Digest,
-    /// The n-th stands at n times [`SNAPSHOT_EVERY_EVENTS`] events. None at all if the run was made elsewhere: then
-    /// whoever made it shows its scenes.
+    /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
     pub(super) snapshots: Vec<Driver>,
-    /// What was worked out where the run was made, if that is elsewhere.
-    pub(super) worked_out: Option<WorkedOut>,
+    /// Present if the run was made in the worker.
+    pub(super) precomputed: Option<Precomputed>,
     /// Derived when a picture first asks for it: searches never do.
     pub(super) story: OnceLock<Story>,
 }
 
-/// What needs to know of a run's messages more than a picture does: their names alone do not tell it.
+/// Results that need the message payloads, which the worker does not send to the page.
 #[derive(Clone, Serialize, Deserialize)]
-pub(super) struct WorkedOut {
+pub(super) struct Precomputed {
     pub measures: Vec<Measure>,
     pub charts: Vec<Chart>,
 }
@@ -59,11 +58,11 @@ pub(super) struct WorkedOut {
 pub struct Judged {
     pub property: &'static Property,
     pub verdict: Verdict,
-    /// The events at which what the property claims came to be so, or no longer was, by turns.
+    /// The events at which the property flips between satisfied and unsatisfied.
     pub turns: Vec<EventIndex>,
 }
 
-/// What the encoded steps of a run hash to: equal natively and in every browser.
+/// A hash of a run's steps. It is identical in native code and in every browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Digest(pub u64);
 
@@ -74,14 +73,14 @@ impl std::fmt::Display for Digest {
     }
 }
 
-/// Everything that can be seen of the nodes just after one event and its effects.
+/// The visible state just after one event and its effects.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Scene {
     pub event: EventIndex,
     pub at: Instant,
     /// One for each node.
     pub nodes: Vec<NodeScene>,
-    /// One for each node; none in a scene that was sketched from the trace or made for words only.
+    /// One for each node. Empty in scenes from [`Run::sketch`] and [`Run::scenes_in_words`].
     pub cards: Vec<Card>,
     pub panels: Vec<Panel>,
     /// What happened and why it matters.
@@ -104,7 +103,7 @@ impl Run {
         Run::within(scenario, Limits::default())
     }
 
-    /// Runs the scenario within limits other than the engine's.
+    /// Runs the scenario with custom limits.
     pub fn within(scenario: Scenario, limits: Limits) -> Run {
         let mut making = Making::new(scenario, limits);
         while !making.go_on(u32::MAX) {}
@@ -116,13 +115,13 @@ impl Run {
         self.trace.events.len() as EventIndex
     }
 
-    /// Whether nothing ever happened: a protocol without nodes.
+    /// Whether the run has no events, as for a protocol without nodes.
     pub fn is_empty(&self) -> bool {
         self.trace.events.is_empty()
     }
 
-    /// The property that answers for the run: the one that its scenario's question is about. Where that is not judged, and where
-    /// a fault was added that leaves it whole, the one that ends worst, of several that are broken the first to be so.
+    /// The headline property, normally the one that the scenario's question is about. If that one is not checked, or an
+    /// added fault violates only others, it is the property with the worst verdict; the earliest violation breaks ties.
     pub fn asked(&self) -> Option<&Judged> {
         let rank = |judged: &&Judged| match judged.verdict {
             Verdict::Violated { at, .. } => (0, at),
@@ -130,22 +129,22 @@ impl Run {
             Verdict::NotSeen => (2, 0),
             Verdict::Holds => (3, 0),
         };
-        let is_broken = |judged: &&Judged| rank(judged) < (2, 0);
+        let has_failed = |judged: &&Judged| rank(judged) < (2, 0);
         let worst = || self.verdicts.iter().min_by_key(rank);
         let Some(about) = &self.scenario.about else { return worst() };
         let Some(asked) = self.verdicts.iter().find(|judged| judged.property.id == about.property) else {
             return worst();
         };
-        let is_asked_of =
+        let has_original_faults =
             about.faults.as_ref().is_none_or(|asked| self.scenario.faults.iter().all(|fault| asked.contains(fault)));
-        if is_asked_of || is_broken(&asked) { Some(asked) } else { worst().filter(is_broken).or(Some(asked)) }
+        if has_original_faults || has_failed(&asked) { Some(asked) } else { worst().filter(has_failed).or(Some(asked)) }
     }
 
-    /// How a property stands just after an event, in a sentence. A later event does not show in it.
+    /// A property's status just after an event, as a sentence. It does not reveal later events.
     pub fn says(&self, judged: &Judged, event: EventIndex) -> &'static Text {
         let Judged { property, turns, .. } = judged;
-        let turned = turns.partition_point(|turn| *turn <= event) % 2 == 1;
-        property.said(property.is_so_at_first() != turned, event + 1 >= self.len())
+        let is_flipped = turns.partition_point(|turn| *turn <= event) % 2 == 1;
+        property.said(property.is_so_at_first() != is_flipped, event + 1 >= self.len())
     }
 
     /// What a picture of the run shows: bands, labels, key steps and the decisive event.
@@ -153,10 +152,10 @@ impl Run {
         self.story.get_or_init(|| Story::of(self))
     }
 
-    /// What it cost, as its protocol measures it.
+    /// The protocol's measurements of the run.
     pub fn measures(&self) -> Vec<Measure> {
-        if let Some(worked_out) = &self.worked_out {
-            return worked_out.measures.clone();
+        if let Some(precomputed) = &self.precomputed {
+            return precomputed.measures.clone();
         }
         let Scenario { protocol, values, faults, .. } = &self.scenario;
         let mut measures = protocol.measures(&self.trace, &self.topology, faults, self.ending);
@@ -164,15 +163,14 @@ impl Run {
         measures
     }
 
-    /// Whether its protocol makes charts of it.
     pub fn has_charts(&self) -> bool {
         self.scenario.protocol.charting().is_some()
     }
 
-    /// What can be drawn of it over virtual time, folded from its whole trace.
+    /// Charts over virtual time, computed from the whole trace.
     pub fn charts(&self) -> Vec<Chart> {
-        if let Some(worked_out) = &self.worked_out {
-            return worked_out.charts.clone();
+        if let Some(precomputed) = &self.precomputed {
+            return precomputed.charts.clone();
         }
         let Some(charting) = self.scenario.protocol.charting() else { return Vec::new() };
         let Scenario { values, faults, .. } = &self.scenario;
@@ -181,24 +179,23 @@ impl Run {
         charting.charts()
     }
 
-    /// Whether the run was made in the worker: [`Run::scene`] then knows only what the trace tells.
+    /// Whether the run was made in the worker. [`Run::scene`] is then limited to what the trace contains.
     pub fn is_elsewhere(&self) -> bool {
         self.snapshots.is_empty()
     }
 
-    /// What can be seen just after an event. The last event stands for all later ones.
+    /// The scene just after an event. An index past the end selects the last event.
     pub fn scene(&self, event: EventIndex) -> Scene {
         self.approach(&mut Replay::default(), event, u32::MAX).unwrap_or_else(|| self.sketch(event))
     }
 
-    /// What can be seen just after each event in order, by one replay for all. None if the run was made elsewhere.
+    /// Every scene in order, from a single replay. Empty if the run was made in the worker.
     pub fn scenes(&self) -> impl Iterator<Item = Scene> {
         let mut driver = self.snapshots.first().cloned();
         (0..self.len()).map_while(move |event| Some(self.next_scene(event, driver.as_mut()?)))
     }
 
-    /// The nodes just after each event in order, by one replay for all: what a transcript shows. None if the run was made
-    /// elsewhere.
+    /// The nodes' states after every event, from a single replay. Empty if the run was made in the worker.
     pub fn nodes_by_event(&self) -> impl Iterator<Item = (EventIndex, Vec<NodeScene>)> {
         let mut driver = self.snapshots.first().cloned();
         (0..self.len()).map_while(move |event| {
@@ -208,28 +205,29 @@ impl Run {
         })
     }
 
-    /// The same scenes without panels, for whoever writes a line for each event: a panel is put together from the whole
-    /// past, so that one for every event takes a time that grows with the square of a run's length.
+    /// Every scene, without cards or panels. A panel is built from the whole history, so one per event would take
+    /// quadratic time.
     pub fn scenes_in_words(&self) -> impl Iterator<Item = Scene> {
         let mut driver = self.snapshots.first().cloned();
-        (0..self.len()).map_while(move |event| Some(self.step_on(event, driver.as_mut()?, |_, _| Default::default())))
+        (0..self.len())
+            .map_while(move |event| Some(self.build_scene(event, driver.as_mut()?, |_, _| Default::default())))
     }
 
-    /// What can be seen just after an event, to the end of which a driver goes from just before it.
+    /// Advances `driver`, which is just before `event`, past it and returns the scene.
     pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
         let Scenario { protocol, values, .. } = &self.scenario;
-        self.step_on(event, driver, |moment, world| {
+        self.build_scene(event, driver, |moment, world| {
             (protocol.cards(moment, world, values), protocol.panels(moment, world, values))
         })
     }
 
-    fn step_on(
+    fn build_scene(
         &self,
         event: EventIndex,
         driver: &mut Driver,
         state: impl Fn(&protocols::Moment, &World) -> (Vec<Card>, Vec<Panel>),
     ) -> Scene {
-        // The nodes that do not act are shared, and nothing else of the world before is asked for.
+        // Nodes are reference-counted, so this copy is cheap.
         let before = driver.nodes().to_vec();
         driver.replay_to(self.end_of(event));
         let at = self.trace.event(event).at;
@@ -250,7 +248,7 @@ impl Run {
         Scene { event, at, nodes, cards, panels, narration }
     }
 
-    /// The step at which an event and its effects are over.
+    /// The first step after an event and its effects.
     pub(super) fn end_of(&self, event: EventIndex) -> u32 {
         self.trace.events.get(event as usize + 1).map_or(self.trace.steps.len() as u32, |next| *next)
     }
@@ -260,7 +258,7 @@ impl Run {
     }
 }
 
-/// A run being made, a slice at a time, where nothing else may wait for it.
+/// A run in progress. It advances in slices, so that it does not block the UI thread.
 pub struct Making {
     scenario: Scenario,
     topology: Topology,
@@ -272,7 +270,6 @@ pub struct Making {
 }
 
 impl Making {
-    /// Nothing has happened yet.
     pub fn new(scenario: Scenario, limits: Limits) -> Making {
         let topology = scenario.protocol.topology(&scenario.values);
         let until = Instant::START + scenario.until;
@@ -290,7 +287,7 @@ impl Making {
         }
     }
 
-    /// Goes on for so many actions; says whether the run has ended.
+    /// Executes up to this many actions. Returns whether the run has ended.
     pub fn go_on(&mut self, actions: u32) -> bool {
         for _ in 0..actions {
             if self.ending.is_some() {
@@ -307,10 +304,10 @@ impl Making {
     fn take_snapshot(&mut self) {
         self.snapshots.push(self.driver.snapshot());
         if self.snapshots.len() > SNAPSHOTS_MAX {
-            let mut place = 0;
+            let mut index = 0;
             self.snapshots.retain(|_| {
-                place += 1;
-                place % 2 == 1
+                index += 1;
+                index % 2 == 1
             });
             self.snapshot_every_events *= 2;
         }
@@ -321,25 +318,24 @@ impl Making {
         self.driver.events()
     }
 
-    /// The instant that it has come to.
     pub(super) fn now(&self) -> Instant {
         self.driver.now()
     }
 
-    /// The state that the run is in when it has just come to a new instant, in which it would go on as it did before; none
-    /// if it need not.
-    pub(super) fn shape_of_new_instant(&self) -> Option<u64> {
+    /// A fingerprint of the state at the end of an instant, for cycle detection. `None` within an instant, or if
+    /// randomness or pending faults could make equal states diverge.
+    pub(super) fn cycle_fingerprint(&self) -> Option<u64> {
         let driver = &self.driver;
-        let comes = matches!(driver.next(), Next::Act(Act { at, .. }) if at > driver.now());
-        (comes && !driver.draws() && !driver.is_awaiting_faults()).then(|| driver.shape())
+        let ends_instant = matches!(driver.next(), Next::Act(Act { at, .. }) if at > driver.now());
+        (ends_instant && !driver.draws() && !driver.is_awaiting_faults()).then(|| driver.shape())
     }
 
-    /// When a property last came to stand otherwise than before.
-    pub(super) fn turned(&self) -> Instant {
-        self.recording.watcher.turned
+    /// When the state of any property last changed.
+    pub(super) fn last_property_change(&self) -> Instant {
+        self.recording.watcher.last_change
     }
 
-    /// The run, as far as it went.
+    /// The run so far.
     pub fn finish(self) -> Run {
         let ending = self.ending.unwrap_or(Ending::TooManyEvents);
         let Recording { trace, watcher: judge, .. } = self.recording;
@@ -350,7 +346,7 @@ impl Making {
             scenario: self.scenario,
             topology: self.topology,
             snapshots: self.snapshots,
-            worked_out: None,
+            precomputed: None,
             story: OnceLock::new(),
             trace,
             ending,

@@ -1,8 +1,8 @@
-//! A worker's share of a task that several workers divide.
+//! Round-robin division of a task among workers.
 
 use serde::{Deserialize, Serialize};
 
-/// Of all places at which a task could be cut, every `of`-th from `number` on.
+/// Every `of`-th unit of work, starting at `number`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Share {
     /// Below `of`.
@@ -13,12 +13,12 @@ pub struct Share {
 impl Share {
     pub const WHOLE: Share = Share { number: 0, of: 1 };
 
-    /// The share of everybody.
+    /// The shares of all workers.
     pub fn among(workers: u8) -> impl Iterator<Item = Share> {
         (0..workers).map(move |number| Share { number, of: workers })
     }
 
-    pub fn has(self, place: u64) -> bool {
-        place % u64::from(self.of.max(1)) == u64::from(self.number)
+    pub fn has(self, index: u64) -> bool {
+        index % u64::from(self.of.max(1)) == u64::from(self.number)
     }
 }

@@ -1,8 +1,9 @@
-//! The same seed and the same faults under another protocol, and where the two runs part.
+//! Side-by-side comparison: the same seed and faults under another protocol, and the first point at which the runs
+//! diverge.
 //!
-//! Node, link and clock faults carry over by what a node *is* (the one who decides, the second that holds data) and by
-//! the instant at which they struck. A fault on a message carries over where the other protocol has a message of that
-//! name; everything else is listed, never guessed.
+//! Node, link and clock faults are mapped by the node's position (coordinator, second data node) and injected at the
+//! same time. A message fault carries over only if the other protocol has a message of that kind. All other faults are
+//! reported as omitted.
 
 use super::run::Run;
 use super::window::long_enough;
@@ -20,43 +21,43 @@ use faultline_sim::trace::{EventIndex, FaultIndex, NodeId, StepIndex, StepKind};
 use faultline_text::say;
 use faultline_text::{Language, Text};
 
-/// A scenario under another protocol, with what could not come along.
+/// A scenario translated to another protocol, with what could not be translated.
 #[derive(Clone)]
 pub struct Carried {
     pub scenario: Scenario,
-    /// For each fault of the new scenario, which of the original's it is.
+    /// For each fault of the new scenario, its index in the original.
     pub origins: Vec<FaultIndex>,
     pub left_behind: Vec<LeftBehind>,
     /// Parameters set in the original that the other protocol does not have, or not with that value.
     pub parameters_left: Vec<&'static str>,
 }
 
-/// A fault of the original that does not stand in the other run.
+/// A fault of the original that is missing from the other run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftBehind {
     pub fault: FaultIndex,
     pub why: Text,
 }
 
-/// Whether two protocols solve the same problem, so that comparing them makes sense: they claim a property in common.
+/// Whether two protocols solve the same problem: they are in one family and share a property.
 pub fn are_comparable(one: &dyn Protocol, other: &dyn Protocol) -> bool {
     let is_shared = |ours: &Property| other.properties().iter().any(|theirs| theirs.title == ours.title);
     one.id() != other.id() && one.family() == other.family() && one.properties().iter().any(is_shared)
 }
 
-/// Carries a run's scenario over to another protocol: the same seed, shared parameters and faults, watched
-/// at least as long.
+/// Translates a run's scenario to another protocol, keeping the seed, the shared parameters and the faults. The new run
+/// is at least as long.
 pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
     let from = &run.scenario;
     let (values, parameters_left) = carry_values(from, protocol);
     let topology = protocol.topology(&values);
-    let crossing = Crossing { run, protocol, topology: &topology };
+    let translator = Translator { run, protocol, topology: &topology };
     let mut faults = Vec::new();
     let mut origins = Vec::new();
     let mut left_behind = Vec::new();
     for (index, fault) in from.faults.iter().enumerate() {
         let index = index as FaultIndex;
-        match crossing.fault(index, fault) {
+        match translator.fault(index, fault) {
             Ok(fault) => {
                 faults.push(fault);
                 origins.push(index);
@@ -64,12 +65,12 @@ pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
             Err(why) => left_behind.push(LeftBehind { fault: index, why }),
         }
     }
-    // An order of actions names those of its own protocol.
+    // The schedule is dropped, because its actions are specific to the original protocol.
     let (seed, until) = (from.seed, from.until);
     let about = from.about.as_ref().map(|about| {
-        let Some(asked_of) = &about.faults else { return about.clone() };
-        let is_asked = |origin: &FaultIndex| asked_of.contains(&from.faults[usize::from(*origin)]);
-        let asked = faults.iter().zip(&origins).filter(|(_, origin)| is_asked(origin));
+        let Some(assumed) = &about.faults else { return about.clone() };
+        let is_assumed = |origin: &FaultIndex| assumed.contains(&from.faults[usize::from(*origin)]);
+        let asked = faults.iter().zip(&origins).filter(|(_, origin)| is_assumed(origin));
         About { property: about.property, faults: Some(asked.map(|(fault, _)| fault.clone()).collect()) }
     });
     let scenario = Scenario { values, seed, faults, until, about, ..Scenario::of(protocol) };
@@ -78,16 +79,15 @@ pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
 }
 
 impl Carried {
-    /// What was left behind once the carried scenario has run: also the faults that met nothing there.
+    /// The omitted faults, plus those that never triggered in the translated run.
     pub fn left_behind_by(&self, run: &Run) -> Vec<LeftBehind> {
         let mut all = self.left_behind.clone();
         for (index, origin) in self.origins.iter().enumerate() {
             if !run.trace.applied(index as FaultIndex) {
                 let name = self.scenario.protocol.name();
-                let (en, zh) = (name.en, name.zh);
                 all.push(LeftBehind {
                     fault: *origin,
-                    why: say!("It met nothing in this run of {en}.", "它在这次{zh}运行中没有遇到可作用的对象。"),
+                    why: say!("It never triggered in this run of {name}.", "该故障在{name:#}的这次运行中没有触发。"),
                 });
             }
         }
@@ -96,7 +96,7 @@ impl Carried {
     }
 }
 
-/// What tells two runs of one protocol apart, as their names: "Redis lock, lease 60 s". What is the same is left out.
+/// Labels for two runs of one protocol that list only their differences: "Redis lock, lease 60 s".
 pub fn told_apart(ours: &Run, theirs: &Run) -> [Text; 2] {
     [(ours, theirs), (theirs, ours)].map(|(run, other)| {
         let (scenario, beside) = (&run.scenario, &other.scenario);
@@ -126,7 +126,8 @@ pub fn told_apart(ours: &Run, theirs: &Run) -> [Text; 2] {
     })
 }
 
-/// The values of parameters that both protocols have; the rest stays at the other protocol's defaults.
+/// Copies the parameters that both protocols have. Also returns the keys of changed parameters that could not be
+/// copied.
 fn carry_values(from: &Scenario, protocol: &'static dyn Protocol) -> (Values, Vec<&'static str>) {
     let mut values = Values::defaults(protocol.parameters());
     let mut left = Vec::new();
@@ -146,14 +147,14 @@ fn carry_values(from: &Scenario, protocol: &'static dyn Protocol) -> (Values, Ve
     (values, left)
 }
 
-/// The way of one fault from one protocol to another.
-struct Crossing<'a> {
+/// Translates faults from a run to another protocol.
+struct Translator<'a> {
     run: &'a Run,
     protocol: &'static dyn Protocol,
     topology: &'a Topology,
 }
 
-impl Crossing<'_> {
+impl Translator<'_> {
     fn fault(&self, index: FaultIndex, fault: &Fault) -> Result<Fault, Text> {
         Ok(match fault.clone() {
             Fault::Crash { node, .. } => Fault::Crash { node: self.node(node)?, place: self.place(index)? },
@@ -184,14 +185,14 @@ impl Crossing<'_> {
             Fault::Intervention { node, key, arguments, .. } => self.intervention(index, node, key, arguments)?,
             Fault::First { .. } => {
                 return Err(Text::new(
-                    "What comes first was chosen for this run alone.",
-                    "先后顺序是只为这次运行选定的。",
+                    "A scheduling choice applies only to its own run.",
+                    "调度顺序只适用于原来的运行。",
                 ));
             }
         })
     }
 
-    /// The node of the other protocol with the same position; of several with one position the one of the same rank.
+    /// The other protocol's node with the same position, and the same rank within that position.
     fn node(&self, node: NodeId) -> Result<NodeId, Text> {
         let ours = &self.run.topology;
         let position = ours.nodes[node.index()].position;
@@ -201,14 +202,13 @@ impl Crossing<'_> {
         };
         let rank = at(ours, position).iter().position(|other| *other == node).unwrap_or(0);
         at(self.topology, position).get(rank).copied().ok_or_else(|| {
-            let (node, title) = (ours.name(node), self.protocol.name());
-            let (en, zh) = (title.en, title.zh);
-            say!("{en} has no node in the place of {node}.", "{zh}没有与 {node} 位置相当的节点。")
+            let (node, title) = (ours.display_name(node), self.protocol.name());
+            say!("{title} has no counterpart of {node}.", "{title:#}中没有与{node:#}对应的节点。")
         })
     }
 
-    /// The instant at which the fault struck here, whatever it is anchored to. What struck after a step strikes there
-    /// just after that instant, so that all that comes to pass at it has come to pass there too.
+    /// The time at which the fault was injected in the original run. A fault placed after a step moves 1 µs later, so
+    /// that the other run also finishes that instant first.
     fn place(&self, index: FaultIndex) -> Result<Place, Text> {
         let written = self.run.scenario.faults[usize::from(index)].place();
         let later = match written {
@@ -216,11 +216,11 @@ impl Crossing<'_> {
             Some(Place::After(_)) => Span::micros(1),
             _ => Span::ZERO,
         };
-        let struck = self.run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first());
-        struck.map(|step| Place::At(self.run.trace.steps[*step as usize].at + later)).ok_or_else(|| {
+        let injected = self.run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first());
+        injected.map(|step| Place::At(self.run.trace.steps[*step as usize].at + later)).ok_or_else(|| {
             Text::new(
-                "It met nothing in the run that it comes from, so it has no instant.",
-                "它在原来的运行中没有遇到可作用的对象，因此没有时刻可以沿用。",
+                "It never triggered in the original run, so it has no injection time.",
+                "该故障在原来的运行中没有触发，无法确定注入时刻。",
             )
         })
     }
@@ -230,8 +230,8 @@ impl Crossing<'_> {
         let known = self.protocol.terms().iter().find(|term| term.kind == kind);
         let Some(term) = known else {
             let title = self.protocol.name();
-            let (en, zh) = (title.en, title.zh);
-            return Err(say!("{en} has no message “{kind}”.", "{zh}没有 {kind} 消息。"));
+            let label = Words::new(self.run.scenario.protocol, &self.run.topology).label(kind);
+            return Err(say!("{title} has no {label} message.", "{title:#}中没有{label:#}消息。"));
         };
         Ok(MessageName { kind: term.kind, from: self.node(name.from)?, to: self.node(name.to)?, ..name })
     }
@@ -244,27 +244,26 @@ impl Crossing<'_> {
         arguments: Vec<u32>,
     ) -> Result<Fault, Text> {
         let title = self.protocol.name();
-        let (en, zh) = (title.en, title.zh);
         let node = self.node(node)?;
         let theirs = faultline_protocol::disk::intervention(self.protocol.interventions(), key);
         match theirs {
             Some(theirs) if (theirs.applies)(node, self.topology) && theirs.arguments.len() == arguments.len() => {
                 Ok(Fault::Intervention { node, place: self.place(index)?, key: theirs.key, arguments })
             }
-            _ => Err(say!("{en} has no “{key}”.", "{zh}没有 {key} 这种干预。")),
+            _ => Err(say!("{title} does not support this fault.", "{title:#}不支持这种故障。")),
         }
     }
 }
 
-/// Where two runs part: in each, the first step that the other does not have, and the event it belongs to.
+/// The point at which two runs diverge: the first step of each that the other does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// None where a run simply does nothing more.
+    /// `None` if that run has no more steps.
     pub ours: Option<StepIndex>,
     pub theirs: Option<StepIndex>,
     /// The earlier of the two.
     pub at: Instant,
-    /// The two steps mean the same; only their instants differ, and all steps of the two runs pair up like this.
+    /// Whether the runs take equivalent steps throughout, and differ only in timing.
     pub only_in_time: bool,
 }
 
@@ -276,31 +275,29 @@ impl Difference {
     }
 }
 
-/// The first difference of two runs; none if they do the same throughout.
+/// The first difference between two runs, if any.
 ///
-/// Two runs of one protocol differ at the first step that is not the same to the last name. Protocols differ in every
-/// name from the first message on, which tells nobody anything; so between protocols each node's steps are compared
-/// with those of its counterpart, in their order, by what they mean: a request came, a reply left, a decision became
-/// durable. The earliest step that its counterpart does not take is the difference; where there is none, the earliest
-/// that its counterpart takes at another time.
+/// Runs of one protocol are compared step by step. Different protocols use different message names, so each node is
+/// compared with its counterpart on abstract steps, such as receiving a request or making a decision durable. The
+/// result is the earliest step without an equivalent, or else the earliest that happens at a different time.
 pub fn first_difference(ours: &Run, theirs: &Run) -> Option<Difference> {
     if ours.scenario.protocol.id() == theirs.scenario.protocol.id() {
         return first_different_step(ours, theirs);
     }
-    let (mine, yours) = (meanings(ours), meanings(theirs));
+    let (mine, yours) = (abstract_steps(ours), abstract_steps(theirs));
     let counterparts: SortedSet<_> = mine.keys().chain(yours.keys()).copied().collect();
     let none = Vec::new();
-    let earliest = |same: &dyn Fn(&Meant, &Meant) -> bool| {
-        let parting = counterparts.iter().filter_map(|counterpart| {
+    let earliest = |same: &dyn Fn(&AbstractStep, &AbstractStep) -> bool| {
+        let divergences = counterparts.iter().filter_map(|counterpart| {
             let mine = mine.get(counterpart).unwrap_or(&none);
             let yours = yours.get(counterpart).unwrap_or(&none);
             let count = mine.iter().zip(yours).take_while(|(mine, yours)| same(mine, yours)).count();
-            difference(ours, theirs, mine.get(count).map(|meant| meant.step), yours.get(count).map(|meant| meant.step))
+            difference(ours, theirs, mine.get(count).map(|item| item.step), yours.get(count).map(|item| item.step))
         });
-        parting.min_by_key(|difference| difference.at)
+        divergences.min_by_key(|difference| difference.at)
     };
-    let at = |run: &Run, meant: &Meant| run.trace.steps[meant.step as usize].at;
-    earliest(&|mine, yours| mine.meaning == yours.meaning).or_else(|| {
+    let at = |run: &Run, item: &AbstractStep| run.trace.steps[item.step as usize].at;
+    earliest(&|mine, yours| mine.kind == yours.kind).or_else(|| {
         let in_time = earliest(&|mine, yours| at(ours, mine) == at(theirs, yours))?;
         Some(Difference { only_in_time: true, ..in_time })
     })
@@ -317,7 +314,7 @@ fn difference(
     Some(Difference { ours: our_step, theirs: their_step, at, only_in_time: false })
 }
 
-/// Where two runs part step by step, to the last name and due time: an edit of a run, or the same protocol beside itself.
+/// The first step at which two runs of one protocol differ, including in names and due times.
 pub fn first_different_step(ours: &Run, theirs: &Run) -> Option<Difference> {
     let (mine, yours) = (&ours.trace.steps, &theirs.trace.steps);
     let same = (0..mine.len().min(yours.len())).take_while(|step| same_step(ours, theirs, *step)).count();
@@ -355,9 +352,9 @@ fn same_step(ours: &Run, theirs: &Run, step: usize) -> bool {
     }
 }
 
-/// What a step means, whatever a protocol calls it.
+/// A step without its protocol-specific names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Meaning {
+enum AbstractKind {
     Starts,
     Receives(Tone),
     Sends(Tone),
@@ -365,19 +362,18 @@ enum Meaning {
     Decides(Outcome),
     TimesOut,
     Disconnected,
-    Struck,
-    Healed,
+    FaultBegins,
+    FaultEnds,
 }
 
-/// A step with what it means.
 #[derive(Clone, Copy)]
-struct Meant {
+struct AbstractStep {
     step: StepIndex,
-    meaning: Meaning,
+    kind: AbstractKind,
 }
 
-/// Each node's steps by what they mean, in their order. A node is known by its position and its rank there.
-fn meanings(run: &Run) -> SortedMap<(Position, u8), Vec<Meant>> {
+/// Each node's abstract steps in order, keyed by the node's position and rank.
+fn abstract_steps(run: &Run) -> SortedMap<(Position, u8), Vec<AbstractStep>> {
     let mut ranks: SortedMap<Position, u8> = SortedMap::new();
     let mut counterparts = Vec::new();
     for node in &run.topology.nodes {
@@ -385,25 +381,28 @@ fn meanings(run: &Run) -> SortedMap<(Position, u8), Vec<Meant>> {
         counterparts.push((node.position, *rank));
         *rank += 1;
     }
-    let mut meanings: SortedMap<_, Vec<_>> = SortedMap::new();
+    let mut abstract_steps: SortedMap<_, Vec<_>> = SortedMap::new();
     let tone = |message| run.trace.message(message).payload.tone();
     for (index, step) in run.trace.steps.iter().enumerate() {
-        let meaning = match step.kind {
-            StepKind::Start => Meaning::Starts,
-            StepKind::Deliver(message) => Meaning::Receives(tone(message)),
-            StepKind::Send(message) => Meaning::Sends(tone(message)),
-            StepKind::Lose(message, _) => Meaning::Loses(tone(message)),
+        let kind = match step.kind {
+            StepKind::Start => AbstractKind::Starts,
+            StepKind::Deliver(message) => AbstractKind::Receives(tone(message)),
+            StepKind::Send(message) => AbstractKind::Sends(tone(message)),
+            StepKind::Lose(message, _) => AbstractKind::Loses(tone(message)),
             StepKind::Durable(record) => match run.trace.local(record).payload.tone() {
-                Tone::Decision(outcome) => Meaning::Decides(outcome),
+                Tone::Decision(outcome) => AbstractKind::Decides(outcome),
                 _ => continue,
             },
-            StepKind::Fire(_) => Meaning::TimesOut,
-            StepKind::Disconnected(_) => Meaning::Disconnected,
-            StepKind::Strike(_) => Meaning::Struck,
-            StepKind::Heal(_) => Meaning::Healed,
+            StepKind::Fire(_) => AbstractKind::TimesOut,
+            StepKind::Disconnected(_) => AbstractKind::Disconnected,
+            StepKind::Strike(_) => AbstractKind::FaultBegins,
+            StepKind::Heal(_) => AbstractKind::FaultEnds,
             StepKind::Write(_) | StepKind::Fsync | StepKind::Set(_) | StepKind::Cancel(_) => continue,
         };
-        meanings.entry(counterparts[step.node.index()]).or_default().push(Meant { step: index as StepIndex, meaning });
+        abstract_steps
+            .entry(counterparts[step.node.index()])
+            .or_default()
+            .push(AbstractStep { step: index as StepIndex, kind });
     }
-    meanings
+    abstract_steps
 }

@@ -1,7 +1,7 @@
-//! A talk: runs to be shown one after the other, as a list of links which is a link itself.
+//! Talks: a sequence of runs to present, encoded as one link.
 //!
-//! `1/talk?scene=2pc-coordinator-dies&scene=redis-lock;lease=60s;t=41s`: each scene is written as its own link would be, with
-//! `;` for `?` and `&`. A scene that cannot be read stands in its place with what is wrong with it.
+//! In `1/talk?scene=2pc-coordinator-dies&scene=redis-lock;lease=60s;t=41s`, each scene is a nested link with `;` for
+//! `?` and `&`. An invalid scene keeps its position and shows its error.
 
 use super::catalogue::Catalogue;
 use super::link::{BYTES_MAX, Link, Theme, VERSION, without_additions};
@@ -10,16 +10,16 @@ use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::fmt;
 
-/// What stands where other links name a scenario; no scenario and no protocol may be called so.
+/// The path of a talk's link. No scenario or protocol may have this ID.
 pub const NAME: &str = "talk";
 
-/// The most scenes of one talk.
+/// The maximum number of scenes in a talk.
 pub const SCENES_MAX: usize = 40;
 
-/// What stands between the parts of a scene: no value holds one but `beside`, which a scene leaves out.
-const BETWEEN: char = ';';
+/// Replaces `?` and `&` in a scene. Only the value of `beside` contains it, and scenes omit that key.
+const SEPARATOR: char = ';';
 
-/// Runs to be shown in their order.
+/// A sequence of runs to present.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Talk {
     pub scenes: Vec<Scene>,
@@ -30,24 +30,24 @@ pub struct Talk {
 /// One run of a talk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
-    /// As it stands in the talk's link.
+    /// The scene's text in the talk's link.
     text: String,
     /// The error is a sentence.
     pub link: Result<Box<Link>, Text>,
 }
 
 impl Scene {
-    /// A run as a scene: what is shown beside it stays behind.
+    /// A run as a scene, without its display options.
     pub fn of(link: &Link) -> Scene {
-        let link = alone(link.clone());
+        let link = without_display_options(link.clone());
         let text = link.to_string();
-        let own = text.split_once('/').map_or(text.as_str(), |(_, own)| own);
-        Scene { text: own.replace(['?', '&'], &BETWEEN.to_string()), link: Ok(Box::new(link)) }
+        let nested = text.split_once('/').map_or(text.as_str(), |(_, nested)| nested);
+        Scene { text: nested.replace(['?', '&'], &SEPARATOR.to_string()), link: Ok(Box::new(link)) }
     }
 
     fn read(text: &str, catalogue: Catalogue) -> Scene {
-        let (id, parts) = text.split_once(BETWEEN).unwrap_or((text, ""));
-        let link = Link::read(&format!("{VERSION}/{id}?{}", parts.replace(BETWEEN, "&")), catalogue);
+        let (id, parts) = text.split_once(SEPARATOR).unwrap_or((text, ""));
+        let link = Link::read(&format!("{VERSION}/{id}?{}", parts.replace(SEPARATOR, "&")), catalogue);
         match link {
             Ok(link) => Scene::of(&link),
             Err(bad) => {
@@ -57,7 +57,7 @@ impl Scene {
         }
     }
 
-    /// What it is called: its question, if it is a scenario of the catalogue as that was written.
+    /// The scenario's question if it is an unmodified catalogue scenario, or else the protocol's name.
     pub fn name(&self, catalogue: Catalogue) -> Text {
         match &self.link {
             Ok(link) => {
@@ -72,8 +72,7 @@ impl Scene {
     }
 }
 
-/// A link without what is shown around its run.
-fn alone(link: Link) -> Link {
+fn without_display_options(link: Link) -> Link {
     Link {
         view: Vec::new(),
         compare: Vec::new(),
@@ -86,27 +85,27 @@ fn alone(link: Link) -> Link {
 }
 
 impl Talk {
-    /// Whether an address is that of a talk, and not of a run.
+    /// Whether a link is a talk rather than a run.
     pub fn is_named_by(text: &str) -> bool {
         let path = text.split('?').next().unwrap_or_default();
         path.strip_prefix(VERSION).and_then(|path| path.strip_prefix('/')) == Some(NAME)
     }
 
-    /// Reads a talk's address, from which [`without_additions()`] has taken what was added on its way.
+    /// Parses a talk's link that [`without_additions()`] has cleaned.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Talk> {
         let whole = Piece::of(text);
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
-            let mend = Text::new("Leave out some scenes", "请减少场次");
-            return Err(whole.bad(say!("longer than {limit} KB", "超过 {limit} KB"), mend));
+            let fix = Text::new("Remove some scenes", "请减少场景");
+            return Err(whole.bad(say!("longer than {limit} KB", "长度超过 {limit} KB"), fix));
         }
         let mut talk = Talk::default();
         let query = whole.split('?').map(|(_, query)| query);
         for part in query.into_iter().flat_map(|query| query.pieces('&')).filter(|part| !part.text().is_empty()) {
             match part.text().split_once('=') {
                 Some(("scene", _)) if talk.scenes.len() == SCENES_MAX => {
-                    let mend = Text::new("Leave the rest out", "请去掉其余部分");
-                    return Err(part.bad(say!("more than {SCENES_MAX} scenes", "超过 {SCENES_MAX} 场"), mend));
+                    let fix = Text::new("Remove the rest", "请删除多余的部分");
+                    return Err(part.bad(say!("more than {SCENES_MAX} scenes", "场景超过 {SCENES_MAX} 个"), fix));
                 }
                 Some(("scene", scene)) => talk.scenes.push(Scene::read(scene, catalogue)),
                 Some(("lang", "en")) => talk.language = Some(Language::English),
@@ -114,20 +113,22 @@ impl Talk {
                 Some(("theme", "light")) => talk.theme = Some(Theme::Light),
                 Some(("theme", "dark")) => talk.theme = Some(Theme::Dark),
                 _ => {
-                    let mend =
-                        Text::new("A talk has scene=, lang= and theme=", "讲解的链接只有 scene=、lang= 和 theme=");
-                    return Err(part.bad(Text::new("not a part of a talk", "不是讲解链接的一部分"), mend));
+                    let fix = Text::new(
+                        "A talk accepts only scene=, lang= and theme=",
+                        "讲解链接只支持 scene=、lang= 和 theme=",
+                    );
+                    return Err(part.bad(Text::new("invalid option", "选项无效"), fix));
                 }
             }
         }
         if talk.scenes.is_empty() {
-            let mend = Text::new("Write scene= and the name of a scenario", "请写 scene= 和场景名");
-            return Err(whole.bad(Text::new("the talk has no scenes", "讲解里还没有内容"), mend));
+            let fix = Text::new("Add scene= and a scenario ID", "请添加 scene= 和场景 ID");
+            return Err(whole.bad(Text::new("the talk has no scenes", "讲解中没有场景"), fix));
         }
         Ok(talk)
     }
 
-    /// The scenes of whatever was pasted: a talk, or a link to one run. The error is a sentence.
+    /// The scenes of a pasted link to a talk or to one run. The error is a sentence.
     pub fn scenes_of(text: &str, catalogue: Catalogue) -> Result<Vec<Scene>, Text> {
         let plain = without_additions(text, catalogue);
         if Talk::is_named_by(&plain) {
@@ -163,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_talk_is_a_link_of_links() {
+    fn a_talk_round_trips() {
         let text = "1/talk?scene=errand&scene=errand;workers=3;crash=a@3ms;t=2ms&lang=zh";
         let talk = read(text);
         assert_eq!(talk.to_string(), text);
@@ -173,28 +174,28 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_beside_a_run_is_no_part_of_its_scene() {
+    fn a_scene_omits_display_options() {
         let link = Link::read("1/errand?beside=errand;workers=3&lang=en&embed=1&t=2ms", CATALOGUE).expect("a link");
         let talk = Talk { scenes: vec![Scene::of(&link)], ..Talk::default() };
         assert_eq!(talk.to_string(), "1/talk?scene=errand;t=2ms");
     }
 
     #[test]
-    fn a_scene_that_cannot_be_read_keeps_its_place_and_says_why() {
+    fn an_invalid_scene_keeps_its_position_and_reports_its_error() {
         let text = "1/talk?scene=errand&scene=errant;t=2ms&scene=errand";
         let talk = read(text);
         let why = talk.scenes[1].link.as_ref().expect_err("no such scenario");
         assert!(why.en.contains("errant"), "{why}");
         assert!(talk.scenes[0].link.is_ok() && talk.scenes[2].link.is_ok());
-        assert_eq!(talk.to_string(), text, "and is handed on as it came");
+        assert_eq!(talk.to_string(), text, "an invalid scene is written back unchanged");
     }
 
     #[test]
-    fn a_talk_is_bounded_and_has_nothing_but_scenes() {
+    fn too_many_scenes_no_scenes_and_unknown_keys_are_rejected() {
         let many = |scenes: usize| format!("1/talk?{}", vec!["scene=errand"; scenes].join("&"));
         assert_eq!(read(&many(SCENES_MAX)).scenes.len(), SCENES_MAX);
-        for wrong in [many(SCENES_MAX + 1), "1/talk".to_owned(), "1/talk?scene=errand&seed=7".to_owned()] {
-            assert!(Talk::read(&wrong, CATALOGUE).is_err(), "{wrong}");
+        for invalid in [many(SCENES_MAX + 1), "1/talk".to_owned(), "1/talk?scene=errand&seed=7".to_owned()] {
+            assert!(Talk::read(&invalid, CATALOGUE).is_err(), "{invalid}");
         }
     }
 

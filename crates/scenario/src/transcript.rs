@@ -1,5 +1,5 @@
-//! A run as text that people can read and diff: one line per event, with a column per node. Golden traces are in this
-//! form, and it is what the command line prints.
+//! The text transcript of a run: one line per event and one column per node. `faultline run` prints it, and the golden
+//! traces store it. It uses node IDs and link notation, so that any step can be copied into a fault.
 
 use super::link::Link;
 use super::notation::Notation;
@@ -13,10 +13,11 @@ use faultline_sim::recorder::Status;
 use faultline_sim::trace::{Ending, EventIndex, Loss, Step, StepKind};
 use std::fmt::{self, Write};
 
-/// How wide a node's column is, its mark and the gap included: fixed, so that one longer word shifts one line only.
+/// The width of a node's column, including its marker. It is fixed, so that a longer status changes only one line of a
+/// diff.
 const COLUMN_WIDTH: usize = 14;
 
-/// The whole transcript of a run; relative to the entry, if it has one.
+/// The transcript of a run. Its link is relative to `entry`, if given.
 pub fn transcript(run: &Run, entry: Option<&'static Entry>) -> String {
     let mut text = String::new();
     // Writing to a string cannot fail.
@@ -24,7 +25,7 @@ pub fn transcript(run: &Run, entry: Option<&'static Entry>) -> String {
     text
 }
 
-/// Writes the transcript line by line: for long runs.
+/// Streams the transcript, for long runs.
 pub fn write_transcript(run: &Run, entry: Option<&'static Entry>, out: &mut dyn Write) -> fmt::Result {
     let link = Link { entry, ..Link::of(run.scenario.clone()) };
     writeln!(out, "{link}")?;
@@ -45,7 +46,7 @@ fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
     matches!(run.scenario.faults.get(usize::from(fault)), Some(Fault::Crash { .. } | Fault::PowerLoss { .. }))
 }
 
-/// How a run ended: its verdicts, the number of its events, its digest.
+/// Writes the verdicts, the number of events and the digest.
 pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
     for judged in &run.verdicts {
         let (word, id) = (judged.verdict.word(), judged.property.id);
@@ -57,13 +58,13 @@ pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
     }
     for fault in untriggered(run) {
         let notation = Notation::new(run.scenario.protocol, &run.topology);
-        writeln!(out, "did not apply: {} ({})", notation.write(fault), reason(run, fault))?;
+        writeln!(out, "never triggered: {} ({})", notation.write(fault), reason(run, fault))?;
     }
     writeln!(out, "{} after {} events at {}", ending_word(run.ending), run.len(), run.trace.end())?;
     writeln!(out, "digest {}", run.digest)
 }
 
-/// The word for why a run ended.
+/// The ID of the reason why a run ended.
 pub fn ending_word(ending: Ending) -> &'static str {
     match ending {
         Ending::Quiescent => "quiescent",
@@ -74,7 +75,7 @@ pub fn ending_word(ending: Ending) -> &'static str {
     }
 }
 
-/// The word for why a message was lost.
+/// The ID of the reason why a message was lost.
 pub fn loss_word(loss: Loss) -> &'static str {
     match loss {
         Loss::Dropped => "dropped",
@@ -114,25 +115,25 @@ impl Transcriber<'_> {
             let face: String = face.chars().take(COLUMN_WIDTH - 2).collect();
             let _ = write!(line, "{mark}{face:<0$}", COLUMN_WIDTH - 1);
         }
-        line.push_str(&self.what(event));
+        line.push_str(&self.describe(event));
         line
     }
 
-    fn what(&self, event: EventIndex) -> String {
+    fn describe(&self, event: EventIndex) -> String {
         let steps = self.run.trace.steps_of(event);
-        let mut what = String::new();
+        let mut description = String::new();
         for (index, step) in steps.iter().enumerate() {
-            what.push_str(match index {
+            description.push_str(match index {
                 0 => "",
                 1 => " -> ",
                 _ => ", ",
             });
-            what.push_str(&self.step(*step));
+            description.push_str(&self.step(*step));
         }
-        what
+        description
     }
 
-    /// A step as links name it, where they do.
+    /// A step, in link notation where there is one.
     fn step(&self, step: Step) -> String {
         let trace = &self.run.trace;
         let message = |index| trace.message(index).name;
@@ -146,7 +147,7 @@ impl Transcriber<'_> {
             StepKind::Lose(index, loss) => {
                 format!("lost {} ({})", self.notation.message_name(&message(index)), loss_word(loss))
             }
-            StepKind::Strike(fault) => format!("strikes {}", self.fault(fault)),
+            StepKind::Strike(fault) => format!("inject {}", self.fault(fault)),
             StepKind::Heal(fault) => format!("ends {}", self.fault(fault)),
             StepKind::Send(index) => self.notation.moment_name(&Moment::Sends(message(index))),
             StepKind::Write(index) => self.notation.moment_name(&Moment::Writes(local(index))),
@@ -181,7 +182,7 @@ model 2
      1          0ms   calm         >calm          -            start
      2          0ms   calm          calm         >calm         start
      3          2ms   calm         >calm          calm         a:ask.1 -> write:noted.1, fsync
-     4          2ms   calm          calm         >(down)       strikes crash=w2@before:a:ask.1
+     4          2ms   calm          calm         >(down)       inject crash=w2@before:a:ask.1
      5          2ms   calm          calm         >(down)       lost a:ask.1:w2 (receiver-down)
      6          3ms   calm         >calm          (down)       durable:noted.1 -> all-done.1:a
      7          6ms  >calm          calm          (down)       w1:all-done.1

@@ -13,13 +13,13 @@ pub fn untriggered(run: &Run) -> impl Iterator<Item = &Fault> {
     numbered.filter(|(_, index)| !run.trace.applied(*index)).map(|(fault, _)| fault)
 }
 
-/// A sentence that names one of them and the reason.
+/// A warning that names an untriggered fault and the reason.
 pub fn warning(run: &Run, fault: &Fault) -> Text {
     let (why, fault) = (reason(run, fault), Words::new(run.scenario.protocol, &run.topology).fault(fault));
-    say!("“{fault}” never triggered: {why}.", "故障未触发（{}）：{}。", fault.zh, why.zh)
+    say!("A fault ({fault}) never triggered: {why}.", "故障未触发（{fault:#}）：{why:#}。")
 }
 
-/// Why one of them never triggered, as a clause.
+/// Why a fault never triggered, as a clause.
 pub fn reason(run: &Run, fault: &Fault) -> Text {
     let trace = &run.trace;
     if let Some(name) = fault.message() {
@@ -30,7 +30,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
                  delay it, or partition the two nodes",
                 "这条消息通过连接传输，连接不会单独丢失或重复一条消息；可以改为延迟它，或在两个节点之间制造网络分区",
             ),
-            Some(_) => Text::new("another fault already does the same", "另一个故障已经起了同样的作用"),
+            Some(_) => Text::new("another fault already has the same effect", "另一个故障已经起了同样的作用"),
         };
     }
     let end = match run.ending {

@@ -1,9 +1,8 @@
-//! How long a run is watched. A verdict is worth what was watched: a run whose window closes before the next time-out
-//! has not shown that nothing comes of it.
+//! The run length. A run that stops before the next timeout does not show that the timeout is harmless, so edits,
+//! suggestions, comparisons and searches extend it.
 //!
-//! One notion of what still matters serves changed runs, suggestions, comparisons and searches: a lock, a doubt or another
-//! condition that was there when the window closed and ends later; a fault that strikes or ends later; and whatever lets a
-//! property come to stand otherwise. What merely goes on, as a server that is polled every second, does not.
+//! A run is extended until its open conditions (a held lock, an in-doubt transaction) end, its faults have begun and
+//! ended, and no property changes any more. Steady background activity, such as polling, does not extend it.
 
 use super::Scenario;
 use super::run::{Making, Run};
@@ -12,22 +11,23 @@ use faultline_check::Verdict;
 use faultline_protocol::Value;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{Fault, Place};
+use faultline_sim::schedule::Scheduled;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::trace::{Ending, StepKind, StretchKind};
 use faultline_text::Text;
 use faultline_text::say;
 
-/// How many events after a window are looked at for one that matters: eleven minutes of three every second.
+/// How many events to look ahead: about eleven minutes at three events per second.
 const EVENTS_AHEAD: u32 = 2_000;
 
-/// A run that is longer than this by itself is watched as it is.
+/// A run with more events than this is not extended.
 const EVENTS_MAX: u32 = 20_000;
 
-/// How long one may choose to watch a run, in seconds.
-const WINDOWS_SECONDS: [u64; 8] = [10, 60, 300, 1_800, 7_200, 36_000, 172_800, 1_000_000];
+/// The run lengths that the UI offers.
+const RUN_LENGTHS_SECONDS: [u64; 8] = [10, 60, 300, 1_800, 7_200, 36_000, 172_800, 1_000_000];
 
-/// The shortest window in which so much time has room and that is easily said: whole seconds, minutes or hours.
+/// Rounds a run length up to whole seconds, minutes or hours.
 pub(crate) fn plain(needed: Span) -> Span {
     let seconds = needed.as_micros().div_ceil(1_000_000).max(1);
     let unit = match seconds {
@@ -38,13 +38,13 @@ pub(crate) fn plain(needed: Span) -> Span {
     Span::seconds(seconds.div_ceil(unit) * unit).min(Span::micros(TIME_MAX_MICROS))
 }
 
-/// The next longer window; none after the longest.
+/// The next longer run length on offer, if any.
 pub fn longer(window: Span) -> Option<Span> {
-    WINDOWS_SECONDS.into_iter().map(Span::seconds).find(|longer| *longer > window)
+    RUN_LENGTHS_SECONDS.into_iter().map(Span::seconds).find(|longer| *longer > window)
 }
 
 /// How long a fault lasts, if it ends by itself.
-fn lasting(fault: &Fault) -> Option<Span> {
+fn duration(fault: &Fault) -> Option<Span> {
     match fault {
         Fault::Pause { lasting, .. } => Some(*lasting),
         Fault::Partition { lasting, .. } | Fault::SlowLink { lasting, .. } => *lasting,
@@ -52,115 +52,122 @@ fn lasting(fault: &Fault) -> Option<Span> {
     }
 }
 
-/// When the last fault that strikes at an instant has struck and is over.
-fn all_struck(faults: &[Fault]) -> Instant {
+/// When the last fault with a fixed time has begun and ended.
+fn last_fault_end(faults: &[Fault]) -> Instant {
     let over = faults.iter().filter_map(|fault| match fault.place()? {
-        Place::At(at) => Some(at + lasting(fault).unwrap_or(Span::ZERO)),
+        Place::At(at) => Some(at + duration(fault).unwrap_or(Span::ZERO)),
         Place::Before(_) | Place::After(_) => None,
     });
     over.max().unwrap_or(Instant::START)
 }
 
-/// What lies beyond a scenario's window.
-struct Ahead {
+/// A run continued past its horizon.
+struct Lookahead {
     run: Run,
-    /// When a property last came to stand otherwise.
-    turned: Instant,
-    /// Whether the run came back to a state in which it was before: then it goes on like that for ever.
-    comes_round: bool,
+    /// When the state of any property last changed.
+    last_property_change: Instant,
+    /// Whether the run returned to an earlier state, so that it repeats forever.
+    is_cyclic: bool,
 }
 
-/// Watches a scenario beyond its window; none where the window alone holds more than one can look at in passing.
-fn look(scenario: &Scenario, wants_round: bool) -> Option<Ahead> {
+/// Runs a scenario past its horizon; `None` if it has a fixed schedule or too many events.
+fn look_ahead(scenario: &Scenario, detects_cycles: bool) -> Option<Lookahead> {
     if scenario.schedule.is_some() {
         return None;
     }
-    let closes = Instant::START + scenario.until;
-    let planned = closes.max(all_struck(&scenario.faults));
-    let far = Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario.clone() };
-    let mut making = Making::new(far, Limits { events_max: EVENTS_MAX + EVENTS_AHEAD, ..Limits::default() });
-    let mut shapes = SortedSet::new();
-    let mut most = EVENTS_MAX;
-    let mut comes_round = false;
-    while making.events() < most && !making.go_on(1) {
+    let horizon = Instant::START + scenario.until;
+    let planned = horizon.max(last_fault_end(&scenario.faults));
+    let unbounded = Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario.clone() };
+    let mut making = Making::new(unbounded, Limits { events_max: EVENTS_MAX + EVENTS_AHEAD, ..Limits::default() });
+    let mut fingerprints = SortedSet::new();
+    let mut events_limit = EVENTS_MAX;
+    let mut is_cyclic = false;
+    while making.events() < events_limit && !making.go_on(1) {
         if making.now() <= planned {
             continue;
         }
-        if most == EVENTS_MAX {
-            most = making.events() + EVENTS_AHEAD;
+        if events_limit == EVENTS_MAX {
+            events_limit = making.events() + EVENTS_AHEAD;
         }
-        if wants_round && making.shape_of_new_instant().is_some_and(|shape| !shapes.insert(shape)) {
-            comes_round = true;
+        if detects_cycles && making.cycle_fingerprint().is_some_and(|fingerprint| !fingerprints.insert(fingerprint)) {
+            is_cyclic = true;
             break;
         }
     }
-    let turned = making.turned();
+    let last_property_change = making.last_property_change();
     let run = making.finish();
-    (run.ending == Ending::Quiescent || run.trace.end() > closes).then_some(Ahead { run, turned, comes_round })
+    (run.ending == Ending::Quiescent || run.trace.end() > horizon).then_some(Lookahead {
+        run,
+        last_property_change,
+        is_cyclic,
+    })
 }
 
-impl Ahead {
-    /// The last instant that matters to a reader of a run whose window closes there.
-    fn matters_until(&self, closes: Instant) -> Instant {
+impl Lookahead {
+    /// The time of the last significant event, for a run with this horizon.
+    fn last_significant(&self, horizon: Instant) -> Instant {
         let trace = &self.run.trace;
         let at = |event| trace.event(event).at;
-        let open = trace.stretches.iter().filter(|stretch| at(stretch.from) <= closes);
+        let open = trace.stretches.iter().filter(|stretch| at(stretch.from) <= horizon);
         let ended = open.filter_map(|stretch| stretch.to).map(at).max();
         let faults = trace.steps.iter().rev().find(|step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_)));
-        // Only what can never happen any more is told for good.
-        let quiet = (self.run.ending == Ending::Quiescent).then(|| trace.end());
-        [Some(self.turned), ended, faults.map(|step| step.at), quiet].into_iter().flatten().max().unwrap_or(closes)
+        // A liveness violation is final only at quiescence, so include it.
+        let quiescence = (self.run.ending == Ending::Quiescent).then(|| trace.end());
+        [Some(self.last_property_change), ended, faults.map(|step| step.at), quiescence]
+            .into_iter()
+            .flatten()
+            .max()
+            .unwrap_or(horizon)
     }
 }
 
-/// The scenario with a window in which all that matters comes to pass; never with a shorter one.
+/// Extends a scenario to cover every significant event. It never shortens the run.
 #[must_use]
 pub fn long_enough(scenario: Scenario) -> Scenario {
-    let closes = Instant::START + scenario.until;
-    let matters = look(&scenario, false).map_or(closes, |ahead| ahead.matters_until(closes));
-    if matters <= closes {
+    let horizon = Instant::START + scenario.until;
+    let needed = look_ahead(&scenario, false).map_or(horizon, |ahead| ahead.last_significant(horizon));
+    if needed <= horizon {
         return scenario;
     }
-    Scenario { until: plain(matters.since(Instant::START)), ..scenario }
+    Scenario { until: plain(needed.since(Instant::START)), ..scenario }
 }
 
-/// The longest time that the protocol's settings speak of.
-fn longest_wait(scenario: &Scenario) -> Span {
+/// The longest duration among the parameters.
+fn longest_timeout(scenario: &Scenario) -> Span {
     let parameters = scenario.protocol.parameters().iter().filter_map(|parameter| scenario.values.get(parameter.key));
     let waits = parameters.filter_map(|value| if let Value::Time(wait) = value { Some(wait) } else { None });
     waits.max().unwrap_or(Span::ZERO)
 }
 
-/// Longer than whatever the protocol waits for: a pause of such a length outlasts every lease.
+/// A duration that exceeds every timeout and lease of the scenario.
 pub fn outlasting(scenario: &Scenario) -> Span {
-    plain(Span::micros(longest_wait(scenario).as_micros() / 3 * 4))
+    plain(Span::micros(longest_timeout(scenario).as_micros() / 3 * 4))
 }
 
-/// How long runs must be watched that have so many faults more than this one, which is watched long enough: each may outlast
-/// whatever the protocol waits for, and all the rest comes after it.
+/// The run length for a scenario with this many extra faults, each of which may last as long as the longest timeout.
 pub fn with_more_faults(scenario: &Scenario, faults: u8) -> Span {
-    plain(scenario.until + longest_wait(scenario).times(faults.into()))
+    plain(scenario.until + longest_timeout(scenario).times(faults.into()))
 }
 
-/// For how long a run was watched and what comes then, if anything does: said wherever a verdict rests on it.
+/// A note on how long the run was simulated and what follows; `None` if it ran to completion.
 pub fn outlook(run: &Run) -> Option<Text> {
     comes_round(run).or_else(|| told(run))
 }
 
-/// The same where the run comes back to a state in which it was before, with no property standing otherwise: so it is
-/// known what comes for ever.
+/// The note for a run that cycles without any property changing, so that its future is known.
 pub fn comes_round(run: &Run) -> Option<Text> {
     if run.ending != Ending::Horizon {
         return None;
     }
-    let closes = Instant::START + run.scenario.until;
-    let ahead = look(&run.scenario, true).filter(|ahead| ahead.comes_round && ahead.matters_until(closes) <= closes)?;
+    let horizon = Instant::START + run.scenario.until;
+    let ahead = look_ahead(&run.scenario, true)
+        .filter(|ahead| ahead.is_cyclic && ahead.last_significant(horizon) <= horizon)?;
     debug_assert!(ahead.run.ending != Ending::Quiescent);
     let window = span(run.scenario.until);
-    Some(say!("Watched for {window}. From then on nothing changes any more.", "观察了 {window}。此后不会再有变化。"))
+    Some(say!("Simulated for {window}. Nothing changes after that.", "已模拟 {window}，此后不再变化。"))
 }
 
-/// The same from the run alone, without a look ahead.
+/// The note from the trace alone, without looking ahead.
 pub fn told(run: &Run) -> Option<Text> {
     let window = span(run.scenario.until);
     match run.ending {
@@ -169,26 +176,26 @@ pub fn told(run: &Run) -> Option<Text> {
         Ending::TooManyEvents | Ending::TooManyAtOneInstant => {
             let (events, end) = (super::fault_search::grouped(run.len().into()), exactly(run.trace.end()));
             return Some(say!(
-                "Watched for {events} events, until {end}: a run may have no more.",
-                "观察了 {events} 个事件，到 {end} 为止：一次运行最多这么多。"
+                "Simulated for {events} events, until {end}: the event limit was reached.",
+                "已模拟 {events} 个事件，到 {end} 时达到事件数上限。"
             ));
         }
     }
     let Some(next) = next(run) else {
-        return Some(say!("Watched for {window}; it goes on.", "观察了 {window}，运行仍在继续。"));
+        return Some(say!("Simulated for {window}; the system is still active.", "已模拟 {window}，系统仍在运行。"));
     };
-    Some(say!("Watched for {window}. Next: {next}.", "观察了 {window}。接下来：{}。", next.zh))
+    Some(say!("Simulated for {window}. Next: {next}.", "已模拟 {window}。接下来：{next:#}。"))
 }
 
-/// The same where what the run is asked about was still open when it was cut.
+/// The note from [`told`], only if the headline property is still pending at the horizon.
 pub fn left_open(run: &Run) -> Option<Text> {
     run.asked().filter(|asked| matches!(asked.verdict, Verdict::NotYet { .. })).and_then(|_| told(run))
 }
 
-/// What is due next where a run's window closed; what would come for the first time goes before what has come before.
+/// The next timer or fault after the horizon. A timer that has fired before ranks last.
 fn next(run: &Run) -> Option<Text> {
     let (trace, topology) = (&run.trace, &run.topology);
-    let closes = Instant::START + run.scenario.until;
+    let horizon = Instant::START + run.scenario.until;
     let words = Words::new(run.scenario.protocol, topology);
     let mut set = SortedMap::new();
     let mut fired = SortedSet::new();
@@ -204,7 +211,7 @@ fn next(run: &Run) -> Option<Text> {
                 set.remove(&key(timer));
                 fired.insert(key(timer));
             }
-            // What a node had set before it went down is gone.
+            // A restart clears the node's timers.
             StepKind::Start => set.retain(|(node, ..), _| *node != step.node),
             _ => {}
         }
@@ -212,23 +219,25 @@ fn next(run: &Run) -> Option<Text> {
     let is_down = |node| trace.stretches.iter().any(|s| (s.node, &s.what, s.to) == (node, &StretchKind::Down, None));
     let timers = set.iter().filter(|((node, ..), _)| !is_down(*node)).map(|(key, timer)| {
         let timer = trace.local(*timer);
-        let (node, at) = (topology.name(key.0), exactly(timer.due));
-        let name = words.named(key.1, key.2);
-        let said = say!("{node}'s timer “{name}” at {at}", "{node} 的定时器{}在 {at} 到期", name.zh);
-        (fired.contains(key), timer.due, said)
+        let event = words.action(&Scheduled::Fires { node: key.0, kind: key.1, subject: key.2 });
+        (fired.contains(key), timer.due, with_time(event, timer.due))
     });
-    let strikes = run.scenario.faults.iter().enumerate().filter_map(|(index, fault)| {
+    let faults = run.scenario.faults.iter().enumerate().filter_map(|(index, fault)| {
         let at = match (trace.struck[index].first(), fault.place()) {
             (None, Some(Place::At(at))) => return Some((false, at, words.fault(fault))),
             (Some(step), _) => trace.steps[*step as usize].at,
             _ => return None,
         };
-        let (ends, fault) = (at + lasting(fault)?, words.fault(fault));
-        let at = exactly(ends);
-        Some((false, ends, say!("the end of “{fault}” at {at}", "“{}”在 {at} 结束", fault.zh)))
+        let ends = at + duration(fault)?;
+        Some((false, ends, with_time(words.over(fault), ends)))
     });
-    let coming = timers.chain(strikes).filter(|(_, at, _)| *at > closes);
-    coming.min_by_key(|(again, at, _)| (*again, *at)).map(|(.., said)| said)
+    let upcoming = timers.chain(faults).filter(|(_, at, _)| *at > horizon);
+    upcoming.min_by_key(|(is_repeat, at, _)| (*is_repeat, *at)).map(|(.., text)| text)
+}
+
+fn with_time(event: Text, at: Instant) -> Text {
+    let at = exactly(at);
+    say!("{event} at {at}", "{at} 时{event:#}")
 }
 
 #[cfg(test)]

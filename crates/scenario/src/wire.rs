@@ -1,9 +1,9 @@
-//! A run on its way from the worker that made it to the page that shows it: everything but the snapshots, which stay
-//! with the worker. Both sides are built from the same sources, so postcard's encoding needs no version.
+//! The wire format in which the worker sends a run to the page. Snapshots stay in the worker. Both sides are built from
+//! the same sources, so the postcard encoding needs no version.
 
 use super::Scenario;
 use super::beat::Beat;
-use super::run::{Digest, Judged, NodeScene, Run, Scene, WorkedOut};
+use super::run::{Digest, Judged, NodeScene, Precomputed, Run, Scene};
 use faultline_check::Verdict;
 use faultline_sim::clock::Clock;
 use faultline_sim::fingerprint::Hasher;
@@ -18,10 +18,10 @@ use serde::{Deserialize, Serialize};
 use std::any::Any;
 use std::sync::{Arc, OnceLock};
 
-/// See the module's own words.
+/// A serialisable run without its snapshots.
 #[derive(Serialize, Deserialize)]
 pub struct WireRun {
-    /// The names of messages, records and timers; the rest refers to them by place.
+    /// The kinds of messages, records and timers. Other fields refer to them by index.
     kinds: Vec<String>,
     steps: Vec<Step>,
     events: Vec<StepIndex>,
@@ -31,18 +31,18 @@ pub struct WireRun {
     struck: Vec<Vec<StepIndex>>,
     clocks: Vec<(Instant, NodeId, Clock)>,
     ending: Ending,
-    /// In the order of the properties that are judged.
+    /// In the order of the checked properties.
     verdicts: Vec<(Verdict, Vec<EventIndex>)>,
     beats: Vec<Beat>,
     digest: Digest,
-    worked_out: WorkedOut,
+    precomputed: Precomputed,
 }
 
 #[derive(Serialize, Deserialize)]
 struct WireMessage {
     from: NodeId,
     to: NodeId,
-    what: Sketch<u16>,
+    payload: Summary<u16>,
     ordinal: u32,
     connected: bool,
     sent: StepIndex,
@@ -53,20 +53,20 @@ struct WireMessage {
 #[derive(Serialize, Deserialize)]
 struct WireLocal {
     node: NodeId,
-    what: Sketch<u16>,
+    payload: Summary<u16>,
     ordinal: u32,
     due: Instant,
 }
 
-/// What a picture needs to know of a payload.
+/// The part of a payload that pictures need.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-struct Sketch<K> {
+struct Summary<K> {
     kind: K,
     subject: Subject,
     tone: Tone,
 }
 
-impl Payload for Sketch<&'static str> {
+impl Payload for Summary<&'static str> {
     fn kind(&self) -> &'static str {
         self.kind
     }
@@ -84,30 +84,29 @@ impl Payload for Sketch<&'static str> {
     }
 }
 
-/// Kinds by place, in the order of their first appearance.
+/// Interns kinds in order of first appearance.
 #[derive(Default)]
 struct Kinds(SortedMap<&'static str, u16>, Vec<String>);
 
 impl Kinds {
-    fn sketch(&mut self, payload: &dyn Payload) -> Sketch<u16> {
+    fn summarize(&mut self, payload: &dyn Payload) -> Summary<u16> {
         let next = self.1.len() as u16;
         let kind = *self.0.entry(payload.kind()).or_insert(next);
         if kind == next {
             self.1.push(payload.kind().to_string());
         }
-        Sketch { kind, subject: payload.subject(), tone: payload.tone() }
+        Summary { kind, subject: payload.subject(), tone: payload.tone() }
     }
 }
 
 impl WireRun {
-    /// The run, ready to be sent.
     pub fn of(run: &Run) -> WireRun {
         let mut kinds = Kinds::default();
         let trace = &run.trace;
         let messages = trace.messages.iter().map(|message| WireMessage {
             from: message.name.from,
             to: message.name.to,
-            what: kinds.sketch(&*message.payload),
+            payload: kinds.summarize(&*message.payload),
             ordinal: message.name.ordinal,
             connected: message.connected,
             sent: message.sent,
@@ -117,7 +116,7 @@ impl WireRun {
         let messages = messages.collect();
         let locals = trace.locals.iter().map(|local| WireLocal {
             node: local.name.node,
-            what: kinds.sketch(&*local.payload),
+            payload: kinds.summarize(&*local.payload),
             ordinal: local.name.ordinal,
             due: local.due,
         });
@@ -130,7 +129,7 @@ impl WireRun {
             stretches: trace.stretches.clone(),
             struck: trace.struck.clone(),
             clocks: trace.clocks.clone(),
-            worked_out: WorkedOut { measures: run.measures(), charts: run.charts() },
+            precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
             verdicts: run.verdicts.iter().map(|judged| (judged.verdict.clone(), judged.turns.clone())).collect(),
             beats: run.beats.clone(),
@@ -138,20 +137,20 @@ impl WireRun {
         }
     }
 
-    /// The run of this scenario as it arrived; none if it does not fit the scenario's protocol.
+    /// Rebuilds the run; `None` if it does not match the scenario's protocol.
     pub fn into_run(self, scenario: Scenario) -> Option<Run> {
         let terms = scenario.protocol.terms();
         let mut kinds = Vec::with_capacity(self.kinds.len());
         for kind in &self.kinds {
             kinds.push(terms.iter().find(|term| term.kind == kind)?.kind);
         }
-        let payloads = |what: Sketch<u16>| -> Option<Arc<dyn Payload>> {
-            let kind = *kinds.get(usize::from(what.kind))?;
-            Some(Arc::new(Sketch { kind, subject: what.subject, tone: what.tone }))
+        let payloads = |payload: Summary<u16>| -> Option<Arc<dyn Payload>> {
+            let kind = *kinds.get(usize::from(payload.kind))?;
+            Some(Arc::new(Summary { kind, subject: payload.subject, tone: payload.tone }))
         };
         let mut messages = Vec::with_capacity(self.messages.len());
         for wire in self.messages {
-            let payload = payloads(wire.what)?;
+            let payload = payloads(wire.payload)?;
             let (kind, subject) = (payload.kind(), payload.subject());
             let name = MessageName { to: wire.to, kind, subject, from: wire.from, ordinal: wire.ordinal };
             let WireMessage { connected, sent, due, ends, .. } = wire;
@@ -159,7 +158,7 @@ impl WireRun {
         }
         let mut locals = Vec::with_capacity(self.locals.len());
         for wire in self.locals {
-            let payload = payloads(wire.what)?;
+            let payload = payloads(wire.payload)?;
             let (kind, subject) = (payload.kind(), payload.subject());
             let name = LocalName { node: wire.node, kind, subject, ordinal: wire.ordinal };
             locals.push(Local { name, payload, due: wire.due });
@@ -182,7 +181,7 @@ impl WireRun {
             beats: self.beats,
             digest: self.digest,
             snapshots: Vec::new(),
-            worked_out: Some(self.worked_out),
+            precomputed: Some(self.precomputed),
             story: OnceLock::new(),
             scenario,
         })
@@ -190,19 +189,19 @@ impl WireRun {
 }
 
 impl Run {
-    /// What the trace alone tells of the nodes just after an event: neither faces nor panels nor words.
+    /// The scene after an event, from the trace alone: without statuses, cards, panels or narration.
     pub fn sketch(&self, event: EventIndex) -> Scene {
         let event = event.min(self.len().saturating_sub(1));
         let at = self.trace.event(event).at;
         let mut nodes: Vec<NodeScene> = (0..self.topology.nodes.len())
             .map(|index| {
-                let changed = |(when, who, _): &&(Instant, NodeId, Clock)| who.index() == index && *when <= at;
+                let changed = |(when, node, _): &&(Instant, NodeId, Clock)| node.index() == index && *when <= at;
                 let clock = self.trace.clocks.iter().rev().find(changed).map(|(.., clock)| clock.clone());
                 let clock = clock.unwrap_or_default();
                 NodeScene { face: None, status: Status::Running, conditions: Vec::new(), clock }
             })
             .collect();
-        // In the order in which they begin.
+        // Stretches are sorted by their start.
         let begun = self.trace.stretches.partition_point(|stretch| stretch.from <= event);
         for stretch in self.trace.stretches[..begun].iter().filter(|stretch| stretch.to.is_none_or(|to| to > event)) {
             let node = &mut nodes[stretch.node.index()];

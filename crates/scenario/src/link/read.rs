@@ -1,13 +1,13 @@
-//! From text to links: bounded work, and an error that says which part is wrong, where, and how to mend it.
+//! The link parser. Its work is bounded, and each error gives the invalid part, its position and a fix.
 
-use super::arrived::Arrived;
+use super::sanitize::Sanitized;
 use super::{
     BYTES_MAX, KEYS, Link, Picture, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme, VERSION, beside, faults_of,
 };
 use crate::catalogue::Catalogue;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
-use crate::{About, Scenario};
+use crate::{About, Scenario, alias};
 use faultline_protocol::{Parameter, Protocol};
 use faultline_sim::fault::FAULTS_MAX;
 use faultline_sim::time::Instant;
@@ -15,15 +15,14 @@ use faultline_text::say;
 use faultline_text::{Language, Text};
 
 impl Link {
-    /// Reads a link: `1/two-phase-commit?seed=7&crash=c@12ms`, with or without its `#` and the page's address before
-    /// it, percent-encoded or not. What was added to it on its way is left out, and noted. The range of an error counts in the
-    /// text as given.
+    /// Parses a link such as `1/2pc?seed=7&crash=c@12ms`, with or without the page's URL and percent-encoding. Extra
+    /// text, such as tracking parameters, is ignored with a note. An error's range refers to the original input.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Link> {
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
             let mut bad = Piece::of(text).bad(
-                say!("longer than {limit} KB", "超过 {limit} KB"),
-                Text::new("Leave out some faults", "请减少故障"),
+                say!("longer than {limit} KB", "长度超过 {limit} KB"),
+                Text::new("Remove some faults", "请减少故障"),
             );
             bad.nearest = catalogue.entries().next().map(|listed| listed.entry.id);
             return Err(bad);
@@ -32,7 +31,7 @@ impl Link {
         let raw = &text[start..];
         let decoded = percent_decoded(raw);
         read_link(Piece::of(&decoded), catalogue).or_else(|bad| {
-            read_arrived(text, &decoded, catalogue).unwrap_or_else(|| {
+            read_sanitized(text, &decoded, catalogue).unwrap_or_else(|| {
                 let [from, to] = [bad.range.start, bad.range.end].map(|at| start + offset_in_encoded(raw, at));
                 Err(Box::new(ParseError { range: from..to, ..*bad }))
             })
@@ -40,13 +39,13 @@ impl Link {
     }
 }
 
-/// Reads a link again without what was added to it on its way; none if nothing was.
-fn read_arrived(text: &str, decoded: &str, catalogue: Catalogue) -> Option<Read<Link>> {
-    let arrived = Arrived::of(text, catalogue);
-    let plain = arrived.text();
-    (plain != decoded || arrived.is_cut_short()).then(|| match read_link(Piece::of(&plain), catalogue) {
-        Ok(link) => Ok(Link { note: arrived.note().map(Box::new), ..link }),
-        Err(bad) => Err(arrived.locate(bad)),
+/// Retries with the sanitized text; `None` if sanitizing changes nothing.
+fn read_sanitized(text: &str, decoded: &str, catalogue: Catalogue) -> Option<Read<Link>> {
+    let sanitized = Sanitized::of(text, catalogue);
+    let plain = sanitized.text();
+    (plain != decoded || sanitized.is_truncated()).then(|| match read_link(Piece::of(&plain), catalogue) {
+        Ok(link) => Ok(Link { note: sanitized.note().map(Box::new), ..link }),
+        Err(bad) => Err(sanitized.locate(bad)),
     })
 }
 
@@ -65,10 +64,10 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
         (None, Some(protocol)) => Link::of(Scenario::of(protocol)),
         (None, None) => {
             let nearest = near(id.text());
-            let meant = nearest.unwrap_or("…");
+            let suggestion = nearest.unwrap_or("…");
             let mut bad = id.bad(
-                Text::new("there is no scenario or protocol of this name", "没有叫这个名字的场景或协议"),
-                say!("The nearest is 1/{meant}", "最接近的是 1/{meant}"),
+                Text::new("unknown scenario or protocol", "场景或协议不存在"),
+                say!("The closest match is 1/{suggestion}", "最接近的是 1/{suggestion}"),
             );
             bad.instead = nearest.filter(|nearest| is_near(id.text(), nearest)).map(str::to_owned);
             bad.nearest = nearest;
@@ -76,7 +75,7 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
         }
     };
     match query {
-        Some(query) if !query.text().is_empty() => read_parts(&mut link, query, catalogue).map_err(|mut bad| {
+        Some(query) if !query.text().is_empty() => read_query(&mut link, query, catalogue).map_err(|mut bad| {
             bad.nearest = near(id.text());
             bad
         })?,
@@ -85,12 +84,12 @@ fn read_link(whole: Piece, catalogue: Catalogue) -> Read<Link> {
     Ok(link)
 }
 
-/// Checks the version, and gives what follows it.
+/// Checks the format version and returns the rest of the path.
 fn read_version(path: Piece) -> Read<Piece> {
     let Some((version, id)) = path.split('/') else {
         return Err(path.bad(
-            Text::new("the link does not begin with its version", "链接开头没有版本号"),
-            Text::new("Write 1/ and the name of a scenario", "请写 1/ 和场景名"),
+            Text::new("missing format version", "缺少格式版本号"),
+            Text::new("Start the link with 1/ and a scenario ID", "链接应以 1/ 加场景 ID 开头"),
         ));
     };
     if version.text() == VERSION {
@@ -98,21 +97,21 @@ fn read_version(path: Piece) -> Read<Piece> {
     }
     if version.text().bytes().all(|byte| byte.is_ascii_digit()) && !version.text().is_empty() {
         return Err(version.bad(
-            say!(
-                "this page reads version {VERSION} of the link format, and the link is of another",
-                "本页只能读取第 {VERSION} 版链接格式，而此链接是其他版本"
+            say!("unsupported format version (expected {VERSION})", "不支持该格式版本（应为 {VERSION}）"),
+            Text::new(
+                "Open it on the site that created it, or in a newer release",
+                "请在生成它的站点或更新的版本中打开",
             ),
-            Text::new("Open it where it was made, or with a newer page", "请在生成它的页面或更新的页面中打开"),
         ));
     }
     Err(version.bad(
-        Text::new("not a version of the link format", "不是链接格式的版本号"),
-        Text::new("Write 1/ and the name of a scenario", "请写 1/ 和场景名"),
+        Text::new("invalid format version", "格式版本号无效"),
+        Text::new("Start the link with 1/ and a scenario ID", "链接应以 1/ 加场景 ID 开头"),
     ))
 }
 
-/// Reads all `key=value` parts: parameters first, because they decide which nodes there are for faults to strike.
-fn read_parts(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
+/// Parses the query. Faults are parsed last, because parameters determine which nodes exist.
+fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
     let protocol = link.scenario.protocol;
     let mut seen: Vec<&str> = Vec::new();
     let mut faults: Vec<(Piece, Piece)> = Vec::new();
@@ -125,31 +124,34 @@ fn read_parts(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
             Some(parts) => parts,
             None if matches!(part.text(), "embed" | "readonly" | "loop") => (part, part),
             None => {
-                return Err(part.bad(Text::new("no value", "没有值"), Text::new("Write key=value", "请写成 key=value")));
+                return Err(
+                    part.bad(Text::new("missing value", "缺少值"), Text::new("Write key=value", "请写成 key=value"))
+                );
             }
         };
-        if is_fault_key(key.text()) {
+        let name = alias::resolve(key.text(), known_keys(protocol)).unwrap_or(key.text());
+        if is_fault_key(name) {
             if faults.len() == FAULTS_MAX {
                 return Err(part.bad(
                     say!("more than {FAULTS_MAX} faults", "故障超过 {FAULTS_MAX} 个"),
-                    Text::new("Leave the rest out", "请去掉其余部分"),
+                    Text::new("Remove the rest", "请删除多余的部分"),
                 ));
             }
             faults.push((key, value));
             continue;
         }
-        if seen.contains(&key.text()) {
-            return Err(key.bad(Text::new("given twice", "写了两次"), Text::new("Keep one of them", "只保留一个")));
+        if seen.contains(&name) {
+            return Err(key.bad(Text::new("duplicate key", "参数重复"), Text::new("Keep only one", "请只保留一个")));
         }
-        seen.push(key.text());
-        match protocol.parameters().iter().find(|parameter| parameter.key == key.text()) {
+        seen.push(name);
+        match protocol.parameters().iter().find(|parameter| parameter.key == name) {
             Some(parameter) => set_parameter(&mut link.scenario, parameter, value)?,
-            None if key.text() == "faults" => {
+            None if name == "faults" => {
                 one_of(value, &[("none", ())])?;
                 no_faults = true;
             }
-            None if key.text() == "order" => order = Some(value),
-            None => read_setting(link, part, (key, value), catalogue)?,
+            None if name == "order" => order = Some(value),
+            None => read_option(link, part, (key, value), catalogue)?,
         }
     }
     if let Some(conflict) = protocol.conflict(&link.scenario.values) {
@@ -176,14 +178,14 @@ fn set_parameter(scenario: &mut Scenario, parameter: &'static Parameter, value: 
             Ok(())
         }
         Err(bad) => {
-            let (name, name_zh) = (&parameter.name.en, &parameter.name.zh);
-            Err(value.bad(say!("not a value of “{name}”", "不是“{name_zh}”的取值"), bad.0))
+            let name = &parameter.name;
+            Err(value.bad(say!("invalid value for “{name}”", "“{name:#}”的取值无效"), bad.0))
         }
     }
 }
 
-/// Reads what is neither a fault nor a parameter.
-fn read_setting(link: &mut Link, part: Piece, (key, value): (Piece, Piece), catalogue: Catalogue) -> Read<()> {
+/// Parses a key that is neither a fault nor a parameter.
+fn read_option(link: &mut Link, part: Piece, (key, value): (Piece, Piece), catalogue: Catalogue) -> Read<()> {
     match key.text() {
         "seed" => link.scenario.seed = value.number(0, u64::MAX)?,
         "until" => link.scenario.until = value.time()?,
@@ -212,28 +214,27 @@ fn read_setting(link: &mut Link, part: Piece, (key, value): (Piece, Piece), cata
     Ok(())
 }
 
-fn unknown_key(protocol: &'static dyn Protocol, part: Piece, key: Piece) -> Box<ParseError> {
+fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static str> + Clone {
     let parameters = protocol.parameters().iter().map(|parameter| parameter.key);
-    let settings = KEYS.into_iter().filter(|known| *known != "packed");
-    let known = parameters.chain(settings).chain(FAULTS.iter().map(|(key, _)| *key));
+    let options = KEYS.into_iter().filter(|known| *known != "packed");
+    parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
+}
+
+fn unknown_key(protocol: &'static dyn Protocol, part: Piece, key: Piece) -> Box<ParseError> {
     let name = protocol.name();
-    let (name, name_zh) = (&name.en, &name.zh);
-    let what =
-        say!("neither a fault nor a setting nor a parameter of {name}", "既不是故障，也不是设置或{name_zh}的参数");
-    match nearest(key.text(), known).filter(|meant| is_near(key.text(), meant)) {
-        Some(meant) => key.bad(what, say!("Perhaps “{meant}” is meant", "也许是“{meant}”")).meaning(meant),
-        None => part.bad(what, Text::new("Leave it out", "请去掉")).meaning(""),
+    let what = say!("not a fault, a link option or a parameter of {name}", "不是故障、链接选项或{name:#}的参数");
+    match nearest(key.text(), known_keys(protocol)).filter(|suggestion| is_near(key.text(), suggestion)) {
+        Some(suggestion) => {
+            key.bad(what, say!("Did you mean “{suggestion}”?", "是否想输入“{suggestion}”？")).meaning(suggestion)
+        }
+        None => part.bad(what, Text::new("Remove it", "请删除")).meaning(""),
     }
 }
 
 fn one_of<T: Copy>(value: Piece, words: &[(&str, T)]) -> Read<T> {
     words.iter().find(|(word, _)| *word == value.text()).map(|(_, meaning)| *meaning).ok_or_else(|| {
         let words = listed(words.iter().map(|(word, _)| *word));
-        let (words, words_zh) = (words.en, words.zh);
-        value.bad(
-            Text::new("not one of its values", "不是可用的值"),
-            say!("Write one of: {words}", "可用的值：{words_zh}"),
-        )
+        value.bad(Text::new("invalid value", "取值无效"), say!("Expected one of: {words}", "可选值：{words:#}"))
     })
 }
 
@@ -241,11 +242,8 @@ fn one_of<T: Copy>(value: Piece, words: &[(&str, T)]) -> Read<T> {
 fn read_range(value: Piece) -> Read<Range> {
     let bad = || {
         value.bad(
-            Text::new("not a range of time", "不是时间范围"),
-            Text::new(
-                "Write two instants with a hyphen between them, the earlier first, as in 5ms-20ms",
-                "请写两个时刻，中间用连字符，早的在前，例如 5ms-20ms",
-            ),
+            Text::new("invalid time range", "时间范围无效"),
+            Text::new("Write start-end, as in 5ms-20ms", "格式为“起点-终点”，例如 5ms-20ms"),
         )
     };
     let (from, to) = value.split('-').ok_or_else(bad)?;
@@ -265,10 +263,10 @@ fn read_sections(value: Piece) -> Read<Vec<String>> {
         let plain = word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
         if word.is_empty() || word.len() > SECTION_BYTES_MAX || !plain || sections.len() == SECTIONS_MAX {
             return Err(section.bad(
-                Text::new("not the name of a section", "不是栏目的名称"),
+                Text::new("invalid section name", "栏目名无效"),
                 say!(
-                    "Write at most {SECTIONS_MAX} lower-case words with commas between them",
-                    "请写小写单词，用逗号隔开，最多 {SECTIONS_MAX} 个"
+                    "Write up to {SECTIONS_MAX} lower-case names, separated by commas",
+                    "请使用小写名称，以逗号分隔，最多 {SECTIONS_MAX} 个"
                 ),
             ));
         }
@@ -279,17 +277,16 @@ fn read_sections(value: Piece) -> Read<Vec<String>> {
     Ok(sections)
 }
 
-/// `three-phase-commit`, or several with commas between them
+/// `3pc,saga`
 fn read_protocols(value: Piece, catalogue: Catalogue) -> Read<Vec<&'static dyn Protocol>> {
     let mut protocols = Vec::new();
     for id in value.pieces(',') {
         let known = catalogue.protocol(id.text()).filter(|_| protocols.len() < SECTIONS_MAX);
         protocols.push(known.ok_or_else(|| {
             let ids = listed(catalogue.protocols().map(|protocol| protocol.id()));
-            let (ids, ids_zh) = (ids.en, ids.zh);
             id.bad(
-                Text::new("no protocol to compare with", "不是可比较的协议"),
-                say!("The protocols are {ids}", "可用的协议：{ids_zh}"),
+                Text::new("unknown protocol, or too many", "协议不存在或数量过多"),
+                say!("Expected one of: {ids}", "可选值：{ids:#}"),
             )
         })?);
     }
@@ -302,31 +299,31 @@ fn read_digest(value: Piece) -> Read<u32> {
     match u32::from_str_radix(digits, 16) {
         Ok(digest) if digits.len() == 8 && !digits.starts_with('+') => Ok(digest),
         _ => Err(value.bad(
-            Text::new("not a digest", "不是摘要"),
+            Text::new("invalid digest", "摘要无效"),
             Text::new(
-                "Write the first eight hexadecimal digits of the run's digest, or leave it out",
-                "请写运行摘要的前八位十六进制数字，或者去掉",
+                "Write the first eight hexadecimal digits of the run's digest, or remove it",
+                "请填写运行摘要的前八位十六进制数字，或删除此项",
             ),
         )),
     }
 }
 
-/// What one `%41` at the beginning of `bytes` stands for, if it is an ASCII character: the format has no others.
-fn percent_pair(bytes: &[u8]) -> Option<u8> {
+/// Decodes a leading escape such as `%41`, if it is ASCII. Links contain no other characters.
+fn percent_escape(bytes: &[u8]) -> Option<u8> {
     let [b'%', high, low, ..] = bytes else { return None };
     let digit = |byte: &u8| (*byte as char).to_digit(16);
     let byte = (digit(high)? * 16 + digit(low)?) as u8;
     byte.is_ascii().then_some(byte)
 }
 
-/// The text with `%41` turned to `A`; everything else stays.
+/// Decodes ASCII percent escapes once.
 fn percent_decoded(text: &str) -> String {
     let mut decoded = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find('%') {
         decoded.push_str(&rest[..at]);
         rest = &rest[at..];
-        let length = match percent_pair(rest.as_bytes()) {
+        let length = match percent_escape(rest.as_bytes()) {
             Some(byte) => {
                 decoded.push(byte as char);
                 3
@@ -342,12 +339,12 @@ fn percent_decoded(text: &str) -> String {
     decoded
 }
 
-/// Where a place of the decoded text stands in the encoded one, in bytes.
+/// Maps a byte offset in the decoded text to the encoded text.
 fn offset_in_encoded(encoded: &str, decoded_offset: usize) -> usize {
     let bytes = encoded.as_bytes();
     let mut offset = 0;
     for _ in 0..decoded_offset {
-        offset += if percent_pair(&bytes[offset.min(bytes.len())..]).is_some() { 3 } else { 1 };
+        offset += if percent_escape(&bytes[offset.min(bytes.len())..]).is_some() { 3 } else { 1 };
     }
     offset.min(bytes.len())
 }
@@ -357,7 +354,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn percent_encoding_is_undone_once_and_only_where_it_is_one() {
+    fn only_valid_ascii_escapes_are_decoded_and_only_once() {
         for (encoded, decoded) in [
             ("1%2Fa%3fb", "1/a?b"),
             ("%2540", "%40"),
@@ -370,23 +367,23 @@ mod tests {
     }
 
     #[test]
-    fn offsets_count_in_the_text_as_given() {
+    fn offsets_map_back_to_the_encoded_text() {
         let encoded = "a%20b%40c";
         let decoded = percent_decoded(encoded);
         assert_eq!(decoded, "a b@c");
-        let places: Vec<usize> = (0..=decoded.len()).map(|at| offset_in_encoded(encoded, at)).collect();
-        assert_eq!(places, [0, 1, 4, 5, 8, 9]);
+        let offsets: Vec<usize> = (0..=decoded.len()).map(|at| offset_in_encoded(encoded, at)).collect();
+        assert_eq!(offsets, [0, 1, 4, 5, 8, 9]);
     }
 
     #[test]
-    fn a_range_of_time_may_lack_an_end() {
+    fn a_time_range_may_be_open_ended() {
         let read = |text| read_range(Piece::of(text)).ok().map(|range| (range.from, range.to));
         let at = |micros| Some(Instant::from_micros(micros));
         assert_eq!(read("5ms-20ms"), Some((at(5_000), at(20_000))));
         assert_eq!(read("5ms-"), Some((at(5_000), None)));
         assert_eq!(read("-20ms"), Some((None, at(20_000))));
-        for wrong in ["", "5ms", "20ms-5ms", "5-6", "5ms-6ms-7ms"] {
-            assert_eq!(read(wrong), None, "{wrong}");
+        for invalid in ["", "5ms", "20ms-5ms", "5-6", "5ms-6ms-7ms"] {
+            assert_eq!(read(invalid), None, "{invalid}");
         }
     }
 }

@@ -13,15 +13,15 @@ use faultline_sim::trace::NodeId;
 use proptest::prelude::*;
 
 fn read(text: &str) -> Link {
-    Link::read(text, CATALOGUE).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()))
+    Link::read(text, CATALOGUE).unwrap_or_else(|error| panic!("{text}: {}", error.sentence()))
 }
 
-fn bad(text: &str) -> ParseError {
+fn error(text: &str) -> ParseError {
     *Link::read(text, CATALOGUE).expect_err(text)
 }
 
 #[test]
-fn a_protocol_by_itself_is_its_defaults() {
+fn a_bare_protocol_id_uses_the_defaults() {
     let link = read("1/errand");
     assert_eq!(link, Link::of(Scenario::of(&Errand)));
     assert_eq!((link.scenario.seed, link.scenario.until), (SEED_DEFAULT, UNTIL_DEFAULT));
@@ -30,7 +30,7 @@ fn a_protocol_by_itself_is_its_defaults() {
 }
 
 #[test]
-fn an_entry_by_itself_is_its_scenario() {
+fn a_bare_scenario_id_opens_that_scenario() {
     for listed in CATALOGUE.entries() {
         let text = format!("1/{}", listed.entry.id);
         let link = read(&text);
@@ -40,7 +40,7 @@ fn an_entry_by_itself_is_its_scenario() {
 }
 
 #[test]
-fn everything_that_differs_is_written_in_one_order() {
+fn keys_are_written_in_canonical_order() {
     let text = "1/errand?seed=9&workers=3&patience=50ms&mood=very-bad&until=2s&drop=a:ask.1:w3&crash=a@3ms&t=12ms\
                 &play=5ms-20ms&view=events,faults&compare=errand&lang=zh&theme=dark&embed=1&readonly=1&loop=1&model=1\
                 &digest=0123abcd";
@@ -49,11 +49,11 @@ fn everything_that_differs_is_written_in_one_order() {
     let backwards = query.split('&').rev().filter(|part| !part.starts_with("drop")).collect::<Vec<_>>().join("&");
     let reordered = format!("{path}?{backwards}&drop=a:ask.1:w3");
     let swapped = text.replace("drop=a:ask.1:w3&crash=a@3ms", "crash=a@3ms&drop=a:ask.1:w3");
-    assert_eq!(read(&reordered).to_string(), swapped, "only faults have an order of their own");
+    assert_eq!(read(&reordered).to_string(), swapped, "only the order of faults matters");
 }
 
 #[test]
-fn what_equals_the_default_or_the_entry_is_left_out() {
+fn default_and_inherited_values_are_omitted() {
     for (long, short) in [
         ("1/errand?seed=1&workers=2&until=2min&faults=none&embed=0", "1/errand"),
         ("1/errand?", "1/errand"),
@@ -70,7 +70,7 @@ fn what_equals_the_default_or_the_entry_is_left_out() {
 }
 
 #[test]
-fn faults_of_a_link_replace_those_of_the_entry() {
+fn faults_in_a_link_replace_the_inherited_faults() {
     assert_eq!(read("1/errand-lost").scenario.faults.len(), 2);
     assert_eq!(read("1/errand-lost?faults=none").scenario.faults.len(), 0);
     assert_eq!(read("1/errand-lost?faults=none").to_string(), "1/errand-lost?faults=none");
@@ -79,7 +79,7 @@ fn faults_of_a_link_replace_those_of_the_entry() {
 }
 
 #[test]
-fn faults_on_nodes_that_a_parameter_takes_away_are_left_out() {
+fn faults_on_removed_nodes_are_dropped() {
     let link = read("1/errand-lost?workers=1");
     assert_eq!(link.scenario.faults.len(), 1, "w2 is gone, and its crash with it");
     assert_eq!(link.to_string(), "1/errand-lost?workers=1");
@@ -89,7 +89,7 @@ fn faults_on_nodes_that_a_parameter_takes_away_are_left_out() {
 }
 
 #[test]
-fn a_link_is_read_after_its_address_and_percent_encoded() {
+fn full_urls_and_percent_encoding_are_accepted() {
     let plain = read("1/errand?crash=a@12ms&cut=a/w1@5ms+1ms");
     for text in [
         "#1/errand?crash=a@12ms&cut=a/w1@5ms+1ms",
@@ -102,7 +102,7 @@ fn a_link_is_read_after_its_address_and_percent_encoded() {
 }
 
 #[test]
-fn what_is_wrong_is_named_with_its_place_and_the_nearest_scenario() {
+fn errors_give_the_invalid_part_its_range_and_the_nearest_scenario() {
     for (text, part, nearest) in [
         ("", "", "errand-done"),
         ("erand", "erand", "errand-done"),
@@ -141,32 +141,32 @@ fn what_is_wrong_is_named_with_its_place_and_the_nearest_scenario() {
         ("1/errand?order=sync:w1,@5ms", "@5ms", "errand-done"),
         ("1/errand?order=sync:w1&order=sync:w1", "order", "errand-done"),
     ] {
-        let bad = bad(text);
-        assert_eq!((bad.part.as_str(), bad.nearest), (part, Some(nearest)), "{text}: {}", bad.sentence());
-        assert_eq!(&text[bad.range], part, "{text}");
-        assert!(bad.what.zh.chars().any(|c| c > '\u{3fff}') && bad.mend.zh.chars().any(|c| c > '\u{3fff}'));
+        let error = error(text);
+        assert_eq!((error.part.as_str(), error.nearest), (part, Some(nearest)), "{text}: {}", error.sentence());
+        assert_eq!(&text[error.range], part, "{text}");
+        assert!(error.what.zh.chars().any(|c| c > '\u{3fff}') && error.mend.zh.chars().any(|c| c > '\u{3fff}'));
     }
 }
 
 #[test]
-fn the_place_of_an_error_counts_in_the_text_as_given() {
+fn error_ranges_refer_to_the_original_input() {
     let text = "https://example.org/#1%2Ferrand?crash=w%39%40now";
-    let bad = bad(text);
-    assert_eq!((bad.part.as_str(), &text[bad.range]), ("w9", "w%39"));
+    let error = error(text);
+    assert_eq!((error.part.as_str(), &text[error.range]), ("w9", "w%39"));
 }
 
 #[test]
-fn work_is_bounded() {
+fn size_limits_are_enforced() {
     let long = format!("1/errand?{}", "x".repeat(BYTES_MAX));
-    assert_eq!(bad(&long).part.chars().count(), 61);
+    assert_eq!(error(&long).part.chars().count(), 61);
     let many = |count: usize| format!("1/errand?{}", vec!["crash=a@1ms"; count].join("&"));
     assert_eq!(read(&many(FAULTS_MAX)).scenario.faults.len(), FAULTS_MAX);
-    assert!(bad(&many(FAULTS_MAX + 1)).what.en.contains("256 faults"));
+    assert!(error(&many(FAULTS_MAX + 1)).what.en.contains("256 faults"));
     let order = |count: usize| format!("1/errand?order={}", vec!["sync:w1"; count].join(","));
     assert_eq!(read(&order(SCHEDULE_MAX)).scenario.schedule.unwrap().actions.len(), SCHEDULE_MAX);
-    assert!(bad(&order(SCHEDULE_MAX + 1)).what.en.contains("4000 actions"));
+    assert!(error(&order(SCHEDULE_MAX + 1)).what.en.contains("4000 actions"));
     let seeds = vec!["seed=1"; FAULTS_MAX].join("&");
-    assert!(bad(&format!("1/errand?{seeds}")).what.en.contains("given twice"));
+    assert!(error(&format!("1/errand?{seeds}")).what.en.contains("duplicate key"));
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn a_typical_link_of_twelve_faults_is_short() {
 }
 
 #[test]
-fn an_order_is_written_as_it_is_read() {
+fn schedules_round_trip() {
     for order in
         ["", "@5ms", "a:ask.1:w1", "@12ms,a:ask.1:w1*2,sync:w1,w1:all-done.1:a,timer:a:patience,gone:a:w1,break:a:w1"]
     {
@@ -191,14 +191,14 @@ fn an_order_is_written_as_it_is_read() {
         assert_eq!(link.to_string(), text);
         assert!(link.scenario.schedule.is_some());
     }
-    // As with faults, what names a node that does not exist is left out.
+    // As with faults, actions on missing nodes are dropped.
     let mut link = read("1/errand?workers=4&order=a:ask.1:w4,sync:w1");
     link.scenario.values.set("workers", Value::Number(1));
     assert_eq!(link.to_string(), "1/errand?workers=1&order=sync:w1");
 }
 
 #[test]
-fn with_fewer_nodes_a_scenario_runs_without_what_would_befall_the_others() {
+fn removing_nodes_removes_their_faults_and_actions() {
     let mut scenario = read("1/errand?workers=4&crash=w1@2ms&crash=w4@2ms&cut=a/w3,w4@5ms+10ms").scenario;
     scenario.set("workers", Value::Number(2));
     assert_eq!(Link::of(scenario.clone()).to_string(), "1/errand?crash=w1@2ms");
@@ -210,7 +210,7 @@ fn with_fewer_nodes_a_scenario_runs_without_what_would_befall_the_others() {
 }
 
 #[test]
-fn an_old_link_opens_and_says_so() {
+fn a_link_from_an_older_model_opens_with_a_warning() {
     let link = read("1/errand?model=1&digest=00000000");
     let warning = link.warning().unwrap();
     assert!(warning.en.contains("version 1") && warning.zh.contains("第 1 版"));
@@ -278,7 +278,7 @@ fn link() -> impl Strategy<Value = Link> {
         )
 }
 
-/// The nodes of all but the last kind exist whatever the parameters say.
+/// Only `Syncs` may name a node that the parameters remove.
 fn scheduled() -> impl Strategy<Value = Scheduled> {
     let (a, w1) = (NodeId(0), NodeId(1));
     let kind = prop_oneof![Just("ask"), Just("all-done")];
@@ -302,32 +302,32 @@ const HOSTILE: &str = "[0-9a-z=&?/#@:.,*~+%\\-]{0,80}";
 
 proptest! {
     #[test]
-    fn any_link_reads_back_as_itself(link in link()) {
+    fn any_link_round_trips(link in link()) {
         let text = link.to_string();
         prop_assert!(text.bytes().all(|byte| byte.is_ascii_graphic()));
-        let again = Link::read(&text, CATALOGUE).map_err(|bad| TestCaseError::fail(format!("{text}: {}", bad.sentence())))?;
+        let again = Link::read(&text, CATALOGUE).map_err(|error| TestCaseError::fail(format!("{text}: {}", error.sentence())))?;
         prop_assert_eq!(again.to_string(), text);
         prop_assert_eq!(again, link);
     }
 
     #[test]
-    fn a_torn_link_opens_or_says_what_is_wrong(link in link(), at in 0usize..800, tail in HOSTILE) {
+    fn a_truncated_link_parses_or_gives_a_valid_error(link in link(), at in 0usize..800, tail in HOSTILE) {
         let mut text = link.to_string();
         text.truncate(at);
         text.push_str(&tail);
-        opens_or_explains(&text)?;
+        parses_or_gives_valid_error(&text)?;
     }
 
     #[test]
-    fn hostile_text_opens_or_says_what_is_wrong(tail in HOSTILE, noise in "\\PC{0,40}") {
+    fn hostile_input_parses_or_gives_a_valid_error(tail in HOSTILE, noise in "\\PC{0,40}") {
         for text in [format!("1/errand?{tail}"), format!("1/{tail}"), tail.clone(), noise.clone(), format!("1/errand?{noise}"),
             format!("1/errand?crash={noise}"), format!("1/errand?drop=a:{tail}"), format!("%{noise}#{tail}")] {
-            opens_or_explains(&text)?;
+            parses_or_gives_valid_error(&text)?;
         }
     }
 
     #[test]
-    fn whatever_opens_runs(link in link()) {
+    fn any_valid_link_runs_deterministically(link in link()) {
         let limits = Limits { events_max: 2_000, events_per_instant_max: 500 };
         let scenario = Link::read(&link.to_string(), CATALOGUE).unwrap().scenario;
         let (once, twice) = (Run::within(scenario.clone(), limits), Run::within(scenario, limits));
@@ -339,16 +339,16 @@ proptest! {
     }
 }
 
-fn opens_or_explains(text: &str) -> Result<(), TestCaseError> {
+fn parses_or_gives_valid_error(text: &str) -> Result<(), TestCaseError> {
     match Link::read(text, CATALOGUE) {
         Ok(link) => {
             let canonical = link.to_string();
             let again = Link::read(&canonical, CATALOGUE);
             prop_assert_eq!(again.ok(), Some(link), "{}", text);
         }
-        Err(bad) => {
-            prop_assert!(text.get(bad.range.clone()).is_some(), "{:?} in {}", bad.range, text);
-            prop_assert!(!bad.what.en.is_empty() && !bad.mend.en.is_empty() && bad.nearest.is_some());
+        Err(error) => {
+            prop_assert!(text.get(error.range.clone()).is_some(), "{:?} in {}", error.range, text);
+            prop_assert!(!error.what.en.is_empty() && !error.mend.en.is_empty() && error.nearest.is_some());
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! From links to text, in the one canonical form.
+//! The canonical text form of a link.
 
 use super::{Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, entries_of};
@@ -9,7 +9,7 @@ use faultline_text::Language;
 use std::fmt;
 
 impl fmt::Display for Link {
-    /// Without the `#`. A fault that names a node which does not exist is left out: it can strike nothing.
+    /// Omits the `#`, and any fault on a node that does not exist.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = self.parts();
         let path = self.listed().map_or(self.scenario.protocol.id(), |listed| listed.entry.id);
@@ -22,13 +22,13 @@ impl fmt::Display for Link {
 }
 
 impl Link {
-    /// The entry that the text is relative to, if it belongs to the scenario's protocol.
+    /// The catalogue scenario that the text is relative to, if it has the same protocol.
     fn listed(&self) -> Option<Listed> {
         let protocol = self.scenario.protocol;
         self.entry.and_then(|entry| entries_of(protocol).find(|own| own.entry.id == entry.id))
     }
 
-    /// What differs from the entry, or from the protocol's defaults.
+    /// The `key=value` pairs that differ from the catalogue scenario, or else from the protocol's defaults.
     fn parts(&self) -> Vec<String> {
         let mut parts = Vec::new();
         self.write_scenario(&mut parts);

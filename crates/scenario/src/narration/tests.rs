@@ -1,69 +1,88 @@
 use crate::fixture::CATALOGUE;
 use crate::link::Link;
 use crate::run::Run;
+use faultline_text::Text;
 
-fn told(link: &str) -> Vec<(String, String)> {
-    let run = Run::of(Link::read(link, CATALOGUE).unwrap().scenario);
-    run.scenes().map(|scene| (scene.narration.en.into_owned(), scene.narration.zh.into_owned())).collect()
+/// Narrates a run of the test protocol, with display names that differ from its node IDs.
+fn narration(link: &str) -> Vec<Text> {
+    let mut run = Run::of(Link::read(link, CATALOGUE).unwrap().scenario);
+    for node in &mut run.topology.nodes {
+        node.title =
+            if node.name == "a" { Text::new("Caller", "调用方") } else { Text::new("Worker", "工作节点") };
+    }
+    run.scenes().map(|scene| scene.narration).collect()
 }
 
 #[track_caller]
-fn tells(link: &str, en: &str, zh: &str) {
-    let all = told(link);
-    assert!(all.iter().any(|(told, _)| told == en), "{link}: {all:#?}");
-    assert!(all.iter().any(|(_, told)| told == zh), "{link}: {all:#?}");
+fn assert_narrates(link: &str, en: &'static str, zh: &'static str) {
+    let all = narration(link);
+    assert!(all.contains(&Text::new(en, zh)), "{link}: {all:#?}");
 }
 
 #[test]
-fn losses_say_who_does_not_know_what() {
-    tells(
+fn a_lost_message_is_narrated_with_its_cause_and_consequence() {
+    assert_narrates(
         "1/errand?drop=a:ask.1:w1",
-        "ask 1 from a to w1 is lost on its way: w1 does not know it was asked; a cannot tell a lost question from a \
-             lost answer",
-        "a 发给 w1 的“请求 1”在途中丢失：w1 不知道有过这个请求，a 也分不清丢的是请求还是应答",
+        "The network drops “ask” from Caller to Worker 1: the sender can't tell whether the request or the response \
+         was lost",
+        "调用方发给工作节点 1 的“请求”在途中丢失：发送方分不清丢的是请求还是响应",
     );
-    tells(
+    assert_narrates(
         "1/errand?crash=a@3ms",
-        "all-done 1 from w1 to a finds a down and is lost: to a it is as if w1 had never sent it",
-        "w1 发给 a 的“办妥 1”到达时 a 已宕机，消息丢失：对 a 来说，等于 w1 没有发过",
+        "Worker 1 sends “all-done”, but Caller is down: the response never arrives",
+        "工作节点 1 发出“办妥”，但调用方已宕机：对方收不到这个响应",
     );
 }
 
 #[test]
-fn a_crash_for_good_is_told_from_one_that_is_mended() {
+fn a_permanent_crash_is_narrated_differently_from_one_with_a_restart() {
     let crashed = "1/errand?crash=w1@after:durable:noted.1";
-    tells(
+    assert_narrates(
         crashed,
-        "w1 crashes: what it held in memory is gone, its log survives; it stays down",
-        "w1 宕机：内存中的数据全部丢失，日志还在；此后没有再恢复",
+        "Worker 1 crashes, losing its memory but not its log; it stays down",
+        "工作节点 1 宕机：内存数据丢失，日志还在；此后不再恢复",
     );
-    let mended = format!("{crashed}&restart=w1@50ms");
-    tells(
-        &mended,
-        "w1 crashes: what it held in memory is gone, its log survives",
-        "w1 宕机：内存中的数据全部丢失，日志还在",
+    let restarted = format!("{crashed}&restart=w1@50ms");
+    assert_narrates(
+        &restarted,
+        "Worker 1 crashes, losing its memory but not its log",
+        "工作节点 1 宕机：内存数据丢失，日志还在",
     );
-    tells(&mended, "w1 is back with what is in its log", "w1 已从日志恢复");
+    assert_narrates(&restarted, "Worker 1 recovers from its log", "工作节点 1 从日志恢复");
 }
 
 #[test]
-fn whoever_has_written_nothing_comes_back_with_nothing() {
-    let mended = "1/errand?crash=w1@1ms&restart=w1@5ms";
-    tells(mended, "w1 restarts: its memory is empty", "w1 重启：内存已清空");
-    tells(mended, "w1 is back with an empty memory", "w1 恢复运行，内存是空的");
+fn a_node_without_a_log_restarts_empty() {
+    let restarted = "1/errand?crash=w1@1ms&restart=w1@5ms";
+    assert_narrates(restarted, "Worker 1 restarts with empty memory", "工作节点 1 重启：内存已清空");
+    assert_narrates(restarted, "Worker 1 is back up with empty memory", "工作节点 1 恢复运行，内存为空");
 }
 
 #[test]
-fn what_becomes_durable_lets_the_answer_go() {
-    tells(
+fn a_response_is_narrated_as_waiting_for_the_fsync() {
+    assert_narrates(
         "1/errand",
-        "noted 1 is on the disk of w1: only now it sends all-done 1 to a",
-        "“笔记 1”已在 w1 落盘，这才向 a 发送“办妥 1”",
+        "Worker 1 syncs “noted” to disk, and only then sends “all-done” to Caller",
+        "工作节点 1 等“笔记”落盘后，才向调用方发送“办妥”",
     );
 }
 
 #[test]
-fn every_kind_of_fault_says_why_it_matters() {
+fn a_broadcast_names_few_receivers_and_counts_many() {
+    assert_narrates(
+        "1/errand",
+        "Caller starts with an empty disk, then sends “ask” to Worker 1 and Worker 2",
+        "调用方启动，磁盘为空，随后向工作节点 1、工作节点 2 发送“请求”",
+    );
+    assert_narrates(
+        "1/errand?workers=4",
+        "Caller starts with an empty disk, then sends “ask” to 4 nodes",
+        "调用方启动，磁盘为空，随后向 4 个节点发送“请求”",
+    );
+}
+
+#[test]
+fn every_kind_of_fault_is_narrated_in_full_sentences_without_node_ids() {
     for fault in [
         "power=w1@3ms",
         "restart=w1@3ms&crash=w1@1ms",
@@ -77,8 +96,9 @@ fn every_kind_of_fault_says_why_it_matters() {
         "rate=w1@5ms+5000",
         "do=w1@9ms:lose-note.1",
     ] {
-        for (en, zh) in told(&format!("1/errand?{fault}")) {
+        for Text { en, zh } in narration(&format!("1/errand?{fault}")) {
             assert!(en.len() > 20 && !en.contains("{") && !en.contains("  "), "{fault}: {en}");
+            assert!(en.starts_with(char::is_uppercase) && !en.contains("w1") && !zh.contains("w1"), "{fault}: {en}");
             assert!(zh.chars().any(|c| ('\u{4e00}'..'\u{9fff}').contains(&c)), "{fault}: {zh}");
         }
     }

@@ -1,24 +1,25 @@
-//! Faults, places and moments as text: readable, short, and typed by hand.
+//! The text notation for faults and their injection points.
 //!
 //! | text | fault |
 //! | --- | --- |
-//! | `crash=c@12ms` | the process of c dies |
-//! | `power=c@12ms~2` | c loses power; of the writes not yet synced the first two survive |
-//! | `restart=c@40ms` | c starts again |
-//! | `pause=p1@3ms+20ms` | p1 stops for a while |
-//! | `cut=c/p1,p2@5ms+10ms` | a partition between groups; without `+…` for ever |
-//! | `oneway=c/p1@5ms` | only what the first group sends to the others is lost |
-//! | `drop=c:commit.1:p1*2` | the second commit about transaction 1 from c to p1 is lost |
-//! | `twice=c:commit.1:p1+3ms` | it arrives again 3 ms later |
-//! | `delay=c:commit.1:p1+30ms` | it takes 30 ms longer |
-//! | `slow=c:p1@5ms+10ms~3ms` | for 10 ms, all from c to p1 takes 3 ms longer; without `+…` for ever |
+//! | `crash=c@12ms` | c crashes |
+//! | `power=c@12ms~2` | c loses power; its first two unsynced writes survive |
+//! | `restart=c@40ms` | c restarts |
+//! | `pause=p1@3ms+20ms` | p1 pauses for 20 ms |
+//! | `cut=c/p1,p2@5ms+10ms` | a partition between groups; permanent without `+…` |
+//! | `oneway=c/p1@5ms` | a one-way partition: messages from the first group to the others are dropped |
+//! | `drop=c:commit.1:p1*2` | the second commit of transaction 1 from c to p1 is dropped |
+//! | `twice=c:commit.1:p1+3ms` | the message is duplicated 3 ms later |
+//! | `delay=c:commit.1:p1+30ms` | the message is delayed by 30 ms |
+//! | `slow=c:p1@5ms+10ms~3ms` | 3 ms of extra latency from c to p1 for 10 ms; permanent without `+…` |
 //! | `jump=p1@5ms-30s` | the wall clock of p1 jumps back |
 //! | `rate=p1@5ms+5000` | both clocks of p1 run fast, by parts per million |
-//! | `do=p1@12ms:abort.1.2` | what the protocol declares, with its arguments |
-//! | `first=c:commit.1:p1@12ms` | all else waits until this has happened; `*2` for the second thing at that instant |
+//! | `do=p1@12ms:abort.1.2` | a protocol-specific fault, with its arguments |
+//! | `first=c:commit.1:p1@12ms` | this action is scheduled before all others; `*2` makes it the second at that instant |
 //!
-//! After `@` stands an instant, or `before:` or `after:` and a moment of that node: `commit.1:p1` (it sends),
-//! `c:prepare.1` (it receives), `write:prepared.1`, `durable:prepared.1`, `timer:votes.1`; then `*2` for the second time.
+//! `@` is followed by a time, or by `before:` or `after:` and one of the node's events: `commit.1:p1` (send),
+//! `c:prepare.1` (receive), `write:prepared.1`, `durable:prepared.1` or `timer:votes.1`. `*2` selects the second
+//! occurrence.
 
 mod order;
 mod read;
@@ -28,7 +29,7 @@ mod write;
 
 pub use order::ACTIONS;
 
-pub(crate) use write::what;
+pub(crate) use write::qualified_kind;
 
 use super::parsing::{Piece, Read};
 use faultline_protocol::Protocol;
@@ -56,7 +57,7 @@ pub const FAULTS: [(&str, &str); 14] = [
     ("first", "first=c:commit.1:p1@12ms"),
 ];
 
-/// Reads and writes faults in the words of one protocol and the names of its nodes.
+/// Parses and formats faults for one protocol and topology.
 #[derive(Clone, Copy)]
 pub struct Notation<'a> {
     protocol: &'static dyn Protocol,
@@ -69,19 +70,19 @@ impl<'a> Notation<'a> {
         Notation { protocol, topology, now: None }
     }
 
-    /// Also understands the place `now`, as the suggestions of the catalogue write it: the instant on screen.
+    /// Also accepts the time `now`, which the catalogue's suggestions use for the playhead.
     pub fn with_now(self, now: Instant) -> Notation<'a> {
         Notation { now: Some(now), ..self }
     }
 
-    /// Reads one fault: `crash=c@12ms`.
+    /// Parses one fault: `crash=c@12ms`.
     pub fn fault(&self, text: &str) -> Read<Fault> {
         let piece = Piece::of(text);
         let (key, value) = piece.split('=').unwrap_or((piece, Piece::of("")));
         self.read_fault(key, value)
     }
 
-    /// Whether every node that the fault names exists: fewer participants leave some faults without their node.
+    /// Whether every node in the fault exists. Lowering a node count can remove some.
     pub fn knows_nodes_of(&self, fault: &Fault) -> bool {
         let known = |node: NodeId| node.index() < self.topology.nodes.len();
         let message = fault.message().is_none_or(|message| known(message.from) && known(message.to));
@@ -102,7 +103,7 @@ impl<'a> Notation<'a> {
     }
 }
 
-/// Whether a key of a link is a fault's.
+/// Whether a link key is the released key of a fault.
 pub fn is_fault_key(key: &str) -> bool {
     FAULTS.iter().any(|(known, _)| *known == key)
 }

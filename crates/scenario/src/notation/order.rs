@@ -1,4 +1,5 @@
-//! A schedule as text: `c:prepare.1:p1,sync:p1,timer:c:votes.1`; after a timed prefix `@12ms,c:prepare.1:p1`.
+//! The text notation for schedules: `c:prepare.1:p1,sync:p1,timer:c:votes.1`, or `@12ms,c:prepare.1:p1` after a timed
+//! prefix.
 
 use super::Notation;
 use crate::parsing::{Piece, Read};
@@ -8,24 +9,24 @@ use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// What an action is called that is no message's arrival, with an example. Nodes have shorter names.
+/// The keywords of actions other than deliveries, with examples. Node IDs are shorter, so they cannot collide.
 pub const ACTIONS: [(&str, &str); 4] =
     [("timer", "timer:c:votes.1"), ("sync", "sync:p1"), ("gone", "gone:p1:c"), ("break", "break:c:p1")];
 
 impl Notation<'_> {
-    /// The schedule as links write it. Actions of nodes that do not exist are left out: they could not happen.
+    /// Formats a schedule, omitting actions on nodes that do not exist.
     pub fn write_schedule(&self, schedule: &Schedule) -> String {
         let from = schedule.from.iter().map(|from| format!("@{from}"));
         let known = schedule.actions.iter().filter(|action| self.knows_nodes_of_action(action));
         from.chain(known.map(|action| self.action_name(action))).collect::<Vec<_>>().join(",")
     }
 
-    /// An action by its name: `c:prepare.1:p1`, `timer:c:votes.1`.
+    /// `c:prepare.1:p1`, `timer:c:votes.1`
     pub(super) fn action_name(&self, action: &Scheduled) -> String {
         match action {
             Scheduled::Arrives(name) => self.message_name(name),
             Scheduled::Fires { node, kind, subject } => {
-                format!("timer:{}:{}", self.name(*node), super::write::what(kind, *subject))
+                format!("timer:{}:{}", self.name(*node), super::qualified_kind(kind, *subject))
             }
             Scheduled::Syncs(node) => format!("sync:{}", self.name(*node)),
             Scheduled::Disconnects { node, peer } => format!("gone:{}:{}", self.name(*node), self.name(*peer)),
@@ -44,7 +45,7 @@ impl Notation<'_> {
         }
     }
 
-    /// Reads a schedule: at most [`SCHEDULE_MAX`] actions.
+    /// Parses a schedule of at most [`SCHEDULE_MAX`] actions.
     pub(crate) fn read_schedule(&self, value: Piece) -> Read<Schedule> {
         let mut pieces = value.pieces(',').peekable();
         let prefix = pieces.next_if(|piece| piece.text().starts_with('@'));
@@ -57,7 +58,7 @@ impl Notation<'_> {
             if actions.len() == SCHEDULE_MAX {
                 return Err(piece.bad(
                     say!("more than {SCHEDULE_MAX} actions", "动作超过 {SCHEDULE_MAX} 个"),
-                    Text::new("Leave the rest out", "请去掉其余部分"),
+                    Text::new("Remove the rest", "请删除多余的部分"),
                 ));
             }
             actions.push(self.action(piece)?);
@@ -65,30 +66,30 @@ impl Notation<'_> {
         Ok(Schedule { from, actions: actions.into() })
     }
 
-    /// `c:prepare.1:p1@12ms`; as the second thing at that instant `c:prepare.1:p1@12ms*2`
+    /// `c:prepare.1:p1@12ms`, or `c:prepare.1:p1@12ms*2` for the second action at that instant
     pub(super) fn first(&self, value: Piece) -> Read<Fault> {
         let (action, when) = value.split('@').ok_or_else(|| super::read::incomplete("first", value))?;
-        let (at, place) = super::read::ordinal(when)?;
-        Ok(Fault::First { action: self.action(action)?, at: self.instant(at)?, after: place - 1 })
+        let (at, ordinal) = super::read::ordinal(when)?;
+        Ok(Fault::First { action: self.action(action)?, at: self.instant(at)?, after: ordinal - 1 })
     }
 
     /// `c:prepare.1:p1*2`, `timer:c:votes.1`, `sync:p1`, `gone:p1:c`, `break:c:p1`
     fn action(&self, piece: Piece) -> Read<Scheduled> {
-        let Some((first, rest)) = piece.split(':') else { return Err(no_action(piece)) };
+        let Some((first, rest)) = piece.split(':') else { return Err(invalid_action(piece)) };
         match first.text() {
             "timer" => {
-                let (node, what) = rest.split(':').ok_or_else(|| no_action(piece))?;
+                let (node, what) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
                 let node = self.node(node)?;
                 let (kind, subject) = self.kind_and_subject(what)?;
                 Ok(Scheduled::Fires { node, kind, subject })
             }
             "sync" => Ok(Scheduled::Syncs(self.node(rest)?)),
             "gone" => {
-                let (node, peer) = rest.split(':').ok_or_else(|| no_action(piece))?;
+                let (node, peer) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
                 Ok(Scheduled::Disconnects { node: self.node(node)?, peer: self.node(peer)? })
             }
             "break" => {
-                let (one, other) = rest.split(':').ok_or_else(|| no_action(piece))?;
+                let (one, other) = rest.split(':').ok_or_else(|| invalid_action(piece))?;
                 Ok(Scheduled::Breaks { one: self.node(one)?, other: self.node(other)? })
             }
             _ => self.message(piece).map(Scheduled::Arrives),
@@ -96,14 +97,14 @@ impl Notation<'_> {
     }
 }
 
-fn no_action(piece: Piece) -> Box<crate::parsing::ParseError> {
+fn invalid_action(piece: Piece) -> Box<crate::parsing::ParseError> {
     let examples = ACTIONS.map(|(_, example)| example).join(", ");
     let examples_zh = ACTIONS.map(|(_, example)| example).join("、");
     piece.bad(
-        Text::new("not an action", "不是动作"),
+        Text::new("invalid action", "动作无效"),
         say!(
-            "Write a message that arrives, as in c:commit.1:p1, or one of these: {examples}",
-            "请写到达的消息，例如 c:commit.1:p1，或以下之一：{examples_zh}"
+            "Write a delivery, such as c:commit.1:p1, or one of: {examples}",
+            "请填写要投递的消息（如 c:commit.1:p1），或以下之一：{examples_zh}"
         ),
     )
 }

@@ -1,6 +1,7 @@
-//! From text to faults. Each function takes the piece that it reads and says exactly which part of it is wrong.
+//! The fault parser. Each error points to the exact part that is invalid.
 
 use super::{FAULTS, Notation};
+use crate::alias;
 use crate::parsing::{ParseError, Piece, Read, is_near, listed, nearest};
 use faultline_protocol::disk;
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
@@ -13,22 +14,22 @@ use faultline_text::Text;
 use faultline_text::say;
 
 impl Notation<'_> {
-    /// Reads a fault from its key and its value.
     pub(crate) fn read_fault(&self, key: Piece, value: Piece) -> Read<Fault> {
-        match key.text() {
-            "crash" => self.struck(value).map(|(node, place)| Fault::Crash { node, place }),
-            "restart" => self.struck(value).map(|(node, place)| Fault::Restart { node, place }),
+        let keys = FAULTS.iter().map(|(key, _)| *key);
+        match alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()) {
+            "crash" => self.target(value).map(|(node, place)| Fault::Crash { node, place }),
+            "restart" => self.target(value).map(|(node, place)| Fault::Restart { node, place }),
             "power" => {
                 let (value, kept) = match value.split_last('~') {
                     Some((value, kept)) => (value, kept.number(0, u64::from(u32::MAX))? as u32),
                     None => (value, 0),
                 };
-                self.struck(value).map(|(node, place)| Fault::PowerLoss { node, place, kept })
+                self.target(value).map(|(node, place)| Fault::PowerLoss { node, place, kept })
             }
             "pause" => {
                 let (value, lasting) = value.split_last('+').ok_or_else(|| incomplete("pause", value))?;
                 let lasting = lasting.time()?;
-                self.struck(value).map(|(node, place)| Fault::Pause { node, place, lasting })
+                self.target(value).map(|(node, place)| Fault::Pause { node, place, lasting })
             }
             "cut" => self.partition(value, false),
             "oneway" => self.partition(value, true),
@@ -43,38 +44,41 @@ impl Notation<'_> {
             }
             "slow" => self.slow_link(value),
             "jump" => {
-                let (value, ahead, by) = signed("jump", value)?;
+                let (value, plus, by) = signed("jump", value)?;
                 let by = by.time::<Span>()?.as_micros() as i64;
-                let (node, place) = self.struck(value)?;
-                Ok(Fault::ClockJump { node, place, by_micros: if ahead { by } else { -by } })
+                let (node, place) = self.target(value)?;
+                Ok(Fault::ClockJump { node, place, by_micros: if plus { by } else { -by } })
             }
             "rate" => {
                 let (value, fast, error) = signed("rate", value)?;
                 let error = error.number(0, RATE_ERROR_MAX_PPM as u64)? as i32;
-                let (node, place) = self.struck(value)?;
+                let (node, place) = self.target(value)?;
                 Ok(Fault::ClockRate { node, place, error_ppm: if fast { error } else { -error } })
             }
             "do" => self.intervention(value),
             "first" => self.first(value),
             other => {
-                let meant = nearest(other, FAULTS.iter().map(|(key, _)| *key)).unwrap_or("crash");
-                let example = example(meant);
+                let suggestion = nearest(other, keys).unwrap_or("crash");
+                let example = example(suggestion);
                 Err(key.bad(
-                    Text::new("there is no such fault", "没有这种故障"),
-                    say!("Perhaps “{meant}” is meant, as in {example}", "也许是“{meant}”，例如 {example}"),
+                    Text::new("unknown fault", "故障类型不存在"),
+                    say!(
+                        "Did you mean “{suggestion}”? Example: {example}",
+                        "是否想输入“{suggestion}”？示例：{example}"
+                    ),
                 ))
             }
         }
     }
 
     /// `node@place`
-    fn struck(&self, value: Piece) -> Read<(NodeId, Place)> {
+    fn target(&self, value: Piece) -> Read<(NodeId, Place)> {
         let (node, place) = value.split('@').ok_or_else(|| {
             value.bad(
-                Text::new("it does not say when", "没有写明何时发生"),
+                Text::new("missing time", "缺少故障时间"),
                 Text::new(
-                    "Write the node, @ and an instant or a place, as in c@12ms or c@after:commit.1:p1",
-                    "请写节点、@ 和时刻或位置，例如 c@12ms 或 c@after:commit.1:p1",
+                    "Write node@time or node@event, as in c@12ms or c@after:commit.1:p1",
+                    "格式为“节点@时刻”或“节点@事件”，例如 c@12ms 或 c@after:commit.1:p1",
                 ),
             )
         })?;
@@ -82,18 +86,14 @@ impl Notation<'_> {
         Ok((node, self.place(place, node)?))
     }
 
-    /// A node's name.
+    /// A node ID, such as `p1`.
     pub(super) fn node(&self, piece: Piece) -> Read<NodeId> {
-        self.topology.named(piece.text()).ok_or_else(|| self.no_such_node(piece))
+        self.topology.named(piece.text()).ok_or_else(|| self.unknown_node(piece))
     }
 
-    fn no_such_node(&self, piece: Piece) -> Box<ParseError> {
+    fn unknown_node(&self, piece: Piece) -> Box<ParseError> {
         let names = listed(self.topology.nodes.iter().map(|node| node.name));
-        let (names, names_zh) = (names.en, names.zh);
-        piece.bad(
-            Text::new("there is no such node", "没有这个节点"),
-            say!("The nodes here are {names}", "这里的节点有：{names_zh}"),
-        )
+        piece.bad(Text::new("unknown node", "节点不存在"), say!("Expected one of: {names}", "可选值：{names:#}"))
     }
 
     /// `12ms`, `before:…`, `after:…`
@@ -102,17 +102,17 @@ impl Notation<'_> {
             Some((when, moment)) if when.text() == "before" => Ok(Place::Before(self.moment(moment, node)?)),
             Some((when, moment)) if when.text() == "after" => Ok(Place::After(self.moment(moment, node)?)),
             Some((when, _)) => Err(when.bad(
-                Text::new("neither an instant nor a place", "既不是时刻，也不是位置"),
+                Text::new("invalid injection point", "注入点无效"),
                 Text::new(
-                    "Write an instant such as 12ms, or before: or after: and what the node does",
-                    "请写时刻（例如 12ms），或 before:、after: 加上该节点的动作",
+                    "Write a time such as 12ms, or before: or after: followed by an event",
+                    "请填写时刻（如 12ms），或在 before:、after: 后加上该节点的事件",
                 ),
             )),
             None => self.instant(piece).map(Place::At),
         }
     }
 
-    /// `12ms`; `now` where there is a now.
+    /// `12ms`, or `now` after [`Notation::with_now`]
     pub(super) fn instant(&self, piece: Piece) -> Read<Instant> {
         match self.now {
             Some(now) if piece.text() == "now" => Ok(now),
@@ -120,27 +120,27 @@ impl Notation<'_> {
         }
     }
 
-    /// `5ms+10ms`; without an end, for ever.
-    fn lasting(&self, when: Piece) -> Read<(Instant, Option<Span>)> {
+    /// `5ms+10ms`, or `5ms` for a permanent fault
+    fn interval(&self, when: Piece) -> Read<(Instant, Option<Span>)> {
         match when.split('+') {
             Some((at, lasting)) => Ok((self.instant(at)?, Some(lasting.time()?))),
             None => Ok((self.instant(when)?, None)),
         }
     }
 
-    /// What `node` does: `commit.1:p1`, `c:prepare.1`, `write:…`, `durable:…`, `timer:…`, each perhaps with `*2`.
+    /// An event of `node`: `commit.1:p1`, `c:prepare.1`, `write:…`, `durable:…` or `timer:…`, optionally with `*2`.
     fn moment(&self, piece: Piece, node: NodeId) -> Read<Moment> {
         let (piece, ordinal) = ordinal(piece)?;
         let (left, right) = piece.split(':').ok_or_else(|| {
             piece.bad(
-                Text::new("not something that a node does", "不是节点的动作"),
+                Text::new("invalid event", "事件无效"),
                 Text::new(
-                    "Write commit.1:p1 for sending, c:prepare.1 for receiving, or write:, durable: or timer: and a name",
+                    "Write commit.1:p1 for a send, c:prepare.1 for a receive, or write:, durable: or timer: and a name",
                     "发送写 commit.1:p1，接收写 c:prepare.1，其余写 write:、durable: 或 timer: 加名称",
                 ),
             )
         })?;
-        // Names of nodes and of kinds never coincide, so whichever side names a node tells sending from receiving.
+        // Node IDs and kinds never collide, so the side that names a node distinguishes a send from a receive.
         if let Some(to) = self.topology.named(right.text()) {
             let (kind, subject) = self.kind_and_subject(left)?;
             return Ok(Moment::Sends(MessageName { from: node, to, kind, subject, ordinal }));
@@ -157,12 +157,12 @@ impl Notation<'_> {
             "write" => local(Moment::Writes),
             "durable" => local(Moment::Durable),
             "timer" => local(Moment::Fires),
-            _ if self.kind_and_subject(left).is_ok() => Err(self.no_such_node(right)),
-            _ => Err(self.no_such_node(left)),
+            _ if self.kind_and_subject(left).is_ok() => Err(self.unknown_node(right)),
+            _ => Err(self.unknown_node(left)),
         }
     }
 
-    /// `commit.1`, or `commit` alone where it is about nothing in particular.
+    /// `commit.1`, or `commit` without a subject
     pub(super) fn kind_and_subject(&self, piece: Piece) -> Read<(&'static str, Subject)> {
         let (kind, subject) = match piece.split('.') {
             Some((kind, subject)) => (kind, Subject(subject.number(0, u64::from(u32::MAX))? as u32)),
@@ -176,20 +176,21 @@ impl Notation<'_> {
     }
 
     fn unknown<'c>(&self, piece: Piece, known: impl Iterator<Item = &'c str> + Clone) -> Box<ParseError> {
-        let meant = nearest(piece.text(), known.clone());
-        let protocol = self.protocol.name();
-        let (name, name_zh) = (&protocol.en, &protocol.zh);
-        let what = say!("{name} has no such word", "{name_zh}没有这个词");
+        let suggestion = nearest(piece.text(), known.clone());
+        let name = self.protocol.name();
+        let what = say!("not defined in {name}", "{name:#}中没有这个名称");
         let known = listed(known);
-        let (known, known_zh) = (known.en, known.zh);
-        let mend = match meant {
-            Some(meant) => say!("Perhaps “{meant}” is meant; it has {known}", "也许是“{meant}”；可用的有：{known_zh}"),
-            None => Text::new("It declares none", "它没有声明任何词"),
+        let fix = match suggestion {
+            Some(suggestion) => say!(
+                "Did you mean “{suggestion}”? Expected one of: {known}",
+                "是否想输入“{suggestion}”？可选值：{known:#}"
+            ),
+            None => Text::new("Remove it", "请删除"),
         };
-        let bad = piece.bad(what, mend);
-        match meant.filter(|meant| is_near(piece.text(), meant)) {
-            Some(meant) => bad.meaning(meant),
-            None => bad,
+        let error = piece.bad(what, fix);
+        match suggestion.filter(|suggestion| is_near(piece.text(), suggestion)) {
+            Some(suggestion) => error.meaning(suggestion),
+            None => error,
         }
     }
 
@@ -199,10 +200,10 @@ impl Notation<'_> {
         let parts: Vec<Piece> = named.pieces(':').take(4).collect();
         let [from, what, to] = parts[..] else {
             return Err(piece.bad(
-                Text::new("not a message", "不是消息"),
+                Text::new("invalid message", "消息格式无效"),
                 Text::new(
-                    "Write sender, name and receiver, as in c:commit.1:p1, and *2 for the second such message",
-                    "请写发送者、名称、接收者，例如 c:commit.1:p1；第二条同名消息加 *2",
+                    "Write sender:message:receiver, as in c:commit.1:p1; add *2 for the second occurrence",
+                    "格式为“发送方:消息:接收方”，例如 c:commit.1:p1；第二条同名消息加 *2",
                 ),
             ));
         };
@@ -215,7 +216,7 @@ impl Notation<'_> {
     fn partition(&self, value: Piece, one_way: bool) -> Read<Fault> {
         let key = if one_way { "oneway" } else { "cut" };
         let (sides, when) = value.split('@').ok_or_else(|| incomplete(key, value))?;
-        let (at, lasting) = self.lasting(when)?;
+        let (at, lasting) = self.interval(when)?;
         let mut groups: Vec<Vec<NodeId>> = Vec::new();
         for side in sides.pieces('/') {
             let mut group = Vec::new();
@@ -223,8 +224,8 @@ impl Notation<'_> {
                 let node = self.node(name)?;
                 if group.contains(&node) || groups.iter().flatten().any(|other| *other == node) {
                     return Err(name.bad(
-                        Text::new("it stands on two sides", "它同时出现在两边"),
-                        Text::new("Name each node once", "每个节点只写一次"),
+                        Text::new("duplicate node", "节点重复"),
+                        Text::new("List each node once", "每个节点只能出现一次"),
                     ));
                 }
                 group.push(node);
@@ -233,14 +234,14 @@ impl Notation<'_> {
             if groups.len() > GROUPS_MAX {
                 return Err(side.bad(
                     Text::new("too many groups", "分组太多"),
-                    say!("Write at most {GROUPS_MAX}", "最多写 {GROUPS_MAX} 组"),
+                    say!("Use at most {GROUPS_MAX}", "最多 {GROUPS_MAX} 组"),
                 ));
             }
         }
         if groups.len() < 2 {
             return Err(sides.bad(
-                Text::new("a partition needs two sides", "网络分区需要两边"),
-                Text::new("Write a / between them, as in c/p1,p2", "用 / 隔开，例如 c/p1,p2"),
+                Text::new("a partition needs two sides", "网络分区至少需要两组节点"),
+                Text::new("Separate them with /, as in c/p1,p2", "请用 / 分隔，例如 c/p1,p2"),
             ));
         }
         Ok(Fault::Partition { groups, one_way, at, lasting })
@@ -251,24 +252,25 @@ impl Notation<'_> {
         let (rest, by) = value.split_last('~').ok_or_else(|| incomplete("slow", value))?;
         let (nodes, when) = rest.split('@').ok_or_else(|| incomplete("slow", value))?;
         let (from, to) = nodes.split(':').ok_or_else(|| incomplete("slow", value))?;
-        let (at, lasting) = self.lasting(when)?;
+        let (at, lasting) = self.interval(when)?;
         Ok(Fault::SlowLink { from: self.node(from)?, to: self.node(to)?, at, lasting, by: by.time()? })
     }
 
     /// `p1@12ms:abort.1.2`
     fn intervention(&self, value: Piece) -> Read<Fault> {
-        let (struck, what) = value.split_last(':').ok_or_else(|| incomplete("do", value))?;
-        let (node, place) = self.struck(struck)?;
+        let (target, what) = value.split_last(':').ok_or_else(|| incomplete("do", value))?;
+        let (node, place) = self.target(target)?;
         let mut parts = what.pieces('.');
         let key = parts.next().unwrap_or(what);
         let declared = self.protocol.interventions();
-        let intervention = disk::intervention(declared, key.text())
-            .ok_or_else(|| self.unknown(key, declared.iter().map(|intervention| intervention.key)))?;
+        let keys = declared.iter().map(|intervention| intervention.key);
+        let intervention = disk::intervention(declared, alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
+            .ok_or_else(|| self.unknown(key, keys))?;
         if !(intervention.applies)(node, self.topology) {
-            let name = self.topology.name(node);
-            return Err(struck.bad(
-                say!("it makes no sense at {name}", "它不适用于 {name}"),
-                Text::new("Name another node", "请换一个节点"),
+            let name = self.topology.display_name(node);
+            return Err(target.bad(
+                say!("this fault does not apply to {name}", "该故障不适用于{name:#}"),
+                Text::new("Choose another node", "请换一个节点"),
             ));
         }
         let mut arguments = Vec::new();
@@ -276,20 +278,20 @@ impl Notation<'_> {
             let Some(piece) = parts.next() else {
                 let name = argument.key;
                 return Err(what.bad(
-                    say!("its argument “{name}” is missing", "缺少参数“{name}”"),
-                    Text::new("Write it after a dot", "写在点号之后"),
+                    say!("missing argument “{name}”", "缺少参数“{name}”"),
+                    Text::new("Add it after a dot", "请加在点号之后"),
                 ));
             };
             arguments.push(piece.number(u64::from(argument.minimum), u64::from(argument.maximum))? as u32);
         }
         if let Some(piece) = parts.next() {
-            return Err(piece.bad(Text::new("one argument too many", "参数多了"), Text::new("Leave it out", "请去掉")));
+            return Err(piece.bad(Text::new("too many arguments", "参数过多"), Text::new("Remove it", "请删除")));
         }
         Ok(Fault::Intervention { node, place, key: intervention.key, arguments })
     }
 }
 
-/// What stands before `*2`, and 2; 1 if nothing does.
+/// Splits off an ordinal such as `*2`. The default is 1.
 pub(super) fn ordinal(piece: Piece) -> Read<(Piece, u32)> {
     match piece.split_last('*') {
         Some((rest, ordinal)) => Ok((rest, ordinal.number(1, u64::from(u32::MAX))? as u32)),
@@ -297,12 +299,12 @@ pub(super) fn ordinal(piece: Piece) -> Read<(Piece, u32)> {
     }
 }
 
-/// What stands before the last sign, whether the sign is a plus, and what follows it.
+/// Splits at the last sign: the prefix, whether the sign is `+`, and the amount.
 fn signed<'a>(key: &str, value: Piece<'a>) -> Read<(Piece<'a>, bool, Piece<'a>)> {
-    let ahead = value.split_last('+');
-    let back = value.split_last('-');
-    match (ahead, back) {
-        // Names may hold hyphens, but nothing after the amount's own sign does.
+    let plus = value.split_last('+');
+    let minus = value.split_last('-');
+    match (plus, minus) {
+        // A name may contain hyphens, but the amount cannot.
         (Some((rest, amount)), None) => Ok((rest, true, amount)),
         (None, Some((rest, amount))) => Ok((rest, false, amount)),
         (Some((rest, amount)), Some((_, after))) if amount.range().start > after.range().start => {
@@ -319,8 +321,5 @@ fn example(key: &str) -> &'static str {
 
 pub(super) fn incomplete(key: &str, value: Piece) -> Box<ParseError> {
     let example = example(key);
-    value.bad(
-        say!("this “{key}” is incomplete", "这个“{key}”不完整"),
-        say!("Write it like {example}", "请写成 {example} 的样子"),
-    )
+    value.bad(Text::new("incomplete fault", "故障不完整"), say!("Example: {example}", "示例：{example}"))
 }

@@ -18,11 +18,11 @@ fn topology() -> Topology {
 fn canonical(text: &str) -> String {
     let topology = topology();
     let notation = Notation::new(&Errand, &topology);
-    notation.fault(text).map_or_else(|bad| bad.sentence().to_string(), |fault| notation.write(&fault))
+    notation.fault(text).map_or_else(|error| error.sentence().to_string(), |fault| notation.write(&fault))
 }
 
 #[test]
-fn every_kind_of_fault_is_written_as_it_is_read() {
+fn every_kind_of_fault_round_trips() {
     for text in [
         "crash=a@12ms",
         "crash=a@after:ask.1:w1",
@@ -60,7 +60,7 @@ fn every_kind_of_fault_is_written_as_it_is_read() {
 }
 
 #[test]
-fn what_need_not_be_written_is_not() {
+fn defaults_are_omitted() {
     for (long, short) in [
         ("drop=a:ask.0:w1*1", "drop=a:ask:w1"),
         ("power=w1@12ms~0", "power=w1@12ms"),
@@ -73,7 +73,7 @@ fn what_need_not_be_written_is_not() {
 }
 
 #[test]
-fn what_is_wrong_is_named_with_its_place() {
+fn errors_give_the_invalid_part_and_its_range() {
     for (text, part) in [
         ("crush=a@12ms", "crush"),
         ("", ""),
@@ -109,38 +109,38 @@ fn what_is_wrong_is_named_with_its_place() {
         ("do=w1@5ms:find-note.1", "find-note"),
     ] {
         let topology = topology();
-        let bad = Notation::new(&Errand, &topology).fault(text).expect_err(text);
-        assert_eq!(bad.part, part, "{text}: {}", bad.sentence());
+        let error = Notation::new(&Errand, &topology).fault(text).expect_err(text);
+        assert_eq!(error.part, part, "{text}: {}", error.sentence());
         if text.contains('=') {
-            assert_eq!(&text[bad.range.clone()], part, "{text}");
+            assert_eq!(&text[error.range.clone()], part, "{text}");
         }
-        assert!(!bad.what.en.is_empty() && !bad.mend.zh.is_empty());
+        assert!(!error.what.en.is_empty() && !error.mend.zh.is_empty());
     }
 }
 
 #[test]
-fn a_misspelt_word_is_answered_with_the_nearest() {
+fn a_misspelt_name_suggests_the_nearest_one() {
     assert!(canonical("crush=a@12ms").contains("“crash”"));
     assert!(canonical("drop=w1:al-done.1:a").contains("“all-done”"));
     assert!(canonical("do=w1@5ms:lost-note.1").contains("“lose-note”"));
 }
 
 #[test]
-fn suggestions_mean_the_instant_on_screen() {
+fn now_resolves_to_the_playhead() {
     let topology = topology();
     let notation = Notation::new(&Errand, &topology).with_now(Instant::from_micros(1_250));
-    for (suggested, meant) in [
+    for (suggested, expected) in [
         ("restart=w2@now", "restart=w2@1.25ms"),
         ("pause=w2@now+1s", "pause=w2@1.25ms+1s"),
         ("cut=a/w1@now", "cut=a/w1@1.25ms"),
         ("slow=a:w1@now+2s~1ms", "slow=a:w1@1.25ms+2s~1ms"),
     ] {
-        assert_eq!(notation.fault(suggested).map(|fault| notation.write(&fault)), Ok(meant.to_owned()));
+        assert_eq!(notation.fault(suggested).map(|fault| notation.write(&fault)), Ok(expected.to_owned()));
     }
 }
 
 #[test]
-fn the_examples_are_spelt_as_they_are_read() {
+fn each_example_starts_with_its_key() {
     for (key, example) in FAULTS {
         assert!(example.starts_with(&format!("{key}=")), "{example}");
         assert!(is_fault_key(key));
@@ -177,7 +177,7 @@ fn moment(node: NodeId) -> impl Strategy<Value = Moment> {
     })
 }
 
-fn struck() -> impl Strategy<Value = (NodeId, Place)> {
+fn target() -> impl Strategy<Value = (NodeId, Place)> {
     node().prop_flat_map(|node| {
         let place = prop_oneof![
             instant().prop_map(Place::At),
@@ -190,9 +190,9 @@ fn struck() -> impl Strategy<Value = (NodeId, Place)> {
 
 fn groups() -> impl Strategy<Value = Vec<Vec<NodeId>>> {
     Just((0u8..5).map(NodeId).collect::<Vec<_>>()).prop_shuffle().prop_flat_map(|nodes| {
-        (2..=nodes.len().min(GROUPS_MAX), 0..=1usize).prop_map(move |(sides, left_out)| {
+        (2..=nodes.len().min(GROUPS_MAX), 0..=1usize).prop_map(move |(sides, omitted)| {
             let mut groups = vec![Vec::new(); sides];
-            for (index, node) in nodes.iter().enumerate().take(nodes.len() - left_out.min(nodes.len() - sides)) {
+            for (index, node) in nodes.iter().enumerate().take(nodes.len() - omitted.min(nodes.len() - sides)) {
                 groups[index % sides].push(*node);
             }
             groups
@@ -214,10 +214,10 @@ fn action() -> impl Strategy<Value = Scheduled> {
 pub(crate) fn fault() -> impl Strategy<Value = Fault> {
     let lasting = || prop::option::of(span());
     prop_oneof![
-        struck().prop_map(|(node, place)| Fault::Crash { node, place }),
-        (struck(), any::<u32>()).prop_map(|((node, place), kept)| Fault::PowerLoss { node, place, kept }),
-        struck().prop_map(|(node, place)| Fault::Restart { node, place }),
-        (struck(), span()).prop_map(|((node, place), lasting)| Fault::Pause { node, place, lasting }),
+        target().prop_map(|(node, place)| Fault::Crash { node, place }),
+        (target(), any::<u32>()).prop_map(|((node, place), kept)| Fault::PowerLoss { node, place, kept }),
+        target().prop_map(|(node, place)| Fault::Restart { node, place }),
+        (target(), span()).prop_map(|((node, place), lasting)| Fault::Pause { node, place, lasting }),
         (groups(), any::<bool>(), instant(), lasting()).prop_map(|(groups, one_way, at, lasting)| Fault::Partition {
             groups,
             one_way,
@@ -234,9 +234,9 @@ pub(crate) fn fault() -> impl Strategy<Value = Fault> {
             lasting,
             by
         }),
-        (struck(), -(TIME_MAX_MICROS as i64)..=TIME_MAX_MICROS as i64)
+        (target(), -(TIME_MAX_MICROS as i64)..=TIME_MAX_MICROS as i64)
             .prop_map(|((node, place), by_micros)| Fault::ClockJump { node, place, by_micros }),
-        (struck(), -RATE_ERROR_MAX_PPM..=RATE_ERROR_MAX_PPM).prop_map(|((node, place), error_ppm)| Fault::ClockRate {
+        (target(), -RATE_ERROR_MAX_PPM..=RATE_ERROR_MAX_PPM).prop_map(|((node, place), error_ppm)| Fault::ClockRate {
             node,
             place,
             error_ppm
@@ -253,25 +253,25 @@ pub(crate) fn fault() -> impl Strategy<Value = Fault> {
 
 proptest! {
     #[test]
-    fn any_fault_reads_back_as_itself(fault in fault()) {
+    fn any_fault_round_trips(fault in fault()) {
         let topology = topology();
         let notation = Notation::new(&Errand, &topology);
         let text = notation.write(&fault);
-        prop_assert_eq!(notation.fault(&text).map_err(|bad| bad.sentence().to_string()), Ok(fault), "{}", text);
+        prop_assert_eq!(notation.fault(&text).map_err(|error| error.sentence().to_string()), Ok(fault), "{}", text);
     }
 
     #[test]
-    fn any_text_is_a_fault_or_an_error_that_points_into_it(text in "[a-z0-9=@:.,/*~+\\-é ]{0,40}") {
+    fn any_text_parses_or_gives_a_valid_error_range(text in "[a-z0-9=@:.,/*~+\\-é ]{0,40}") {
         let topology = topology();
         let notation = Notation::new(&Errand, &topology);
         match notation.fault(&text) {
             Ok(fault) => prop_assert_eq!(notation.fault(&notation.write(&fault)), Ok(fault)),
-            Err(bad) => prop_assert!(text.get(bad.range).is_some()),
+            Err(error) => prop_assert!(text.get(error.range).is_some()),
         }
     }
 
     #[test]
-    fn a_torn_fault_never_panics(fault in fault(), at in 0usize..60, to in "[a-z0-9=@:.,/*~+-]{0,3}") {
+    fn a_truncated_fault_never_panics(fault in fault(), at in 0usize..60, to in "[a-z0-9=@:.,/*~+-]{0,3}") {
         let topology = topology();
         let notation = Notation::new(&Errand, &topology);
         let mut text = notation.write(&fault);

@@ -1,4 +1,4 @@
-//! From faults to text, in the one canonical form.
+//! The canonical text form of faults.
 
 use super::Notation;
 use faultline_sim::fault::{Fault, Place};
@@ -9,72 +9,82 @@ use faultline_sim::trace::NodeId;
 use std::fmt::Write;
 
 impl Notation<'_> {
-    /// The fault as links write it: `crash=c@12ms`. Its nodes must exist, see [`Notation::knows_nodes_of`].
+    /// Formats a fault: `crash=c@12ms`. Its nodes must exist; see [`Notation::knows_nodes_of`].
     pub fn write(&self, fault: &Fault) -> String {
         match fault {
-            Fault::Crash { node, place } => format!("crash={}", self.struck_at(*node, place)),
+            Fault::Crash { node, place } => format!("crash={}", self.format_target(*node, place)),
             Fault::PowerLoss { node, place, kept } => {
                 let kept = if *kept > 0 { format!("~{kept}") } else { String::new() };
-                format!("power={}{kept}", self.struck_at(*node, place))
+                format!("power={}{kept}", self.format_target(*node, place))
             }
-            Fault::Restart { node, place } => format!("restart={}", self.struck_at(*node, place)),
-            Fault::Pause { node, place, lasting } => format!("pause={}+{lasting}", self.struck_at(*node, place)),
+            Fault::Restart { node, place } => format!("restart={}", self.format_target(*node, place)),
+            Fault::Pause { node, place, lasting } => format!("pause={}+{lasting}", self.format_target(*node, place)),
             Fault::Partition { groups, one_way, at, lasting } => {
                 let key = if *one_way { "oneway" } else { "cut" };
                 let sides: Vec<String> = groups.iter().map(|group| self.names(group)).collect();
-                format!("{key}={}@{at}{}", sides.join("/"), for_a_while(*lasting))
+                format!("{key}={}@{at}{}", sides.join("/"), duration_suffix(*lasting))
             }
             Fault::Drop { message } => format!("drop={}", self.message_name(message)),
             Fault::Duplicate { message, after } => format!("twice={}+{after}", self.message_name(message)),
             Fault::Delay { message, by } => format!("delay={}+{by}", self.message_name(message)),
             Fault::SlowLink { from, to, at, lasting, by } => {
-                format!("slow={}:{}@{at}{}~{by}", self.name(*from), self.name(*to), for_a_while(*lasting))
+                format!("slow={}:{}@{at}{}~{by}", self.name(*from), self.name(*to), duration_suffix(*lasting))
             }
             Fault::ClockJump { node, place, by_micros } => {
                 let sign = if *by_micros < 0 { '-' } else { '+' };
                 let by = Span::micros(by_micros.unsigned_abs());
-                format!("jump={}{sign}{by}", self.struck_at(*node, place))
+                format!("jump={}{sign}{by}", self.format_target(*node, place))
             }
             Fault::ClockRate { node, place, error_ppm } => {
-                format!("rate={}{error_ppm:+}", self.struck_at(*node, place))
+                format!("rate={}{error_ppm:+}", self.format_target(*node, place))
             }
             Fault::Intervention { node, place, key, arguments } => {
-                let mut text = format!("do={}:{key}", self.struck_at(*node, place));
+                let mut text = format!("do={}:{key}", self.format_target(*node, place));
                 for argument in arguments {
                     let _ = write!(text, ".{argument}");
                 }
                 text
             }
             Fault::First { action, at, after } => {
-                format!("first={}@{at}{}", self.action_name(action), again(after.saturating_add(1)))
+                format!("first={}@{at}{}", self.action_name(action), ordinal_suffix(after.saturating_add(1)))
             }
         }
     }
 
-    /// A message by its name: `c:commit.1:p1*2`.
+    /// Formats a message: `c:commit.1:p1*2`.
     pub fn message_name(&self, name: &MessageName) -> String {
         format!(
             "{}:{}:{}{}",
             self.name(name.from),
-            what(name.kind, name.subject),
+            qualified_kind(name.kind, name.subject),
             self.name(name.to),
-            again(name.ordinal)
+            ordinal_suffix(name.ordinal)
         )
     }
 
-    /// A record or timer by its name: `prepared.1*2`.
+    /// Formats a record or timer: `prepared.1*2`.
     pub fn local_name(&self, name: &LocalName) -> String {
-        format!("{}{}", what(name.kind, name.subject), again(name.ordinal))
+        format!("{}{}", qualified_kind(name.kind, name.subject), ordinal_suffix(name.ordinal))
     }
 
-    /// What a node does, as places name it: `commit.1:p1`, `c:prepare.1`, `write:prepared.1`.
+    /// Formats a node's event: `commit.1:p1`, `c:prepare.1`, `write:prepared.1`.
     pub fn moment_name(&self, moment: &Moment) -> String {
         match moment {
             Moment::Sends(name) => {
-                format!("{}:{}{}", what(name.kind, name.subject), self.name(name.to), again(name.ordinal))
+                format!(
+                    "{}:{}{}",
+                    qualified_kind(name.kind, name.subject),
+                    self.name(name.to),
+                    ordinal_suffix(name.ordinal)
+                )
             }
             Moment::Receives(name) => {
-                format!("{}:{}{}", self.name(name.from), what(name.kind, name.subject), again(name.ordinal))
+                format!(
+                    "{}:{}{}",
+                    self.name(name.from),
+                    qualified_kind(name.kind, name.subject),
+                    ordinal_suffix(name.ordinal)
+                )
             }
             Moment::Writes(name) => format!("write:{}", self.local_name(name)),
             Moment::Durable(name) => format!("durable:{}", self.local_name(name)),
@@ -82,7 +92,7 @@ impl Notation<'_> {
         }
     }
 
-    fn struck_at(&self, node: NodeId, place: &Place) -> String {
+    fn format_target(&self, node: NodeId, place: &Place) -> String {
         let node = self.name(node);
         match place {
             Place::At(at) => format!("{node}@{at}"),
@@ -100,14 +110,14 @@ impl Notation<'_> {
     }
 }
 
-pub(crate) fn what(kind: &str, subject: Subject) -> String {
+pub(crate) fn qualified_kind(kind: &str, subject: Subject) -> String {
     if subject == Subject::NONE { kind.to_owned() } else { format!("{kind}.{}", subject.0) }
 }
 
-fn again(ordinal: u32) -> String {
+fn ordinal_suffix(ordinal: u32) -> String {
     if ordinal == 1 { String::new() } else { format!("*{ordinal}") }
 }
 
-fn for_a_while(lasting: Option<Span>) -> String {
+fn duration_suffix(lasting: Option<Span>) -> String {
     lasting.map_or_else(String::new, |lasting| format!("+{lasting}"))
 }

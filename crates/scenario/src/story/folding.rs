@@ -1,8 +1,8 @@
-//! Decides which messages are folded: heartbeats, repeats, and whatever would push a run's cause out of the frame.
+//! Message folding: hides heartbeats, repeats and anything that would push a run's cause out of the frame.
 
 use super::Story;
 use super::key_steps::fault_events;
-use super::observation::{Observation, hash, sort_of};
+use super::observation::{Observation, category, hash};
 use crate::run::Run;
 use faultline_sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use faultline_sim::trace::{EventIndex, Message, StepKind};
@@ -66,7 +66,7 @@ fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Import
     for (message, arrow) in trace.messages.iter().zip(arrows) {
         let route = u32::from_le_bytes([message.name.from.0, message.name.to.0, u8::from(is_lost(message)), 0]);
         let label = &arrow.label.long.en;
-        occurrences.push([hash(route, &mut label.bytes()), sort_of(!route, label)].map(|signature| {
+        occurrences.push([hash(route, &mut label.bytes()), category(!route, label)].map(|signature| {
             let count = counts.entry(signature).or_insert(0);
             *count += 1;
             (signature, *count)
@@ -74,7 +74,7 @@ fn importance(run: &Run, observation: &Observation, story: &Story) -> Vec<Import
     }
     let is_new = |occurrence: &[(u32, u32); 2]| {
         let mut both = occurrence.iter().zip([REPEATS_MIN, WORKLOAD_MIN]);
-        both.all(|((signature, nth), least)| *nth == 1 || counts.get(signature) < Some(&least))
+        both.all(|((signature, nth), threshold)| *nth == 1 || counts.get(signature) < Some(&threshold))
     };
     let own = occurrences.iter().zip(arrows).map(|(occurrence, arrow)| is_new(occurrence) && !arrow.label.is_routine);
     let mut seeds: Vec<Importance> =

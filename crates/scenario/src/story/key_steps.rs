@@ -1,4 +1,4 @@
-//! Chooses the decisive event and the key steps.
+//! Selection of the decisive event and the key steps.
 
 use super::observation::Observation;
 use crate::run::Run;
@@ -37,7 +37,7 @@ pub(super) fn fault_events(run: &Run) -> Vec<EventIndex> {
     effects(run).concat()
 }
 
-/// The event that causes the failure which the run is asked about; without one, the last event that tells something new.
+/// The event that causes the headline property to fail, or else the last event that shows something new.
 pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventIndex {
     let last = run.len() - 1;
     let failure = run.asked().and_then(|asked| match asked.verdict {
@@ -63,7 +63,7 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
     outcome.map_or(news, |change| change.event)
 }
 
-/// The events that tell most, at most one for each instant.
+/// The highest-scoring events. Only faults and violations may share an instant with another key step.
 pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex) -> Vec<EventIndex> {
     let mut scores = observation.scores.clone();
     for (rank, event) in fault_events(run).into_iter().enumerate() {

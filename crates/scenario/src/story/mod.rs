@@ -1,4 +1,4 @@
-//! What a picture of a run shows: labelled bands and arrows, the key steps, and the event on which the run rests.
+//! The story of a run, as pictures show it: labelled bands and arrows, the key steps and the decisive event.
 //!
 //! All of it is derived by replaying the run and comparing the nodes' state cards, so it works equally for a catalogue
 //! scenario, an edited one and a counterexample.
@@ -26,7 +26,7 @@ pub struct Story {
     pub is_detailed: bool,
     /// The key steps in ascending order; the decisive event is one of them.
     pub steps: Vec<EventIndex>,
-    /// The event that decides what the run is asked about. The run rests there.
+    /// The event that decides the headline property. The playhead rests there.
     pub decisive: EventIndex,
     /// The first injected fault before the decisive event, or else the first key step.
     pub cause: EventIndex,
@@ -65,7 +65,7 @@ pub struct BandSpan {
     pub to: Option<Instant>,
 }
 
-/// The spot at which a TTL or a lease ran out between two events.
+/// The point between two events at which a TTL or a lease expired.
 #[derive(Clone, Debug)]
 pub struct ExpiryMark {
     pub node: NodeId,

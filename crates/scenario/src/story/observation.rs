@@ -11,7 +11,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, without_gloss};
 
-/// What the first change of each sort is worth. Its n-th repetition is worth an n-th of that.
+/// The score of the first change of each category. Its n-th repetition scores 1/n of that.
 const ALERT: u32 = 600;
 const BAND: u32 = 360;
 const STATUS: u32 = 240;
@@ -35,18 +35,18 @@ pub(super) struct Observation {
     pub expiries: Vec<ExpiryMark>,
     pub arrows: Vec<ArrowStory>,
     pub changes: Vec<Change>,
-    /// For each event, how much it tells a reader.
+    /// For each event, how informative it is.
     pub scores: Vec<u32>,
     /// The last event at which something happened for the first time.
     pub last_novelty: EventIndex,
     alerts: Vec<Alert>,
     /// For each event, the message that its node was handling.
     handled: Vec<Option<MessageIndex>>,
-    /// How often each sort of change has been seen, by a hash of what it says.
+    /// How often each category of change has been seen, keyed by a hash of its text.
     seen: SortedMap<u32, u32>,
 }
 
-/// What is remembered of a node from one event to the next.
+/// A node's state at the previous event.
 #[derive(Default)]
 struct Tracked {
     card: Card,
@@ -59,8 +59,8 @@ struct Tracked {
     handling: Option<MessageIndex>,
 }
 
-/// FNV-1a of a text without its digits, so that "term 2" and "term 3" are one sort of change.
-pub(super) fn sort_of(seed: u32, text: &str) -> u32 {
+/// FNV-1a of a text without its digits, so that "term 2" and "term 3" are in one category.
+pub(super) fn category(seed: u32, text: &str) -> u32 {
     hash(seed, &mut text.bytes().filter(|byte| !byte.is_ascii_digit()))
 }
 
@@ -97,25 +97,25 @@ impl Observation {
         *self.handled.get(event as usize)?
     }
 
-    /// Of the alerts that stand during an event, the one raised last.
+    /// The most recent alert that is active at an event.
     pub fn alert_at(&self, event: EventIndex) -> Option<Alert> {
         self.alerts.iter().rev().find(|alert| (alert.from..=alert.to).contains(&event)).copied()
     }
 
-    /// The last alert raised by an event, preferring one that still stands.
+    /// The last alert raised up to an event, preferring one that is still active.
     pub fn last_alert(&self, until: EventIndex) -> Option<Alert> {
         self.alert_at(until).or_else(|| self.alerts.iter().rev().find(|alert| alert.from <= until).copied())
     }
 
-    /// Credits an event with a change, and returns how often that sort of change has now occurred.
-    fn score(&mut self, event: EventIndex, worth: u32, sort: u32) -> u32 {
-        let count = self.seen.entry(sort ^ worth).or_insert(0);
+    /// Adds a change to an event's score, and returns how often its category has now occurred.
+    fn score(&mut self, event: EventIndex, points: u32, category: u32) -> u32 {
+        let count = self.seen.entry(category ^ points).or_insert(0);
         *count += 1;
         // Every run ends with nodes that are done.
-        if *count == 1 && worth != STATUS {
+        if *count == 1 && points != STATUS {
             self.last_novelty = event;
         }
-        self.scores[event as usize] += worth / *count;
+        self.scores[event as usize] += points / *count;
         *count
     }
 
@@ -134,7 +134,7 @@ impl Observation {
         if let StepKind::Deliver(message) | StepKind::Lose(message, _) = kind
             && let Some(arrow) = self.arrows.get(message as usize).filter(|arrow| !arrow.label.is_routine)
         {
-            self.score(moment.event, MESSAGE, sort_of(u32::from(handled.is_some()), &arrow.label.short.en));
+            self.score(moment.event, MESSAGE, category(u32::from(handled.is_some()), &arrow.label.short.en));
         }
         for effect in moment.effects() {
             let StepKind::Send(index) = effect.kind else { continue };
@@ -150,15 +150,15 @@ impl Observation {
         if let Some(expiry) = tracked.card.expiry.take().filter(|expiry| expiry.at <= at && tracked.band.is_some()) {
             self.set_band(tracked, node, expiry.then, event, expiry.at);
             if let Some(label) = expiry.label {
-                self.score(event, BAND, sort_of(0, &label.en));
+                self.score(event, BAND, category(0, &label.en));
                 self.expiries.push(ExpiryMark { node, event, at: expiry.at, label });
             }
         }
-        // The state in which a node first starts is no news.
-        let is_news = !(moment.step().kind == StepKind::Start && at == Instant::START);
+        // A node's initial state does not count as a change.
+        let is_notable = !(moment.step().kind == StepKind::Start && at == Instant::START);
         let mut is_changed = self.set_band(tracked, node, card.band.clone(), event, at);
-        if let Some(band) = card.band.as_ref().filter(|_| is_changed && is_news) {
-            self.score(event, BAND, sort_of(band.kind as u32, &band.label.en));
+        if let Some(band) = card.band.as_ref().filter(|_| is_changed && is_notable) {
+            self.score(event, BAND, category(band.kind as u32, &band.label.en));
         }
         if card.alert != tracked.card.alert {
             if let Some(open) = tracked.alert.take() {
@@ -167,16 +167,16 @@ impl Observation {
             if let Some(alert) = &card.alert {
                 tracked.alert = Some(self.alerts.len());
                 self.alerts.push(Alert { node, from: event, to: EventIndex::MAX });
-                self.score(event, ALERT, sort_of(0, &alert.en));
+                self.score(event, ALERT, category(0, &alert.en));
                 is_changed = true;
             }
         }
         if node == moment.step().node {
             let face = moment.after[node.index()].face();
-            if let Some(now) = face.as_ref().filter(|_| is_news && face != tracked.face) {
-                self.score(event, STATUS, sort_of(0, &now.word.en));
+            if let Some(now) = face.as_ref().filter(|_| is_notable && face != tracked.face) {
+                self.score(event, STATUS, category(0, &now.word.en));
                 // A node that polls goes through the same statuses again and again.
-                is_changed |= tracked.statuses.insert(sort_of(0, &now.word.en));
+                is_changed |= tracked.statuses.insert(category(0, &now.word.en));
             }
             tracked.face = face;
         }
@@ -184,18 +184,18 @@ impl Observation {
         for (index, (now, before)) in card.fields.iter().zip(&tracked.card.fields).enumerate().take(32) {
             // A renewal is routine.
             let is_renewal = matches!((&now.value, &before.value), (FieldValue::Lease(_), FieldValue::Lease(_)));
-            if now != before && is_news && !is_renewal {
+            if now != before && is_notable && !is_renewal {
                 fields |= 1 << index;
-                is_changed |= self.score(event, FIELD, sort_of(card.icon as u32, &now.label.en)) <= COUNTER_CHANGES;
+                is_changed |= self.score(event, FIELD, category(card.icon as u32, &now.label.en)) <= COUNTER_CHANGES;
             }
         }
-        if (is_changed || fields != 0) && is_news {
+        if (is_changed || fields != 0) && is_notable {
             self.changes.push(Change { event, node, fields, is_routine: !is_changed });
         }
         tracked.card = card;
     }
 
-    /// Ends the node's band and starts this one, unless they are equal; says whether it did.
+    /// Replaces the node's band if it differs, and returns whether it did.
     fn set_band(
         &mut self,
         tracked: &mut Tracked,

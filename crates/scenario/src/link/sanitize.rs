@@ -1,0 +1,334 @@
+//! Clean-up of links that chat apps, email or copy and paste have mangled: trailing punctuation, tracking parameters,
+//! repeated escaping.
+//!
+//! Only text that cannot be part of a link is removed, and the user is told about it. Anything ambiguous stays and is
+//! reported as a parse error.
+
+use super::VERSION;
+use crate::catalogue::Catalogue;
+use crate::parsing::{ParseError, Piece};
+use faultline_text::Text;
+use faultline_text::say;
+
+/// How many layers of escaping are undone. The sending app, a redirect and the embedding page may each add one.
+const ESCAPE_DEPTH_MAX: usize = 4;
+
+/// Tracking parameters. A trailing `*` marks a prefix.
+const TRACKING_KEYS: [&str; 28] = [
+    "utm_*",
+    "_ga",
+    "_gl",
+    "ref",
+    "ref_src",
+    "srsltid",
+    "li_fat_id",
+    "vd_source",
+    "share_source",
+    "fbclid",
+    "gclid",
+    "dclid",
+    "gbraid",
+    "wbraid",
+    "msclkid",
+    "yclid",
+    "twclid",
+    "ttclid",
+    "igshid",
+    "igsh",
+    "mc_cid",
+    "mc_eid",
+    "_hsenc",
+    "_hsmi",
+    "mkt_tok",
+    "spm",
+    "isappinstalled",
+    "nsukey",
+];
+
+/// WeChat's tracking parameters. `from` alone could be a typo, so the value must match too.
+const WECHAT_TRACKING: [&str; 3] = ["from=singlemessage", "from=groupmessage", "from=timeline"];
+
+const HTML_AMPERSANDS: [&str; 4] = ["&amp;", "&#38;", "&#038;", "&#x26;"];
+
+/// The delimiter of a URL text fragment.
+const TEXT_FRAGMENT: [char; 3] = [':', '~', ':'];
+
+/// Punctuation that may surround a link, but never starts or ends one.
+const OPENING: &str = "/([{<'\"`*_“‘«（【《「『";
+const CLOSING: &str = ")]}>'\"`*_”’»）】》」』.,;:!?。，；：！？、";
+
+/// Whitespace next to these comes from line wrapping.
+const DELIMITERS: &str = "?&=,/:@";
+
+/// People often type a space before a unit.
+const UNITS: [&str; 6] = ["d", "h", "min", "s", "ms", "us"];
+
+/// A decoded character and its byte range in the input.
+#[derive(Clone, Copy)]
+struct Char {
+    value: char,
+    from: usize,
+    to: usize,
+}
+
+/// A cleaned link that remembers where each character was in the input.
+pub struct Sanitized {
+    chars: Vec<Char>,
+    /// Descriptions of the removed text.
+    removed: Vec<Text>,
+    input_bytes: usize,
+}
+
+impl Sanitized {
+    pub fn of(text: &str, catalogue: Catalogue) -> Sanitized {
+        let chars = text.char_indices().map(|(from, value)| Char { value, from, to: from + value.len_utf8() });
+        let mut link = Sanitized { chars: chars.collect(), removed: Vec::new(), input_bytes: text.len() };
+        link.unescape();
+        link.drop_invisible();
+        match link.position_of(&['#']) {
+            Some(at) => drop(link.chars.drain(..=at)),
+            None => link.strip_page_path(catalogue),
+        }
+        if let Some(at) =
+            link.chars.windows(TEXT_FRAGMENT.len()).position(|run| run.iter().map(|ch| ch.value).eq(TEXT_FRAGMENT))
+        {
+            let fragment = link.chars.split_off(at);
+            link.record_removed(&to_string(&fragment));
+        }
+        link.remove_whitespace();
+        link.fix_separators();
+        link.remove_tracking();
+        if !link.is_truncated() {
+            link.trim();
+        }
+        link.normalize_path(catalogue);
+        link
+    }
+
+    pub fn text(&self) -> String {
+        to_string(&self.chars)
+    }
+
+    /// A notice that lists the removed text, if any.
+    pub fn note(&self) -> Option<Text> {
+        let listed = |words: fn(&Text) -> &str, comma| self.removed.iter().map(words).collect::<Vec<_>>().join(comma);
+        let (en, zh) = (listed(|text| &text.en, ", "), listed(|text| &text.zh, "、"));
+        (!en.is_empty()).then(|| say!("Ignored extra text in the link: {en}", "已忽略链接中多出的内容：{zh}"))
+    }
+
+    /// Maps an error's range back to the input. If the link is truncated, reports that instead.
+    pub fn locate(&self, mut error: Box<ParseError>) -> Box<ParseError> {
+        let text = self.text();
+        if self.is_truncated() {
+            let start = text.trim_end_matches(['.', '…']).len();
+            let dots = Piece::of(&text).after(start);
+            error = Box::new(ParseError {
+                nearest: error.nearest,
+                ..*dots.bad(
+                    Text::new("the link is truncated here", "链接在这里被截断了"),
+                    Text::new("Copy the full link and try again", "请重新复制完整的链接"),
+                )
+            });
+        }
+        let sources = self.chars.iter().flat_map(|ch| std::iter::repeat_n(ch, ch.value.len_utf8()));
+        let sources: Vec<&Char> = sources.collect();
+        let start = sources.get(error.range.start).map_or(self.input_bytes, |ch| ch.from);
+        let last = error.range.end.checked_sub(1).filter(|last| *last >= error.range.start);
+        error.range = start..last.and_then(|last| sources.get(last)).map_or(start, |ch| ch.to.max(start));
+        error
+    }
+
+    /// Whether the link ends in an ellipsis, so that an unknown part is missing.
+    pub fn is_truncated(&self) -> bool {
+        let text = self.text();
+        text.ends_with('…') || text.ends_with("...")
+    }
+
+    fn position_of(&self, any: &[char]) -> Option<usize> {
+        self.chars.iter().position(|ch| any.contains(&ch.value))
+    }
+
+    /// Undoes nested percent, HTML and backslash escapes, and converts full-width characters to ASCII.
+    fn unescape(&mut self) {
+        for _ in 0..ESCAPE_DEPTH_MAX {
+            let escaped = std::mem::take(&mut self.chars);
+            let mut rest = &escaped[..];
+            while let [first, ..] = rest {
+                let (value, length) = unescaped(rest);
+                self.chars.push(Char { value, from: first.from, to: rest[length - 1].to });
+                rest = &rest[length..];
+            }
+            if self.chars.len() == escaped.len() {
+                break;
+            }
+        }
+        for ch in &mut self.chars {
+            ch.value = match ch.value {
+                wide @ '\u{ff01}'..='\u{ff5e}' => char::from_u32(wide as u32 - 0xfee0).unwrap_or(wide),
+                'µ' | 'μ' => 'u',
+                value => value,
+            };
+        }
+    }
+
+    /// Reduces the URL of a scenario's static page, `…/s/<id>/`, to the ID.
+    fn strip_page_path(&mut self, catalogue: Catalogue) {
+        let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
+        let path: Vec<&[Char]> = self.chars[..ends].split(|ch| ch.value == '/').collect();
+        let is_page = |pair: &[&[Char]]| to_string(pair[0]) == "s" && catalogue.entry(&to_string(pair[1])).is_some();
+        let Some(page) = path.windows(2).find(|pair| is_page(pair)) else { return };
+        let tail = &self.chars[ends..];
+        self.chars = [page[1], tail].concat();
+    }
+
+    fn drop_invisible(&mut self) {
+        let before = self.chars.len();
+        self.chars.retain(|ch| !is_invisible(ch.value));
+        if self.chars.len() < before {
+            self.removed.push(Text::new("invisible characters", "不可见字符"));
+        }
+    }
+
+    /// Removes whitespace next to a delimiter or before a time unit. Whitespace inside a word is ambiguous, so it
+    /// stays.
+    fn remove_whitespace(&mut self) {
+        let chars = std::mem::take(&mut self.chars);
+        let is_delimiter = |ch: Option<&Char>| ch.is_none_or(|ch| DELIMITERS.contains(ch.value));
+        // Whether the next non-whitespace character is a delimiter.
+        let mut next = vec![true; chars.len() + 1];
+        for (index, ch) in chars.iter().enumerate().rev() {
+            next[index] = if ch.value.is_whitespace() { next[index + 1] } else { is_delimiter(Some(ch)) };
+        }
+        for (index, ch) in chars.iter().enumerate() {
+            let last = self.chars.last();
+            let precedes_unit =
+                || last.is_some_and(|ch| ch.value.is_ascii_digit()) && begins_with_unit(&chars[index..]);
+            if !ch.value.is_whitespace() || !(next[index] || is_delimiter(last) || precedes_unit()) {
+                self.chars.push(*ch);
+            }
+        }
+    }
+
+    /// Makes the first separator `?` and the rest `&`.
+    fn fix_separators(&mut self) {
+        let marks = self.chars.iter_mut().filter(|ch| matches!(ch.value, '?' | '&'));
+        for (number, mark) in marks.enumerate() {
+            mark.value = if number == 0 { '?' } else { '&' };
+        }
+    }
+
+    fn remove_tracking(&mut self) {
+        let Some(path) = self.position_of(&['?']) else { return };
+        let parts = self.chars.split_off(path);
+        // Each part starts with its separator.
+        for part in parts.chunk_by(|_, next| next.value != '&') {
+            let text = to_string(&part[1..]);
+            if follows(text.split('=').next().unwrap_or_default()) || WECHAT_TRACKING.contains(&text.as_str()) {
+                self.record_removed(&text);
+            } else if part.len() > 1 {
+                let mark = if self.chars.len() == path { '?' } else { '&' };
+                self.chars.push(Char { value: mark, ..part[0] });
+                self.chars.extend(&part[1..]);
+            }
+        }
+    }
+
+    /// Strips the surrounding quotes, brackets and punctuation.
+    fn trim(&mut self) {
+        let begins = self.chars.iter().take_while(|ch| OPENING.contains(ch.value)).count();
+        self.chars.drain(..begins);
+        // A trailing bracket may have opened text that is already removed.
+        let opens = |value| value != '/' && OPENING.contains(value);
+        let closes = |ch: &&Char| CLOSING.contains(ch.value) || opens(ch.value) || ch.value.is_whitespace();
+        let link = &self.chars[..self.prose_start()];
+        let ends = link.len() - link.iter().rev().take_while(closes).count();
+        let tail = self.chars.split_off(ends);
+        self.record_removed(to_string(&tail).trim());
+    }
+
+    /// Where prose follows the link without a space, as in Chinese. Links are ASCII, but non-ASCII text is kept if it
+    /// contains `=` or is in the position of a name or a value.
+    fn prose_start(&self) -> usize {
+        let all = self.chars.len();
+        let Some(at) = self.chars.iter().position(|ch| !ch.value.is_ascii()) else { return all };
+        let is_part = at.checked_sub(1).is_none_or(|last| matches!(self.chars[last].value, '/' | '='));
+        let may_be_link = self.chars[at..].iter().any(|ch| matches!(ch.value, '=' | '…'));
+        if is_part || may_be_link { all } else { at }
+    }
+
+    /// Adds the version to a bare scenario or protocol ID, and removes a trailing slash.
+    fn normalize_path(&mut self, catalogue: Catalogue) {
+        let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
+        let path = to_string(&self.chars[..ends]);
+        if catalogue.entry(&path).is_some() || catalogue.protocol(&path).is_some() {
+            let from = self.chars.first().map_or(0, |ch| ch.from);
+            let version = VERSION.chars().chain(['/']).map(|value| Char { value, from, to: from });
+            self.chars.splice(..0, version);
+        } else if path.ends_with('/') && path.matches('/').count() > 1 {
+            self.chars.remove(ends - 1);
+        }
+    }
+
+    fn record_removed(&mut self, text: &str) {
+        const SHOWN_MAX: usize = 40;
+        let ellipsis = if text.chars().count() > SHOWN_MAX { "…" } else { "" };
+        let shown: String = text.chars().take(SHOWN_MAX).collect();
+        if !text.is_empty() {
+            self.removed.push(say!("“{shown}{ellipsis}”", "“{shown}{ellipsis}”"));
+        }
+    }
+}
+
+fn to_string(chars: &[Char]) -> String {
+    chars.iter().map(|ch| ch.value).collect()
+}
+
+/// Whether the first word is a time unit.
+fn begins_with_unit(chars: &[Char]) -> bool {
+    let word = chars.iter().skip_while(|ch| ch.value.is_whitespace());
+    let word: String = word.map(|ch| ch.value).take_while(|value| value.is_alphanumeric()).take(4).collect();
+    UNITS.contains(&word.as_str())
+}
+
+/// Whether a key is a tracking parameter.
+pub fn follows(key: &str) -> bool {
+    TRACKING_KEYS.iter().any(|known| match known.strip_suffix('*') {
+        Some(prefix) => key.starts_with(prefix),
+        None => *known == key,
+    })
+}
+
+/// Whether a character is a control, zero-width, soft-hyphen or bidirectional formatting character.
+pub fn is_invisible(value: char) -> bool {
+    let is_control = value.is_control() && !value.is_whitespace();
+    is_control
+        || matches!(value, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
+}
+
+/// Decodes one escape, if there is one. Returns the first character and the number of characters consumed.
+fn unescaped(chars: &[Char]) -> (char, usize) {
+    let starts_with =
+        |mark: &&&str| chars.len() >= mark.len() && mark.chars().zip(chars).all(|(value, ch)| value == ch.value);
+    if let Some(mark) = HTML_AMPERSANDS.iter().find(starts_with) {
+        return ('&', mark.len());
+    }
+    // Shells and Markdown escape punctuation with a backslash.
+    if let [ch, next, ..] = chars
+        && ch.value == '\\'
+        && next.value.is_ascii_punctuation()
+    {
+        return (next.value, 2);
+    }
+    let digit = |index: usize| chars.get(index).and_then(|ch| ch.value.to_digit(16));
+    let byte = |index: usize| {
+        let is_escape = chars.get(index).is_some_and(|ch| ch.value == '%');
+        is_escape.then(|| Some((digit(index + 1)? * 16 + digit(index + 2)?) as u8)).flatten()
+    };
+    // A non-ASCII character has one escape per UTF-8 byte.
+    let bytes: Vec<u8> = (0..4).map_while(|index| byte(3 * index)).collect();
+    let value = (1..=bytes.len()).find_map(|length| {
+        let value = std::str::from_utf8(&bytes[..length]).ok()?.chars().next()?;
+        Some((value, 3 * length))
+    });
+    value.unwrap_or((chars[0].value, 1))
+}
