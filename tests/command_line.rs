@@ -1,4 +1,4 @@
-//! The command line over a catalogue with a protocol that nothing under `src` names.
+//! CLI tests with an extra protocol that is defined outside the library.
 
 #[path = "support/lease.rs"]
 mod lease;
@@ -18,33 +18,38 @@ static ALL: LazyLock<Vec<&'static dyn Protocol>> = LazyLock::new(|| {
     all
 });
 
-fn known() -> Catalogue {
+fn catalogue() -> Catalogue {
     Catalogue(&ALL)
 }
 
 #[test]
-fn png_and_gif_exports_are_pictures_that_lead_back_to_their_run() {
+fn png_and_gif_exports_embed_their_link() {
     for (format, signature) in [("png", &b"\x89PNG"[..]), ("gif", b"GIF8")] {
         let arguments = ["export", "1/2pc-all-yes?play=-1ms", "--as", format].map(str::to_owned);
         let (mut file, mut err) = (Vec::new(), Vec::new());
-        assert_eq!(command::main(known(), &arguments, &mut file, &mut err), FINE, "{}", String::from_utf8_lossy(&err));
+        assert_eq!(
+            command::main(catalogue(), &arguments, &mut file, &mut err),
+            FINE,
+            "{}",
+            String::from_utf8_lossy(&err)
+        );
         assert!(file.starts_with(signature) && file.len() > 5_000, "{format}: {} bytes", file.len());
-        let link = faultline::export::carrier::read(&file, known()).expect("the file carries its link");
+        let link = faultline::export::carrier::read(&file, catalogue()).expect("the file carries its link");
         assert_eq!(link.entry.map(|entry| entry.id), Some("2pc-all-yes"));
     }
 }
 
 /// Exit code, standard output, standard error.
-fn called(arguments: &[&str]) -> (i32, String, String) {
+fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let code = command::main(known(), &arguments, &mut out, &mut err);
+    let code = command::main(catalogue(), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
 
 #[test]
-fn it_lists_and_runs_it() {
-    let (code, out, _) = called(&["list", "--json"]);
+fn list_and_run_support_an_external_protocol() {
+    let (code, out, _) = cli(&["list", "--json"]);
     assert_eq!(code, FINE);
     let listed: Value = serde_json::from_str(&out).unwrap();
     let families: Vec<&str> = listed
@@ -56,24 +61,24 @@ fn it_lists_and_runs_it() {
         .collect();
     assert!(families.len() > 5 && families.iter().all(|family| *family == "locks"));
     for entry in lease::Lease.entries() {
-        let (code, out, err) = called(&["run", entry.id, "--json"]);
+        let (code, out, err) = cli(&["run", entry.id, "--json"]);
         assert_eq!((code, err.as_str()), (FINE, ""), "{}", entry.id);
         let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
         assert_eq!(end["link"], format!("1/{}", entry.id));
         assert_eq!(end["events"].as_u64(), Some(out.lines().count() as u64 - 5), "four properties and the end");
     }
-    let (code, _, err) = called(&["run", "lease-clam"]);
+    let (code, _, err) = cli(&["run", "lease-clam"]);
     assert_eq!(code, BAD_INPUT);
     assert!(err.contains("“lease-clam”") && err.contains("lease-calm"), "{err}");
-    let (code, _, err) = called(&["run", "1/lease?do=c1@5ms:revoke.1"]);
+    let (code, _, err) = cli(&["run", "1/lease?do=c1@5ms:revoke.1"]);
     assert_eq!(code, BAD_INPUT, "only the server can be asked to revoke");
     assert!(err.contains("“c1@5ms”"), "{err}");
-    assert!(called(&["run", "lease-calm"]).1.contains("c1:heartbeat.1"));
+    assert!(cli(&["run", "lease-calm"]).1.contains("c1:heartbeat.1"));
 }
 
 #[test]
-fn what_is_described_can_be_said_in_a_link() {
-    let (code, out, _) = called(&["describe", "lease", "--json"]);
+fn every_described_value_is_valid_in_a_link() {
+    let (code, out, _) = cli(&["describe", "lease", "--json"]);
     assert_eq!(code, FINE);
     let described: Value = serde_json::from_str(&out).unwrap();
     let list = |key: &str| described[key].as_array().unwrap().clone();
@@ -87,31 +92,32 @@ fn what_is_described_can_be_said_in_a_link() {
         let values = ends.into_iter().chain(choices.iter().map(|choice| choice["key"].clone()));
         for value in values.filter(|value| !value.is_null()) {
             let value = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-            let read = Link::read(&format!("1/lease?{key}={value}"), known());
+            let read = Link::read(&format!("1/lease?{key}={value}"), catalogue());
             assert!(read.is_ok(), "{key}={value}: {:?}", read.err());
         }
     }
     assert!(list("messages").iter().any(|message| message["key"] == "heartbeat"), "{out}");
     assert!(list("timers").iter().any(|timer| timer["key"] == "expiry"), "{out}");
     assert_eq!(list("interventions")[0]["nodes"], serde_json::json!(["s"]));
-    let (code, out, _) = called(&["describe", "lease"]);
+    let (code, out, _) = cli(&["describe", "lease"]);
     assert!(code == FINE && out.contains("wall (breaks one-believer)"), "{out}");
-    let (_, out, _) = called(&["describe", "2pc"]);
-    assert!(out.contains("The disk stalls (c, p1, p2, p3)") && out.contains("resume-disk"), "{out}");
-    let (code, _, err) = called(&["describe", "leese"]);
+    let (_, out, _) = cli(&["describe", "2pc"]);
+    let stall = out.lines().find(|line| line.starts_with("  stall-disk "));
+    assert!(stall.is_some_and(|line| line.ends_with(" (c, p1, p2, p3)")) && out.contains("resume-disk"), "{out}");
+    let (code, _, err) = cli(&["describe", "leese"]);
     assert!(code == BAD_INPUT && err.contains("2pc") && err.contains("lease"), "{err}");
 }
 
 #[test]
-fn it_compares_it_and_lists_what_does_not_carry_over() {
+fn compare_lists_the_faults_that_do_not_carry_over() {
     let text = "1/lease?crash=s@5ms&do=s@9ms:revoke.1";
-    let (code, out, _) = called(&["compare", text, "2pc", "3pc"]);
+    let (code, out, _) = cli(&["compare", text, "2pc", "3pc"]);
     assert_eq!(code, FINE);
     assert!(out.contains("2pc without do=s@9ms:revoke.1") && out.contains("3pc without do=s@9ms:revoke.1"), "{out}");
 }
 
 #[test]
-fn the_program_itself_ends_with_those_codes() {
+fn the_binary_returns_the_documented_exit_codes() {
     let program = |arguments: &[&str]| {
         let output = Command::new(env!("CARGO_BIN_EXE_faultline")).args(arguments).output().unwrap();
         let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
@@ -120,7 +126,7 @@ fn the_program_itself_ends_with_those_codes() {
     let (code, out, err) = program(&["run", "#1/2pc-all-yes", "--json"]);
     assert_eq!((code, err.as_str()), (Some(FINE), ""));
     let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
-    let run = Run::of(known().entry("2pc-all-yes").unwrap().scenario());
+    let run = Run::of(catalogue().entry("2pc-all-yes").unwrap().scenario());
     assert_eq!(end["digest"], run.digest.to_string());
     assert_eq!(program(&["run", "1/2pc-all-yes?model=1&digest=00000000"]).0, Some(UNEXPECTED));
     let (code, out, err) = program(&["run", "1/2pc?crash=x@5ms"]);

@@ -1,5 +1,4 @@
-//! `faultline bench`: events per second, memory and seeking, and a run of a million requests, printed with the machine that
-//! they were measured on.
+//! `faultline bench`: simulator throughput, memory and seek time, a load test, and the machine that ran them.
 
 use super::memory::status_bytes;
 use super::options;
@@ -17,12 +16,12 @@ use std::fs;
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-/// How often the run is made; the fastest counts, because whatever else the machine does only slows it down.
+/// The number of timed runs. The fastest counts, because other processes can only slow a run down.
 const RUNS: usize = 5;
-/// How many instants are sought, spread over the run.
+/// The number of seeks, spread evenly over the run.
 const SEEKS: u32 = 101;
-/// How many events the load should have, at least.
-const EVENTS_WANTED: u32 = 100_000;
+/// A shorter run is reported as too small for a reliable result.
+const EVENTS_MIN: u32 = 100_000;
 
 struct Measured {
     link: String,
@@ -30,14 +29,13 @@ struct Measured {
     fastest: Duration,
     seek_median: Duration,
     seek_worst: Duration,
-    /// What the process holds more while it holds the run, in bytes; none where the system does not tell.
+    /// The growth in resident memory while the run is held; `None` if the OS does not report it.
     memory_bytes: Option<u64>,
     digest: String,
 }
 
-/// What makes a load, where a protocol has such parameters: many orders, many at once, spread over many rows, so that
-/// some wait for each other and most do not.
-const LOAD: [(&str, u32); 3] = [("orders", 5_000), ("at-once", 32), ("rows", 64)];
+/// The default workload: many concurrent orders, with moderate lock contention.
+const WORKLOAD: [(&str, u32); 3] = [("orders", 5_000), ("at-once", 32), ("rows", 64)];
 
 pub(super) fn command() -> Command {
     Command::new("bench")
@@ -50,17 +48,17 @@ pub(super) fn command() -> Command {
         ))
 }
 
-/// A load of many concurrent transactions, under the first protocol that takes all of [`LOAD`].
-pub(super) fn load(catalogue: Catalogue) -> Result<Scenario, Failure> {
-    catalogue.protocols().find_map(loaded).ok_or_else(|| {
-        let keys = LOAD.map(|(key, _)| key).join(", ");
-        Failure::Input(format!("no protocol of the catalogue has the parameters {keys}; name a scenario"))
+/// The default workload under the first protocol that has all parameters of [`WORKLOAD`].
+pub(super) fn default_workload(catalogue: Catalogue) -> Result<Scenario, Failure> {
+    catalogue.protocols().find_map(with_workload).ok_or_else(|| {
+        let keys = WORKLOAD.map(|(key, _)| key).join(", ");
+        Failure::Input(format!("no protocol has the parameters {keys}; name a scenario"))
     })
 }
 
-fn loaded(protocol: &'static dyn Protocol) -> Option<Scenario> {
+fn with_workload(protocol: &'static dyn Protocol) -> Option<Scenario> {
     let mut scenario = Scenario { until: Span::seconds(100_000), ..Scenario::of(protocol) };
-    for (key, wanted) in LOAD {
+    for (key, wanted) in WORKLOAD {
         let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
         let ParameterKind::Number { minimum, maximum, .. } = parameter.kind else { return None };
         scenario.set(parameter.key, Value::Number(wanted.clamp(minimum, maximum)));
@@ -68,7 +66,7 @@ fn loaded(protocol: &'static dyn Protocol) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// Measures a scenario, and another under as many requests as there can be.
+/// Benchmarks `scenario`, then load tests `under_load` with the maximum number of requests.
 pub(super) fn bench(
     scenario: Scenario,
     under_load: Option<Scenario>,
@@ -76,9 +74,9 @@ pub(super) fn bench(
     out: &mut dyn Write,
 ) -> Result<i32, Failure> {
     let measured = measure(scenario);
-    let tested = under_load.and_then(|scenario| load_test::test(scenario, REQUESTS_MAX));
+    let load = under_load.and_then(|scenario| load_test::measure(scenario, REQUESTS_MAX));
     let per_second = (f64::from(measured.events) / measured.fastest.as_secs_f64()) as u64;
-    let machine = Machine::of_this_process();
+    let machine = Machine::detect();
     let millis = |duration: Duration| (duration.as_secs_f64() * 1e6).round() / 1e3;
     if as_json {
         let object = json!({
@@ -90,7 +88,7 @@ pub(super) fn bench(
             "memory_bytes": measured.memory_bytes,
             "seek_median_ms": millis(measured.seek_median),
             "seek_worst_ms": millis(measured.seek_worst),
-            "under_load": tested.as_ref().map(load_test::Tested::speeds),
+            "under_load": load.as_ref().map(load_test::Measurement::throughput_json),
             "machine": {
                 "processor": machine.processor,
                 "threads": machine.threads,
@@ -104,20 +102,20 @@ pub(super) fn bench(
     }
     writeln!(out, "scenario   {}", measured.link)?;
     writeln!(out, "events     {} (digest {})", measured.events, measured.digest)?;
-    if measured.events < EVENTS_WANTED {
-        writeln!(out, "           fewer than the {EVENTS_WANTED} that figures are usually given for")?;
+    if measured.events < EVENTS_MIN {
+        writeln!(out, "           fewer than the {EVENTS_MIN} that a reliable result needs")?;
     }
-    writeln!(out, "run        {} ms, {per_second} events a second", millis(measured.fastest))?;
+    writeln!(out, "run        {} ms, {per_second} events/s", millis(measured.fastest))?;
     match measured.memory_bytes {
         Some(bytes) => writeln!(out, "memory     {:.1} MB for the run and its snapshots", bytes as f64 / 1e6)?,
         None => writeln!(out, "memory     unknown on this system")?,
     }
     let (median, worst) = (millis(measured.seek_median), millis(measured.seek_worst));
-    writeln!(out, "seek       {median} ms in the median, {worst} ms at worst")?;
-    if let Some(tested) = tested {
-        writeln!(out, "under load {}", tested.link)?;
-        writeln!(out, "           {}", tested.speed())?;
-        writeln!(out, "           {}", tested.memory())?;
+    writeln!(out, "seek       median {median} ms, max {worst} ms")?;
+    if let Some(load) = load {
+        writeln!(out, "load test  {}", load.link)?;
+        writeln!(out, "           {}", load.throughput())?;
+        writeln!(out, "           {}", load.memory())?;
     }
     writeln!(out, "machine    {machine}")?;
     Ok(FINE)
@@ -129,7 +127,7 @@ fn measure(scenario: Scenario) -> Measured {
     let memory_bytes = status_bytes("VmRSS:").zip(before).map(|(after, before)| after.saturating_sub(before));
     let mut seeks: Vec<Duration> = (0..SEEKS)
         .map(|index| {
-            // A stride that is prime to the number of seeks jumps to and fro as a hand on the scrubber does.
+            // A stride coprime to the number of seeks jumps back and forth, like a user dragging the playhead.
             let event = u64::from(index * 37 % SEEKS) * u64::from(run.len().saturating_sub(1)) / u64::from(SEEKS - 1);
             let start = Instant::now();
             std::hint::black_box(run.scene(event as u32));
@@ -159,7 +157,7 @@ fn measure(scenario: Scenario) -> Measured {
     }
 }
 
-/// What figures depend on.
+/// The environment that the results depend on.
 struct Machine {
     processor: String,
     threads: usize,
@@ -167,9 +165,9 @@ struct Machine {
 }
 
 impl Machine {
-    fn of_this_process() -> Machine {
-        let known = fs::read_to_string("/proc/cpuinfo").ok();
-        let model = known.as_deref().and_then(|text| {
+    fn detect() -> Machine {
+        let cpuinfo = fs::read_to_string("/proc/cpuinfo").ok();
+        let model = cpuinfo.as_deref().and_then(|text| {
             text.lines().find_map(|line| line.strip_prefix("model name")?.split_once(": ").map(|(_, name)| name))
         });
         Machine {

@@ -1,26 +1,24 @@
-//! `faultline check`: every order in which a protocol's actions can happen, without time, with faults within a budget.
+//! `faultline check`: model checking of a protocol over all interleavings, within a fault budget.
 
 use super::options::{self, Parsed};
-use super::search_report::{Bounds, Opens, Searched, exit_code};
-use super::{Failure, help, judged};
+use super::search_report::{Bounds, Replay, SearchResult, exit_code};
+use super::{Failure, checked_property, help};
 use clap::{ArgMatches, Command};
 use faultline_check::search::Search;
 use faultline_check::worlds::{self, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::fault_search::Budget;
-use faultline_scenario::{Scenario, order_search};
+use faultline_scenario::{Scenario, alias, order_search};
 use serde_json::{Map, Value};
 use std::io::Write;
 
-/// What to search, and how far.
 struct Request {
     scenario: Scenario,
     properties: Vec<&'static Property>,
     rule: TimerRule,
-    /// By partial-order reduction.
-    in_part: bool,
+    partial_order: bool,
     budget: worlds::Budget,
-    /// The same as it is written: `crash:c=1,drop=2`.
+    /// The budget as text: `crash:c=1,drop=2`.
     faults: String,
     bounds: Bounds,
 }
@@ -58,54 +56,54 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn check(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let Request { scenario, properties, rule, in_part, budget, faults, bounds } = Request::read(scenario, arguments)?;
-    let in_all = budget.in_all();
+    let Request { scenario, properties, rule, partial_order, budget, faults, bounds } =
+        Request::read(scenario, arguments)?;
+    let total = budget.in_all();
     let all = order_search::worlds(&scenario, properties, rule, budget);
-    let worlds = if in_part { all.in_part().ok_or_else(needs_all)? } else { all };
+    let worlds = if partial_order { all.in_part().ok_or_else(liveness_conflict)? } else { all };
     let mut findings = Vec::new();
-    let mut searched = Searched::by::<Failure>(&bounds, |options, watch| {
+    let mut result = SearchResult::measure::<Failure>(&bounds, |options, watch| {
         let report = Search::new(&worlds, options).run_watched(watch);
         findings.clone_from(&report.findings);
         Ok(report.without_states())
     })?;
-    let opens = |finding| {
+    let replay = |finding| {
         let found = order_search::shown(&scenario, &worlds, finding)?;
-        Some(Opens { link: found.link().to_string(), order_only: found.is_order_only() })
+        Some(Replay { link: found.link().to_string(), order_only: found.is_order_only() })
     };
-    searched.opens = findings.iter().map(opens).collect();
+    result.replays = findings.iter().map(replay).collect();
     let id = scenario.protocol.id();
     let rule = match rule {
         TimerRule::Patient => "patient",
         TimerRule::Any => "any",
     };
-    let most = |allowance: &str| allowance.split_once('=').map(|(what, most)| (what.to_owned(), most.to_owned()));
+    let limit = |allowance: &str| allowance.split_once('=').map(|(kind, limit)| (kind.to_owned(), limit.to_owned()));
     if bounds.json {
-        let number = |(what, most): (String, String)| (what, most.parse::<u8>().unwrap_or(0).into());
-        let faults: Map<String, Value> = faults.split(',').filter_map(most).map(number).collect();
-        let mut object = searched.described();
+        let number = |(kind, limit): (String, String)| (kind, limit.parse::<u8>().unwrap_or(0).into());
+        let faults: Map<String, Value> = faults.split(',').filter_map(limit).map(number).collect();
+        let mut object = result.to_json();
         object.insert("protocol".to_owned(), id.into());
         object.insert("timers".to_owned(), rule.into());
-        object.insert("partial_order".to_owned(), in_part.into());
+        object.insert("partial_order".to_owned(), partial_order.into());
         object.insert("faults".to_owned(), faults.into());
-        object.insert("at_most".to_owned(), in_all.into());
+        object.insert("at_most".to_owned(), total.into());
         writeln!(out, "{}", Value::Object(object))?;
     } else {
         let faults = if faults.is_empty() { "none".to_owned() } else { faults.replace(',', ", ") };
-        writeln!(out, "protocol    {id}, every order without time, timers {rule}")?;
-        writeln!(out, "faults      {faults}; at most {in_all} in all")?;
-        if in_part {
-            writeln!(out, "order       of two actions that leave each other alone only one is taken")?;
+        writeln!(out, "protocol    {id}, all interleavings, timers {rule}")?;
+        writeln!(out, "faults      {faults}; at most {total} in total")?;
+        if partial_order {
+            writeln!(out, "reduction   partial order: independent actions are explored in one order only")?;
         }
         if !scenario.faults.is_empty() {
-            writeln!(out, "left out    the faults of the scenario itself: this search places its own")?;
+            writeln!(out, "ignored     the scenario's own faults: only those of --faults are injected")?;
         }
-        searched.write(out)?;
+        result.write(out)?;
     }
-    Ok(exit_code(&searched.report, &bounds))
+    Ok(exit_code(&result.report, &bounds))
 }
 
-/// Why there is no partial-order reduction for some properties.
-fn needs_all() -> Failure {
+fn liveness_conflict() -> Failure {
     Failure::Input(
         "--partial-order skips transitions, so it cannot check an eventually property (liveness); \
          remove that property or --partial-order"
@@ -120,7 +118,7 @@ impl Request {
                            so they are not interchangeable";
             return Err(Failure::Input(message.to_owned()));
         }
-        let (ids, in_part) = (arguments.texts("property"), arguments.get_flag("partial-order"));
+        let (ids, partial_order) = (arguments.texts("property"), arguments.get_flag("partial-order"));
         for setting in arguments.texts("set") {
             set(&mut scenario, setting).map_err(Failure::Input)?;
         }
@@ -128,7 +126,7 @@ impl Request {
             return Err(Failure::Input(conflict.en.to_string()));
         }
         let mut properties = properties(&scenario, &ids).map_err(Failure::Input)?;
-        if in_part && ids.is_empty() {
+        if partial_order && ids.is_empty() {
             properties.retain(|property| property.kind != PropertyKind::Eventually);
         }
         let topology = scenario.protocol.topology(&scenario.values);
@@ -142,29 +140,28 @@ impl Request {
         if let Some(conflict) = order_search::timer_conflict(&scenario, rule) {
             return Err(Failure::Input(conflict.en.into_owned()));
         }
-        Ok(Request { scenario, properties, rule, in_part, budget, faults, bounds })
+        Ok(Request { scenario, properties, rule, partial_order, budget, faults, bounds })
     }
 }
 
-/// Sets a parameter as `key=value` says; the error is a sentence.
+/// Applies one `--set key=value`.
 fn set(scenario: &mut Scenario, setting: &str) -> Result<(), String> {
     let Some((key, value)) = setting.split_once('=') else {
         return Err(format!("“{setting}” has no value; write --set key=value"));
     };
-    let parameters = scenario.protocol.parameters();
-    let Some(parameter) = parameters.iter().find(|parameter| parameter.key == key) else {
-        let known = parameters.iter().map(|parameter| parameter.key).collect::<Vec<_>>().join(", ");
+    let Some(parameter) = alias::parameter(scenario.protocol, key) else {
+        let known = scenario.protocol.parameters().iter().map(|parameter| parameter.key).collect::<Vec<_>>().join(", ");
         return Err(format!("unknown parameter “{key}” of {}; expected one of: {known}", scenario.protocol.id()));
     };
-    let value = parameter.parse(value).map_err(|bad| bad.0.en.to_string())?;
+    let value = parameter.parse(value).map_err(|error| error.0.en.to_string())?;
     scenario.set(parameter.key, value);
     Ok(())
 }
 
-/// The properties of these ids; all that are judged, if there are none.
+/// The properties with these IDs, or all checked properties if there are none.
 fn properties(scenario: &Scenario, ids: &[&str]) -> Result<Vec<&'static Property>, String> {
     if ids.is_empty() {
         return Ok(scenario.properties().collect());
     }
-    ids.iter().map(|id| judged(scenario, id)).collect()
+    ids.iter().map(|id| checked_property(scenario, id)).collect()
 }

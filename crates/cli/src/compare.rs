@@ -1,7 +1,7 @@
-//! `faultline compare`: the same seed and faults under several protocols, with what each cost; or a whole comparison.
+//! `faultline compare`: several protocols under the same seed and faults, or a named comparison.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, comparison_table, help, opened};
+use super::{FINE, Failure, comparison_table, help, open};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_catalogue::COMPARISONS;
 use faultline_check::measure::{self, Extent, Measure, Unit};
@@ -19,7 +19,7 @@ use faultline_sim::time::Span;
 use serde_json::{Value, json};
 use std::io::Write;
 
-/// A run of the comparison, and how it came by its scenario; the first is the original.
+/// One protocol's run. `carried` is `None` for the original run.
 struct Compared {
     run: Run,
     carried: Option<Carried>,
@@ -33,12 +33,11 @@ impl Compared {
     }
 }
 
-/// How many seeds a comparison takes where nothing else is said.
-const SEEDS: u32 = 100;
+const SEEDS_DEFAULT: u32 = 100;
 
 pub(super) fn command() -> Command {
     let protocols = Arg::new("protocols").value_name("PROTOCOL").action(ArgAction::Append);
-    let seeds = format!("The number of seeds for a named comparison, up to {SEEDS_MAX} [default: {SEEDS}]");
+    let seeds = format!("The number of seeds for a named comparison, up to {SEEDS_MAX} [default: {SEEDS_DEFAULT}]");
     Command::new("compare")
         .about("Compare protocols under the same seed and faults")
         .args([
@@ -70,15 +69,15 @@ pub(super) fn compare(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dy
     if protocols.is_empty()
         && let Some(comparison) = COMPARISONS.iter().find(|comparison| comparison.id == scenario)
     {
-        return comparison_table::compare_all(catalogue, comparison, seeds.unwrap_or(SEEDS), as_json, out);
+        return comparison_table::compare_all(catalogue, comparison, seeds.unwrap_or(SEEDS_DEFAULT), as_json, out);
     }
     if seeds.is_some() {
         return Err(Failure::Input(format!("--seeds applies only to a named comparison: {}", comparisons())));
     }
-    with_others(catalogue, opened(catalogue, scenario)?, &protocols, as_json, out)
+    with_others(catalogue, open(catalogue, scenario)?, &protocols, as_json, out)
 }
 
-/// A run beside those of other protocols under the same seed and faults.
+/// Replays a link's seed and faults under other protocols.
 fn with_others(
     catalogue: Catalogue,
     link: Link,
@@ -95,7 +94,7 @@ fn with_others(
     }
     if as_json {
         for compared in &all {
-            writeln!(out, "{}", described(compared, &all[0].run))?;
+            writeln!(out, "{}", to_json(compared, &all[0].run))?;
         }
     } else {
         write_table(&all, out)?;
@@ -103,7 +102,7 @@ fn with_others(
     Ok(FINE)
 }
 
-/// The protocols named; else those of the link; else the others of the family.
+/// The protocols in the arguments, or else in the link, or else the rest of the family.
 fn others(catalogue: Catalogue, link: &Link, ids: &[&str]) -> Result<Vec<&'static dyn Protocol>, Failure> {
     let own = link.scenario.protocol;
     if ids.is_empty() && link.compare.is_empty() {
@@ -171,10 +170,10 @@ fn write_table(all: &[Compared], out: &mut dyn Write) -> Result<(), Failure> {
     for compared in &all[1..] {
         let id = compared.run.scenario.protocol.id();
         match first_difference(&all[0].run, &compared.run) {
-            Some(difference) => writeln!(out, "{id} differs first at {}", instant(difference.at))?,
-            None => writeln!(out, "{id} does the same throughout")?,
+            Some(difference) => writeln!(out, "{id} first diverges at {}", instant(difference.at))?,
+            None => writeln!(out, "{id} does not diverge")?,
         }
-        for (fault, why) in left_behind(compared, &all[0].run) {
+        for (fault, why) in omitted_faults(compared, &all[0].run) {
             writeln!(out, "{id} without {fault}: {why}")?;
         }
     }
@@ -192,15 +191,15 @@ fn write_aligned(rows: &[Vec<String>], out: &mut dyn Write) -> Result<(), Failur
     Ok(())
 }
 
-/// The original's faults that do not stand in a run, as links write them, and why.
-fn left_behind(compared: &Compared, original: &Run) -> Vec<(String, faultline_text::Text)> {
+/// The original's faults that are missing from a run, in link notation, each with the reason.
+fn omitted_faults(compared: &Compared, original: &Run) -> Vec<(String, faultline_text::Text)> {
     let Some(carried) = &compared.carried else { return Vec::new() };
     let notation = Notation::new(original.scenario.protocol, &original.topology);
     let left = carried.left_behind_by(&compared.run).into_iter();
     left.map(|left| (notation.write(&original.scenario.faults[usize::from(left.fault)]), left.why)).collect()
 }
 
-fn described(compared: &Compared, original: &Run) -> Value {
+fn to_json(compared: &Compared, original: &Run) -> Value {
     let costs: Vec<Value> = compared
         .measures
         .iter()
@@ -213,7 +212,7 @@ fn described(compared: &Compared, original: &Run) -> Value {
             json!({ "measure": measure.id, "unit": measure.unit.id(), "value": measure.value, "extent": extent })
         })
         .collect();
-    let left: Vec<Value> = left_behind(compared, original)
+    let left: Vec<Value> = omitted_faults(compared, original)
         .into_iter()
         .map(|(fault, why)| json!({ "fault": fault, "why": json::text(&why) }))
         .collect();

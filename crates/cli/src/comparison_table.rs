@@ -1,4 +1,4 @@
-//! `faultline compare transactions`: a whole comparison as tables, each number with a run that shows it.
+//! `faultline compare transactions`: a named comparison as tables.
 
 use super::compare::rounded;
 use super::table::write_table;
@@ -14,7 +14,6 @@ use serde_json::{Value, json};
 use std::fmt::Alignment;
 use std::io::Write;
 
-/// Measures a comparison and writes it.
 pub(super) fn compare_all(
     catalogue: Catalogue,
     comparison: &'static Comparison,
@@ -28,13 +27,13 @@ pub(super) fn compare_all(
     let mut tabulation = Tabulation::new(comparison, seeds, Share::WHOLE, catalogue)?;
     while !tabulation.go_on(u32::MAX) {}
     let compared = tabulation.table();
-    for (place, trial) in comparison.trials.iter().enumerate() {
+    for (index, trial) in comparison.trials.iter().enumerate() {
         if as_json {
-            for (way, load, survey) in rows(comparison, &compared, place) {
-                writeln!(out, "{}", described(trial, way, load, survey))?;
+            for (strategy, load, sweep) in rows(comparison, &compared, index) {
+                writeln!(out, "{}", to_json(trial, strategy, load, sweep))?;
             }
         } else {
-            write_trial(comparison, &compared, place, trial, out)?;
+            write_trial(comparison, &compared, index, trial, out)?;
         }
     }
     if !as_json {
@@ -54,20 +53,20 @@ fn write_searched(
     if !as_json {
         writeln!(out, "{}", searched.title)?;
     }
-    for (way, situation) in searched_table::cells(comparison) {
-        let cell = Cell::search(searched, way, situation, catalogue)?;
+    for (strategy, situation) in searched_table::cells(comparison) {
+        let cell = Cell::search(searched, strategy, situation, catalogue)?;
         if as_json {
-            let (table, way, situation) =
-                (json::text(&searched.title), json::text(&way.name), json::text(&situation.load.name));
+            let (table, strategy, situation) =
+                (json::text(&searched.title), json::text(&strategy.name), json::text(&situation.load.name));
             let Cell { breaks, states, link, lasting, .. } = cell;
             let lasting = lasting.and_then(|measure| measure.value);
-            let said = json!({
-                "trial": table, "way": way, "load": situation,
+            let object = json!({
+                "trial": table, "way": strategy, "load": situation,
                 "breaks": breaks, "states": states, "lasting_us": lasting, "link": link,
             });
-            writeln!(out, "{said}")?;
+            writeln!(out, "{object}")?;
         } else {
-            writeln!(out, "{:<72} {}", format!("{}: {}", way.name, situation.load.name), cell.words())?;
+            writeln!(out, "{:<72} {}", format!("{}: {}", strategy.name, situation.load.name), cell.words())?;
         }
     }
     if !as_json {
@@ -82,59 +81,61 @@ fn rows<'a>(
     trial: usize,
 ) -> impl Iterator<Item = (&'static Way, &'static Load, &'a Survey)> {
     let loads = comparison.trials[trial].loads;
-    comparison.ways.iter().enumerate().flat_map(move |(way_place, way)| {
+    comparison.ways.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
         let cells = loads.iter().enumerate();
-        cells.filter_map(move |(place, load)| Some((way, load, compared.cell(comparison, trial, way_place, place)?)))
+        cells.filter_map(move |(index, load)| {
+            Some((strategy, load, compared.cell(comparison, trial, strategy_index, index)?))
+        })
     })
 }
 
 fn write_trial(
     comparison: &'static Comparison,
     compared: &ComparisonTable,
-    place: usize,
+    index: usize,
     trial: &'static Trial,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     let name = |column: &Column| match column {
         Column::Cost(id) => (*id).to_owned(),
         Column::Failed(id) => format!("{id} failed"),
-        Column::Guarantees => "broken".to_owned(),
+        Column::Guarantees => "violated".to_owned(),
     };
     let mut lines = vec![[trial.title.en.to_string()].into_iter().chain(trial.columns.iter().map(name)).collect()];
-    for (way, load, survey) in rows(comparison, compared, place) {
+    for (strategy, load, sweep) in rows(comparison, compared, index) {
         let name = match &*load.name.en {
-            "" => way.name.en.to_string(),
-            load => format!("{}, {load}", way.name.en),
+            "" => strategy.name.en.to_string(),
+            load => format!("{}, {load}", strategy.name.en),
         };
-        lines.push([name].into_iter().chain(trial.columns.iter().map(|column| said(survey, *column))).collect());
+        lines.push([name].into_iter().chain(trial.columns.iter().map(|column| format_cell(sweep, *column))).collect());
     }
     write_table(&lines, Alignment::Right, out)?;
     writeln!(out, "{}\n", trial.note.en)?;
     Ok(())
 }
 
-/// A figure in a few characters.
-fn said(survey: &Survey, column: Column) -> String {
-    match figure(survey, column) {
+/// The text of one table cell.
+fn format_cell(sweep: &Survey, column: Column) -> String {
+    match figure(sweep, column) {
         None => "-".to_owned(),
         Some(Figure::Cost(spread)) => match spread.quantiles {
-            _ if spread.is_for_ever(survey.done) => "for ever".to_owned(),
-            Some(quantiles) => spread.bound(survey.done).to_owned() + &rounded(quantiles.median, spread.unit),
+            _ if spread.is_for_ever(sweep.done) => "forever".to_owned(),
+            Some(quantiles) => spread.bound(sweep.done).to_owned() + &rounded(quantiles.median, spread.unit),
             None => "-".to_owned(),
         },
         Some(Figure::Failed(tally)) => format!("{} of {}", tally.broken(), tally.runs()),
         Some(Figure::Guarantees(tallies)) => match failed(tallies).map(|tally| &*tally.id).collect::<Vec<_>>()[..] {
-            [] => "nothing".to_owned(),
+            [] => "none".to_owned(),
             ref broken => broken.join(", "),
         },
     }
 }
 
-fn described(trial: &Trial, way: &Way, load: &Load, survey: &Survey) -> Value {
+fn to_json(trial: &Trial, strategy: &Way, load: &Load, sweep: &Survey) -> Value {
     let figures: Vec<Value> = trial
         .columns
         .iter()
-        .map(|column| match figure(survey, *column) {
+        .map(|column| match figure(sweep, *column) {
             None => Value::Null,
             Some(Figure::Cost(spread)) => json!({
                 "measure": spread.id,
@@ -142,13 +143,13 @@ fn described(trial: &Trial, way: &Way, load: &Load, survey: &Survey) -> Value {
                 "count": spread.count,
                 "for_ever": spread.for_ever,
                 "quantiles": spread.quantiles,
-                "link": spread.median_seed.map(|seed| link(way, load, seed)),
+                "link": spread.median_seed.map(|seed| link(strategy, load, seed)),
             }),
             Some(Figure::Failed(tally)) => json!({
                 "property": tally.id,
                 "failed": tally.broken(),
                 "runs": tally.runs(),
-                "link": tally.broken_first().map(|seed| link(way, load, seed)),
+                "link": tally.broken_first().map(|seed| link(strategy, load, seed)),
             }),
             Some(Figure::Guarantees(tallies)) => {
                 json!({ "broken": failed(tallies).map(|tally| &tally.id).collect::<Vec<_>>() })
@@ -158,9 +159,9 @@ fn described(trial: &Trial, way: &Way, load: &Load, survey: &Survey) -> Value {
     json!({
         "trial": json::text(&trial.title),
         "note": json::text(&trial.note),
-        "way": json::text(&way.name),
+        "way": json::text(&strategy.name),
         "load": json::text(&load.name),
-        "seeds": survey.done,
+        "seeds": sweep.done,
         "figures": figures,
     })
 }

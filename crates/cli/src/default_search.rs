@@ -17,23 +17,23 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     let link = options.link(catalogue)?;
     let properties = options.properties.iter().map(|id| Ok(property(&link.scenario, id)?.id.to_owned()));
     let request = Request {
-        // A URL copied from the page has a `t=` that nobody chose.
+        // A URL copied from the page carries the playhead as `t=`, which is not meant to limit the search.
         from: link.at.filter(|_| options.from.is_some()),
         properties: properties.collect::<Result<_, Failure>>()?,
         steps_max: options.steps.unwrap_or(STEPS_DEFAULT),
         ..Request::of(&link)
     };
-    let (memory, begun) = (Memory::watch(), Instant::now());
+    let (memory, start) = (Memory::watch(), Instant::now());
     let mut search = Search::new(&request, catalogue)?;
     while !search.go_on(u32::MAX) {}
-    let (report, took) = (search.report(), begun.elapsed());
+    let (report, elapsed) = (search.report(), start.elapsed());
     if options.json {
-        let mut described = described(&report);
-        described["scenario"] = Link::of(search.scenario().clone()).to_string().into();
-        described["seconds"] = took.as_secs_f64().into();
-        described["runs_per_second"] = per_second(report.runs, took).into();
-        described["peak_memory_bytes"] = memory.peak_bytes().into();
-        writeln!(out, "{described}")?;
+        let mut object = to_json(&report);
+        object["scenario"] = Link::of(search.scenario().clone()).to_string().into();
+        object["seconds"] = elapsed.as_secs_f64().into();
+        object["runs_per_second"] = per_second(report.runs, elapsed).into();
+        object["peak_memory_bytes"] = memory.peak_bytes().into();
+        writeln!(out, "{object}")?;
     } else {
         write_report(&report, out)?;
     }
@@ -55,8 +55,8 @@ fn write_report(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     Ok(())
 }
 
-/// It has the keys of the exhaustive search, for programs that read those. This search merges no states.
-fn described(report: &Report) -> Value {
+/// Includes the keys of the exhaustive search, for scripts that read them. This search merges no states.
+fn to_json(report: &Report) -> Value {
     let coverage = &report.coverage;
     let property = |property: &PropertyCoverage| {
         let found = report.counterexamples().map(|found| &found.run).find(|run| run.property == property.id);

@@ -1,4 +1,4 @@
-//! `faultline describe`: everything that a link may say of a protocol.
+//! `faultline describe`: a protocol's nodes, parameters, properties, messages and faults.
 
 use super::options;
 use super::{FINE, Failure, help};
@@ -6,6 +6,7 @@ use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
 use faultline_protocol::{Argument, Intervention, Parameter, ParameterKind, Protocol, Values, disk};
+use faultline_scenario::alias;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::FAULTS;
 use faultline_scenario::run::Run;
@@ -34,7 +35,6 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
-    // A scenario's name leads to its protocol too.
     let protocol = catalogue.protocol(id).or_else(|| catalogue.entry(id).map(|listed| listed.protocol));
     let protocol = protocol.ok_or_else(|| {
         let known: Vec<&str> = catalogue.protocols().map(Protocol::id).collect();
@@ -49,12 +49,11 @@ pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut 
     Ok(FINE)
 }
 
-/// What is said of a protocol.
 struct Description {
     protocol: &'static dyn Protocol,
-    /// Its nodes, with its defaults.
+    /// The topology with default parameters.
     topology: Topology,
-    /// What faults name, as it occurs in the protocol's scenarios.
+    /// The kinds that occur in the protocol's scenarios.
     messages: BTreeSet<&'static str>,
     records: BTreeSet<&'static str>,
     timers: BTreeSet<&'static str>,
@@ -78,7 +77,7 @@ impl Description {
         Description { protocol, topology, messages, records, timers }
     }
 
-    fn words(&self) -> [(&'static str, &'static str, &BTreeSet<&'static str>); 3] {
+    fn kinds(&self) -> [(&'static str, &'static str, &BTreeSet<&'static str>); 3] {
         [
             ("messages", "drop=<from>:<message>:<to>, crash=<node>@after:<message>:<to>", &self.messages),
             ("records", "crash=<node>@after:write:<record>", &self.records),
@@ -91,14 +90,14 @@ impl Description {
         self.protocol.terms().iter().find(|term| term.kind == kind).map_or(NONE, |term| &term.gloss)
     }
 
-    /// The protocol's own interventions, and the disk's if a node has one.
+    /// The protocol-specific faults, plus the disk faults if any node has a disk.
     fn interventions(&self) -> impl Iterator<Item = &'static Intervention> {
-        let of_disk = disk::INTERVENTIONS.iter().filter(|intervention| !self.places(intervention).is_empty());
-        self.protocol.interventions().iter().chain(of_disk)
+        let disk_faults = disk::INTERVENTIONS.iter().filter(|intervention| !self.targets(intervention).is_empty());
+        self.protocol.interventions().iter().chain(disk_faults)
     }
 
-    /// Where an intervention makes sense.
-    fn places(&self, intervention: &Intervention) -> Vec<&'static str> {
+    /// The nodes to which a protocol-specific fault applies.
+    fn targets(&self, intervention: &Intervention) -> Vec<&'static str> {
         let nodes = (0..self.topology.nodes.len() as u8).map(NodeId);
         nodes
             .filter(|node| (intervention.applies)(*node, &self.topology))
@@ -109,33 +108,39 @@ impl Description {
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
         let protocol = self.protocol;
         writeln!(out, "{}: {}\n{}", protocol.id(), protocol.name(), protocol.summary())?;
-        writeln!(out, "\nNodes\n  {}", self.nodes().collect::<Vec<_>>().join(", "))?;
+        writeln!(out, "\nNodes")?;
+        for (id, node) in self.nodes().zip((0..=u8::MAX).map(NodeId)) {
+            writeln!(out, "  {id:<20} {}", self.topology.display_name(node))?;
+        }
         writeln!(out, "\nParameters: 1/{}?<parameter>=<value>", protocol.id())?;
         for Parameter { key, name, kind, source, .. } in protocol.parameters() {
+            let alias = alias::standard(key);
+            let has_alias = alias != *key && alias::parameter(protocol, &alias).is_some_and(|it| it.key == *key);
+            let key = if has_alias { format!("{key} (or {alias})") } else { (*key).to_owned() };
             writeln!(out, "  {key:<20} {name}: {}\n{:23}{source}", values(kind), "")?;
         }
         writeln!(out, "\nProperties")?;
         for Property { id, kind, title, source, .. } in protocol.properties() {
             writeln!(out, "  {id:<28} {}: {title}\n{:31}{source}", kind.word(), "")?;
         }
-        for (title, usage, words) in self.words().into_iter().filter(|(.., words)| !words.is_empty()) {
+        for (title, usage, kinds) in self.kinds().into_iter().filter(|(.., kinds)| !kinds.is_empty()) {
             writeln!(out, "\n{}{}: {usage}", title[..1].to_uppercase(), &title[1..])?;
-            for kind in words {
+            for kind in kinds {
                 writeln!(out, "  {kind:<20} {}", self.gloss(kind))?;
             }
         }
-        writeln!(out, "\nFaults, for example")?;
+        writeln!(out, "\nFault examples")?;
         for (_, example) in FAULTS.iter().filter(|(key, _)| *key != "do") {
             writeln!(out, "  {example}")?;
         }
         if self.interventions().next().is_some() {
-            writeln!(out, "\nInterventions: do=<node>@<instant>:<intervention>")?;
+            writeln!(out, "\nProtocol-specific faults: do=<node>@<time>:<fault>")?;
         }
         for intervention in self.interventions() {
             let Intervention { key, name, arguments, .. } = intervention;
             let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
             let key = once((*key).to_owned()).chain(arguments).collect::<String>();
-            writeln!(out, "  {key:<28} {name} ({})", self.places(intervention).join(", "))?;
+            writeln!(out, "  {key:<28} {name} ({})", self.targets(intervention).join(", "))?;
         }
         Ok(())
     }
@@ -156,11 +161,11 @@ impl Description {
                 json!({ "key": key, "name": text(name), "minimum": minimum, "maximum": maximum })
             });
             json!({
-                "key": key, "name": text(name), "help": text(help), "nodes": self.places(intervention),
+                "key": key, "name": text(name), "help": text(help), "nodes": self.targets(intervention),
                 "arguments": arguments.collect::<Vec<_>>(),
             })
         });
-        let mut described = json!({
+        let mut object = json!({
             "id": protocol.id(),
             "name": text(&protocol.name()),
             "summary": text(&protocol.summary()),
@@ -170,22 +175,22 @@ impl Description {
             "faults": FAULTS.map(|(key, example)| json!({ "key": key, "example": example })),
             "interventions": interventions.collect::<Vec<_>>(),
         });
-        for (title, _, words) in self.words() {
-            let words = words.iter().map(|kind| json!({ "key": kind, "meaning": text(self.gloss(kind)) }));
-            described[title] = words.collect();
+        for (title, _, kinds) in self.kinds() {
+            let kinds = kinds.iter().map(|kind| json!({ "key": kind, "meaning": text(self.gloss(kind)) }));
+            object[title] = kinds.collect();
         }
-        described
+        object
     }
 }
 
-/// What may be set, in words.
+/// A parameter's range or choices, with its default.
 fn values(kind: &ParameterKind) -> String {
     match kind {
         ParameterKind::Number { minimum, maximum, default } => format!("{minimum} to {maximum}, {default} by default"),
         ParameterKind::Time { minimum, maximum, default } => format!("{minimum} to {maximum}, {default} by default"),
         ParameterKind::Choice(choices) => {
-            let choices = choices.iter().zip(0..).map(|(choice, place)| match choice.breaks {
-                _ if place == 0 => format!("{} by default", choice.key),
+            let choices = choices.iter().zip(0..).map(|(choice, index)| match choice.breaks {
+                _ if index == 0 => format!("{} by default", choice.key),
                 Some(property) => format!("{} (breaks {property})", choice.key),
                 None => choice.key.to_owned(),
             });
@@ -196,7 +201,7 @@ fn values(kind: &ParameterKind) -> String {
 
 fn parameter(parameter: &Parameter) -> Value {
     let Parameter { key, name, help, kind, source } = parameter;
-    let mut described = match kind {
+    let mut object = match kind {
         ParameterKind::Number { minimum, maximum, default } => {
             json!({ "kind": "number", "minimum": minimum, "maximum": maximum, "default": default })
         }
@@ -205,18 +210,18 @@ fn parameter(parameter: &Parameter) -> Value {
         }),
         ParameterKind::Choice(choices) => {
             let choices = choices.iter().map(|choice| {
-                let mut described = json!({ "key": choice.key, "name": text(&choice.name) });
+                let mut object = json!({ "key": choice.key, "name": text(&choice.name) });
                 if let Some(property) = choice.breaks {
-                    described["breaks"] = property.into();
+                    object["breaks"] = property.into();
                 }
-                described
+                object
             });
             json!({ "kind": "choice", "choices": choices.collect::<Vec<_>>(), "default": parameter.default().to_string() })
         }
     };
-    described["key"] = (*key).into();
-    for (word, said) in [("name", name), ("help", help), ("source", source)] {
-        described[word] = text(said);
+    object["key"] = (*key).into();
+    for (field, value) in [("name", name), ("help", help), ("source", source)] {
+        object[field] = text(value);
     }
-    described
+    object
 }

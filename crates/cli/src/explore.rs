@@ -1,8 +1,8 @@
-//! `faultline explore`: searches for the fewest faults that break a property.
+//! `faultline explore`: the search for a minimal set of faults that violates a property.
 
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::{Failure, default_search, exchanges, help, judged, opened, search_exit_code};
+use super::{Failure, checked_property, default_search, exchanges, help, open, search_exit_code};
 use clap::{ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -18,7 +18,6 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-/// What the options say.
 pub(super) struct Options<'a> {
     scenario: Option<&'a str>,
     pub from: Option<&'a str>,
@@ -43,8 +42,8 @@ enum Method {
 /// The largest budget that a search may be given.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000_000;
 
-pub(super) fn bad(sentence: String) -> Failure {
-    Failure::Input(sentence)
+pub(super) fn input_error(message: String) -> Failure {
+    Failure::Input(message)
 }
 
 pub(super) fn command() -> Command {
@@ -81,7 +80,7 @@ pub(super) fn command() -> Command {
                 options::faults_syntax()
             ),
             &[
-                ("Find what breaks a Redis lock (exits with 1)", "explore 'redis-lock-pause?faults=none'"),
+                ("Find a fault that breaks a Redis lock (exits with 1)", "explore 'redis-lock-pause?faults=none'"),
                 ("Break three-phase commit with one crash (exits with 1)", "explore 3pc --faults crash:c=1"),
                 (
                     "Elect two leaders in a Raft that votes twice (exits with 1)",
@@ -109,12 +108,12 @@ impl<'a> Options<'a> {
             json: arguments.get_flag("json"),
         };
         if options.steps.is_some() && options.method == Method::Faults {
-            return Err(bad("--steps applies to the default search and to --by exchanges".to_owned()));
+            return Err(input_error("--steps applies to the default search and to --by exchanges".to_owned()));
         }
         Ok(options)
     }
 
-    /// The run to start from, as it was written.
+    /// The argument that names the starting run.
     pub fn start(&self) -> &'a str {
         self.from.or(self.scenario).expect("a scenario is required without --from")
     }
@@ -125,22 +124,22 @@ impl<'a> Options<'a> {
 
     /// The link to search.
     pub fn link(&self, catalogue: Catalogue) -> Result<Link, Failure> {
-        let named = self.scenario.map(|text| opened(catalogue, text)).transpose()?;
-        let link = opened(catalogue, self.start())?;
+        let named = self.scenario.map(|text| open(catalogue, text)).transpose()?;
+        let link = open(catalogue, self.start())?;
         let scenario = &link.scenario;
         if let Some(named) = named
             && named.scenario.protocol.id() != scenario.protocol.id()
         {
             let (named, from) = (named.scenario.protocol.id(), scenario.protocol.id());
-            return Err(bad(format!("--from links to a run of {from}, but the scenario uses {named}")));
+            return Err(input_error(format!("--from links to a run of {from}, but the scenario uses {named}")));
         }
         if scenario.schedule.is_some() {
-            return Err(bad(BY_ORDER.en.into_owned()));
+            return Err(input_error(BY_ORDER.en.into_owned()));
         }
         Ok(link)
     }
 
-    fn ask(&self, catalogue: Catalogue) -> Result<Ask, Failure> {
+    fn request(&self, catalogue: Catalogue) -> Result<Ask, Failure> {
         let Link { scenario, at, .. } = self.link(catalogue)?;
         let mut ask = Ask { from: at, aim: Aim::Each, ..Ask::of(scenario) };
         if !self.properties.is_empty() {
@@ -148,7 +147,7 @@ impl<'a> Options<'a> {
         }
         if ask.properties.is_empty() {
             let id = ask.scenario.protocol.id();
-            return Err(bad(format!("{id} has no safety property to break; name one with --property")));
+            return Err(input_error(format!("{id} has no safety property to check; name one with --property")));
         }
         if let Some(text) = self.faults {
             let topology = ask.scenario.protocol.topology(&ask.scenario.values);
@@ -156,25 +155,24 @@ impl<'a> Options<'a> {
         } else if let Some(at_most) = self.at_most {
             ask.budget = ask.budget.with_in_all(at_most);
         }
-        // What a link says of its window holds.
-        let says_until = [self.scenario, self.from].into_iter().flatten().any(|text| text.contains("until="));
-        Ok(if says_until { ask } else { ask.watched_out() })
+        // An explicit `until=` is never extended.
+        let has_until = [self.scenario, self.from].into_iter().flatten().any(|text| text.contains("until="));
+        Ok(if has_until { ask } else { ask.watched_out() })
     }
 }
 
 pub(super) fn property(scenario: &Scenario, id: &str) -> Result<&'static Property, Failure> {
-    match judged(scenario, id).map_err(bad)? {
-        property if property.kind == PropertyKind::Sometimes => Err(bad(format!(
+    match checked_property(scenario, id).map_err(input_error)? {
+        property if property.kind == PropertyKind::Sometimes => Err(input_error(format!(
             "“{id}” is a reachability property, which no single run can violate; check it with `faultline check`"
         ))),
         property => Ok(property),
     }
 }
 
-/// What a search cost.
 struct Cost {
-    took: Duration,
-    /// The most that the process held, where the system tells.
+    elapsed: Duration,
+    /// The peak resident memory, if the OS reports it.
     memory_bytes: Option<u64>,
 }
 
@@ -188,21 +186,20 @@ pub(super) fn explore(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dy
 }
 
 fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
-    let search = Search::new(options.ask(catalogue)?);
+    let search = Search::new(options.request(catalogue)?);
     let ask = search.ask().clone();
     let memory = Memory::watch();
-    let begun = Instant::now();
+    let start = Instant::now();
     let (progress, found) = search.finish();
-    let cost = Cost { took: begun.elapsed(), memory_bytes: memory.peak_bytes() };
+    let cost = Cost { elapsed: start.elapsed(), memory_bytes: memory.peak_bytes() };
     if options.json {
-        writeln!(out, "{}", described(&ask, &progress, &found, &cost))?;
+        writeln!(out, "{}", to_json(&ask, &progress, &found, &cost))?;
     } else {
         write_report(&ask, &progress, &found, &cost, out)?;
     }
     Ok(options.exit_code(!found.is_empty(), progress.standing == Standing::Covered))
 }
 
-/// How a property stands after the search.
 fn verdict(property: &Property, progress: &Progress, found: &[Found]) -> &'static str {
     if found.iter().any(|found| found.property.id == property.id) {
         "violated"
@@ -224,8 +221,8 @@ fn budget_of(ask: &Ask) -> String {
     ask.budget.write(&ask.scenario.protocol.topology(&ask.scenario.values))
 }
 
-pub(super) fn per_second(runs: u64, took: Duration) -> u64 {
-    (runs as f64 / took.as_secs_f64().max(1e-9)) as u64
+pub(super) fn per_second(runs: u64, elapsed: Duration) -> u64 {
+    (runs as f64 / elapsed.as_secs_f64().max(1e-9)) as u64
 }
 
 fn write_report(
@@ -239,22 +236,22 @@ fn write_report(
     if let Some(from) = ask.from {
         writeln!(out, "from        {from}")?;
     }
-    let in_all = ask.budget.in_all();
-    writeln!(out, "faults      at most {in_all}: {}", budget_of(ask))?;
+    let total = ask.budget.in_all();
+    writeln!(out, "faults      at most {total}: {}", budget_of(ask))?;
     let Progress { runs, merged, repeating, candidates, steps, states, .. } = progress;
-    writeln!(out, "runs        {runs}, of which {merged} met an earlier one and {repeating} repeat themselves")?;
+    writeln!(out, "runs        {runs}: {merged} pruned (state seen before), {repeating} cycles")?;
     writeln!(out, "candidates  {candidates} tried, {states} states, {steps} steps")?;
-    let seconds = cost.took.as_secs_f64();
-    writeln!(out, "time        {seconds:.3} s, {} runs a second", per_second(*runs, cost.took))?;
+    let seconds = cost.elapsed.as_secs_f64();
+    writeln!(out, "time        {seconds:.3} s, {} runs/s", per_second(*runs, cost.elapsed))?;
     if let Some(bytes) = cost.memory_bytes {
-        writeln!(out, "memory      {:.1} MB at most", bytes as f64 / 1e6)?;
+        writeln!(out, "memory      {:.1} MB peak", bytes as f64 / 1e6)?;
     }
     for property in &ask.properties {
         writeln!(out, "{:<13} {}", verdict(property, progress, found), property.id)?;
         for found in found.iter().filter(|found| found.property.id == property.id) {
             write_found(found, out)?;
             if found.added.is_empty() {
-                writeln!(out, "    Your run breaks it without a further fault")?;
+                writeln!(out, "    The run already violates it, without additional faults")?;
             }
         }
     }
@@ -271,7 +268,7 @@ pub(super) fn write_found(found: &Found, out: &mut dyn Write) -> Result<(), Fail
     Ok(())
 }
 
-fn described(ask: &Ask, progress: &Progress, found: &[Found], cost: &Cost) -> Value {
+fn to_json(ask: &Ask, progress: &Progress, found: &[Found], cost: &Cost) -> Value {
     let properties: Vec<Value> = ask
         .properties
         .iter()
@@ -300,8 +297,8 @@ fn described(ask: &Ask, progress: &Progress, found: &[Found], cost: &Cost) -> Va
         "candidates": progress.candidates,
         "states": progress.states,
         "steps": progress.steps,
-        "seconds": cost.took.as_secs_f64(),
-        "runs_per_second": per_second(progress.runs, cost.took),
+        "seconds": cost.elapsed.as_secs_f64(),
+        "runs_per_second": per_second(progress.runs, cost.elapsed),
         "peak_memory_bytes": cost.memory_bytes,
         "properties": properties,
         "sentence": json::text(&progress.sentence(ask, found.len())),

@@ -24,7 +24,7 @@ pub(super) fn command() -> Command {
         .arg(options::scenario())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .after_help(help::notes(
-            "Writes to standard output; redirect PNG and GIF to a file. Pictures reach from the cause to the decisive \
+            "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
              event, unless the link's `play=` selects a time range. Its `lang=` selects the language.",
             &[("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid")],
         ))
@@ -42,8 +42,8 @@ pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -
     Ok(FINE)
 }
 
-fn failure(sentence: Text) -> Failure {
-    Failure::Input(sentence.en.into_owned())
+fn failure(message: Text) -> Failure {
+    Failure::Input(message.en.into_owned())
 }
 
 /// The SVG picture at twice its size, with its link inside.

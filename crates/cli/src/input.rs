@@ -1,28 +1,27 @@
-//! The one place that reads what people bring: a file or standard input, as text.
+//! Text input from a file or standard input.
 
 use faultline_export::encoding::decoded;
 use std::fs::File;
 use std::io::{self, Read};
 
-/// The longest file that is read.
 const BYTES_MAX: u64 = 1 << 30;
 
-/// What a file is called in a sentence.
-pub(super) fn named(file: &str) -> String {
+/// The name of an input in error messages.
+pub(super) fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { format!("“{file}”") }
 }
 
-/// The text of a file, or of standard input for `-`: in UTF-8 or as its byte-order mark says, with `\n` at the end of lines.
-/// An error says what is wrong, in a sentence without its end.
+/// Reads a file, or standard input for `-`. The encoding is UTF-8 unless a byte-order mark says otherwise, and line
+/// endings become `\n`.
 pub(super) fn read(file: &str) -> Result<String, String> {
-    let name = named(file);
-    let cannot = |error: io::Error| format!("{name} cannot be read: {error}");
+    let name = display_name(file);
+    let read_error = |error: io::Error| format!("{name} cannot be read: {error}");
     let mut bytes = Vec::new();
     let mut source: Box<dyn Read> =
-        if file == "-" { Box::new(io::stdin().lock()) } else { Box::new(File::open(file).map_err(cannot)?) };
-    source.by_ref().take(BYTES_MAX + 1).read_to_end(&mut bytes).map_err(cannot)?;
+        if file == "-" { Box::new(io::stdin().lock()) } else { Box::new(File::open(file).map_err(read_error)?) };
+    source.by_ref().take(BYTES_MAX + 1).read_to_end(&mut bytes).map_err(read_error)?;
     if bytes.len() as u64 > BYTES_MAX {
-        return Err(format!("{name} cannot be read: it has more than {BYTES_MAX} bytes"));
+        return Err(format!("{name} cannot be read: it is larger than {BYTES_MAX} bytes"));
     }
     decoded(bytes).map_err(|why| format!("{name}{why}"))
 }

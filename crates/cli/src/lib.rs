@@ -1,5 +1,5 @@
-//! The command line: runs what the page runs, without a browser. A function of its catalogue and its arguments, so that
-//! tests call it as the binary does.
+//! The command-line interface. [`main`] takes its catalogue, arguments and streams as parameters, so tests call it
+//! exactly as the binary does.
 
 mod bench;
 mod check;
@@ -44,11 +44,11 @@ use faultline_scenario::parsing::ParseError;
 use options::Parsed;
 use std::io::{self, Write};
 
-/// Everything went as expected.
+/// Success.
 pub const FINE: i32 = 0;
 /// A property is violated, or a verdict or the digest of a link differs from the expected one.
 pub const UNEXPECTED: i32 = 1;
-/// The arguments cannot be understood; a sentence on standard error names the bad part.
+/// Invalid input or an I/O error. The message is on standard error.
 pub const BAD_INPUT: i32 = 2;
 /// A search stopped at a limit without finding a violation, and `--require-complete` was given.
 pub const INCOMPLETE: i32 = 3;
@@ -87,9 +87,8 @@ fn program() -> Command {
         ))
 }
 
-/// Why a command did not do what was asked.
 enum Failure {
-    /// What to say on standard error.
+    /// The message for standard error.
     Input(String),
     Output(io::Error),
 }
@@ -101,12 +100,12 @@ impl From<io::Error> for Failure {
 }
 
 impl From<Box<ParseError>> for Failure {
-    fn from(bad: Box<ParseError>) -> Failure {
-        let mut sentence = bad.sentence().to_string();
-        if let Some(nearest) = bad.nearest.filter(|nearest| !sentence.contains(nearest)) {
-            sentence.push_str(&format!(" The nearest scenario is {nearest}."));
+    fn from(error: Box<ParseError>) -> Failure {
+        let mut message = error.sentence().to_string();
+        if let Some(nearest) = error.nearest.filter(|nearest| !message.contains(nearest)) {
+            message.push_str(&format!(" The closest scenario is {nearest}."));
         }
-        Failure::Input(sentence)
+        Failure::Input(message)
     }
 }
 
@@ -121,12 +120,12 @@ pub fn main(catalogue: Catalogue, arguments: &[String], out: &mut dyn Write, err
         // The reader closed the pipe, as `head` does.
         Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => FINE,
         Err(failure) => {
-            let sentence = match failure {
-                Failure::Input(sentence) => sentence,
+            let message = match failure {
+                Failure::Input(message) => message,
                 Failure::Output(error) => format!("cannot write: {error}"),
             };
-            // If standard error is closed too, the exit code still tells.
-            let _ = writeln!(err, "faultline: {sentence}");
+            // If standard error is closed too, the exit code still reports the failure.
+            let _ = writeln!(err, "faultline: {message}");
             BAD_INPUT
         }
     }
@@ -166,7 +165,7 @@ fn execute(
 ) -> Result<i32, Failure> {
     let (name, arguments) = matches.subcommand().expect("a command is required");
     let json = || arguments.get_flag("json");
-    let link = || opened(catalogue, arguments.value::<String>("scenario"));
+    let link = || open(catalogue, arguments.value::<String>("scenario"));
     match name {
         "list" => match arguments.texts("words")[..] {
             [] => list::list(catalogue, json(), out),
@@ -187,25 +186,25 @@ fn execute(
         "export" => export::export(&link()?, arguments, out),
         "pages" => pages::pages(catalogue, arguments, out),
         "bench" if arguments.contains_id("scenario") => bench::bench(link()?.scenario, None, json(), out),
-        "bench" => bench::bench(bench::load(catalogue)?, load_test::first(catalogue), json(), out),
+        "bench" => bench::bench(bench::default_workload(catalogue)?, load_test::first(catalogue), json(), out),
         "completions" => completions::completions(arguments, out),
         "help" => help::help(arguments, out),
         _ => unreachable!("{name} is defined but not dispatched"),
     }
 }
 
-/// The judged property of that id; the error is a sentence.
-fn judged(scenario: &Scenario, id: &str) -> Result<&'static Property, String> {
+/// The checked property with this ID, or an error message.
+fn checked_property(scenario: &Scenario, id: &str) -> Result<&'static Property, String> {
     scenario.property(id).map_err(|why| {
         let known = scenario.properties().map(|property| property.id).collect::<Vec<_>>().join(", ");
-        format!("“{id}” {why}; there are {known}")
+        format!("“{id}” {why}; expected one of: {known}")
     })
 }
 
-/// A scenario by its id, a protocol by its id, or a link.
-fn opened(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
+/// Resolves a scenario ID, a protocol ID or a link.
+fn open(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
     let read = Link::read(text, catalogue);
-    if let Some(message) = read.as_ref().err().and_then(|bad| unknown_parameter::message(catalogue, bad)) {
+    if let Some(message) = read.as_ref().err().and_then(|error| unknown_parameter::message(catalogue, error)) {
         return Err(Failure::Input(message));
     }
     if read.is_ok() || text.contains(['/', '#', '?', '&', '%']) {
@@ -214,6 +213,6 @@ fn opened(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
     let short: String = text.chars().take(60).collect();
     let nearest = catalogue
         .nearest(text)
-        .map_or_else(String::new, |Listed { entry, .. }| format!("; the nearest is {}", entry.id));
-    Err(Failure::Input(format!("“{short}” is neither a scenario of the catalogue nor a link{nearest}")))
+        .map_or_else(String::new, |Listed { entry, .. }| format!("; did you mean “{}”?", entry.id));
+    Err(Failure::Input(format!("unknown scenario or protocol “{short}”{nearest}")))
 }

@@ -1,4 +1,4 @@
-//! `faultline linearizable`: judges a history that somebody recorded elsewhere.
+//! `faultline linearizable`: the linearizability checker for histories recorded by other tools.
 
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, help, input};
@@ -10,19 +10,19 @@ use faultline_text::Text;
 use serde_json::{Value, json};
 use std::io::Write;
 
-/// How many sets of placed operations are looked at unless somebody wants more; each takes about a hundred bytes.
-const CONFIGURATIONS: u64 = 5_000_000;
+/// The default search limit. A configuration is a set of linearized operations, and takes about 100 bytes.
+const CONFIGURATIONS_DEFAULT: u64 = 5_000_000;
 const CONFIGURATIONS_MAX: u64 = 1_000_000_000;
 
-/// What a verdict is about.
-struct Judgement {
+/// A verdict with the statistics and the explanation that go with it.
+struct CheckResult {
     judged: Judged,
     operations: usize,
-    unanswered: usize,
+    indeterminate: usize,
     nil_reads: usize,
-    /// The first operation that cannot be placed.
+    /// The first operation that cannot be linearized.
     first: Option<Places>,
-    /// Why it cannot, as the page says it.
+    /// The same explanation as on the page.
     why: Option<Text>,
 }
 
@@ -30,7 +30,7 @@ pub(super) fn command() -> Command {
     let specifications = options::one_of(Specification::ALL.map(|specification| (specification.word(), specification)));
     let meanings = options::one_of([("nothing", Nil::Nothing), ("unknown", Nil::Unknown)]);
     let initial = |text: &str| jepsen::value(text).map_err(|why| why.to_string());
-    let configurations = format!("Give up after this many search configurations [default: {CONFIGURATIONS}]");
+    let configurations = format!("Give up after this many search configurations [default: {CONFIGURATIONS_DEFAULT}]");
     let file = Arg::new("file").value_name("FILE").required(true).value_hint(ValueHint::FilePath);
     Command::new("linearizable")
         .about("Check a Jepsen, Knossos or Maelstrom history for linearizability")
@@ -52,7 +52,7 @@ pub(super) fn command() -> Command {
 pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
     let (specification, nil) = (*arguments.value::<Specification>("spec"), *arguments.value::<Nil>("nil"));
     let initial = arguments.get_one::<Option<String>>("initial").cloned().flatten();
-    let configurations_max = arguments.number("configurations").unwrap_or(CONFIGURATIONS);
+    let configurations_max = arguments.number("configurations").unwrap_or(CONFIGURATIONS_DEFAULT);
     if specification == Specification::Versioned && initial.is_some() {
         let message = "--initial cannot be used with --spec versioned: every key is empty at version 0";
         return Err(Failure::Input(message.to_owned()));
@@ -60,18 +60,19 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Resul
     let file = arguments.value::<String>("file");
     let text = input::read(file).map_err(Failure::Input)?;
     let reading = Reading { specification, initial, nil };
-    let recorded = jepsen::read(&text, specification, nil)
-        .map_err(|BadLine { number, why }| Failure::Input(format!("{}, line {number}: {why}", input::named(file))))?;
+    let recorded = jepsen::read(&text, specification, nil).map_err(|BadLine { number, why }| {
+        Failure::Input(format!("{}, line {number}: {why}", input::display_name(file)))
+    })?;
     if recorded.events == 0 {
-        let sentence = "has no operation in it; expected lines such as 0 :invoke :read nil or {:process 0, :type :invoke, :f :read, :value nil}";
-        return Err(Failure::Input(format!("{} {sentence}", input::named(file))));
+        let message = "contains no operations; expected lines such as 0 :invoke :read nil or {:process 0, :type :invoke, :f :read, :value nil}";
+        return Err(Failure::Input(format!("{} {message}", input::display_name(file))));
     }
     if recorded.telling == 0 {
-        let sentence = "has nothing to check: no completed operation observes a value";
-        return Err(Failure::Input(format!("{} {sentence}", input::named(file))));
+        let message = "has nothing to check: no completed operation observes a value";
+        return Err(Failure::Input(format!("{} {message}", input::display_name(file))));
     }
-    let judgement = judgement(&reading, &recorded, configurations_max);
-    let otherwise = match judgement.judged.verdict {
+    let result = check(&reading, &recorded, configurations_max);
+    let otherwise = match result.judged.verdict {
         Linearizability::Not { operation } => {
             reading.otherwise(&text, &recorded, operation, &mut Effort::up_to(configurations_max))
         }
@@ -79,30 +80,30 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Resul
     };
     let otherwise = otherwise.map(|other| options(&reading, &other));
     if arguments.get_flag("json") {
-        writeln!(out, "{}", described(&judgement, &reading, otherwise.as_deref()))?;
+        writeln!(out, "{}", to_json(&result, &reading, otherwise.as_deref()))?;
     } else {
-        write_judgement(&judgement, &reading, otherwise.as_deref(), out)?;
+        write_result(&result, &reading, otherwise.as_deref(), out)?;
     }
-    Ok(match judgement.judged.verdict {
+    Ok(match result.judged.verdict {
         Linearizability::Linearizable(_) => FINE,
         Linearizability::Not { .. } | Linearizability::Undecided => UNEXPECTED,
     })
 }
 
-/// The options that make another reading of the given one.
+/// The options that change the given interpretation of a history into the other one.
 fn options(given: &Reading, other: &Reading) -> String {
     let initial = other.initial.iter().filter(|_| given.initial.is_none());
     let nil = (other.nil != given.nil).then(|| "--nil unknown".to_owned());
     initial.map(|value| format!("--initial {}", quoted(value))).chain(nil).collect::<Vec<_>>().join(" ")
 }
 
-/// A value as a shell takes it.
+/// Quotes a value for a shell, if necessary.
 fn quoted(value: &str) -> String {
     let is_plain = value.chars().all(|character| character.is_alphanumeric() || "-_.:/".contains(character));
     if is_plain { value.to_owned() } else { format!("'{value}'") }
 }
 
-fn judgement(reading: &Reading, recorded: &Recorded, configurations_max: u64) -> Judgement {
+fn check(reading: &Reading, recorded: &Recorded, configurations_max: u64) -> CheckResult {
     let judged = judge(&reading.keys(), &recorded.history, configurations_max);
     let calls = recorded.history.calls();
     let (first, why) = match judged.verdict {
@@ -112,17 +113,17 @@ fn judgement(reading: &Reading, recorded: &Recorded, configurations_max: u64) ->
         }
         _ => (None, None),
     };
-    let unanswered = calls.iter().filter(|call| call.answer.is_none()).count();
-    Judgement { judged, operations: calls.len(), unanswered, nil_reads: recorded.nil_reads, first, why }
+    let indeterminate = calls.iter().filter(|call| call.answer.is_none()).count();
+    CheckResult { judged, operations: calls.len(), indeterminate, nil_reads: recorded.nil_reads, first, why }
 }
 
-fn described(judgement: &Judgement, reading: &Reading, otherwise: Option<&str>) -> Value {
-    let linearizable = match judgement.judged.verdict {
+fn to_json(result: &CheckResult, reading: &Reading, otherwise: Option<&str>) -> Value {
+    let linearizable = match result.judged.verdict {
         Linearizability::Linearizable(_) => Value::from(true),
         Linearizability::Not { .. } => Value::from(false),
         Linearizability::Undecided => Value::Null,
     };
-    let first = judgement.first.as_ref().map(|places| {
+    let first = result.first.as_ref().map(|places| {
         json!({
             "line": places.answered.as_ref().map(|line| line.number),
             "answered": places.answered.as_ref().map(|line| line.text.as_str()),
@@ -133,28 +134,28 @@ fn described(judgement: &Judgement, reading: &Reading, otherwise: Option<&str>) 
     json!({
         "linearizable": linearizable,
         "linearizable_with": otherwise,
-        "operations": judgement.operations,
-        "unanswered": judgement.unanswered,
+        "operations": result.operations,
+        "unanswered": result.indeterminate,
         "initial": reading.initial,
-        "nil_reads": judgement.nil_reads,
+        "nil_reads": result.nil_reads,
         "nil": match reading.nil { Nil::Nothing => "nothing", Nil::Unknown => "unknown" },
-        "configurations": judgement.judged.configurations,
+        "configurations": result.judged.configurations,
         "first_that_cannot_be_placed": first,
-        "why": judgement.why.as_ref().map(|why| &why.en),
+        "why": result.why.as_ref().map(|why| &why.en),
     })
 }
 
-fn write_judgement(
-    judgement: &Judgement,
+fn write_result(
+    result: &CheckResult,
     reading: &Reading,
     otherwise: Option<&str>,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    let Judgement { judged, operations, unanswered, nil_reads, first, why } = judgement;
+    let CheckResult { judged, operations, indeterminate, nil_reads, first, why } = result;
     let verdict = match judged.verdict {
         Linearizability::Linearizable(_) => "linearizable",
         Linearizability::Not { .. } => "not linearizable",
-        Linearizability::Undecided => "undecided: there are more ways than were to be looked at",
+        Linearizability::Undecided => "undecided: the search reached its limit; raise --configurations",
     };
     writeln!(out, "{verdict}")?;
     if let Some(Places { called, answered: Some(answered), .. }) = first {
@@ -162,22 +163,22 @@ fn write_judgement(
         if let Some(why) = why {
             writeln!(out, "{why}")?;
         }
-        writeln!(out, "It was called in line {}; the history is linearizable until its response.", called.number)?;
+        writeln!(out, "It was invoked on line {}; the history is linearizable until its response.", called.number)?;
     }
     if let Some(options) = otherwise {
-        writeln!(out, "it would be linearizable with {options}, if that is how it was")?;
+        writeln!(out, "it would be linearizable with {options}, if that matches your system")?;
     }
-    let ways = judged.configurations;
+    let configurations = judged.configurations;
     writeln!(
         out,
-        "operations: {operations}, {unanswered} of them without an answer; sets of placed ones looked at: {ways}"
+        "operations: {operations} ({indeterminate} indeterminate); configurations explored: {configurations}"
     )?;
     if *nil_reads > 0 {
         let meaning = match reading.nil {
-            Nil::Nothing => "taken as “nothing was there”; --nil unknown takes them as “not known”",
-            Nil::Unknown => "taken as “not known” and left out; --nil nothing takes them as “nothing was there”",
+            Nil::Nothing => "treated as reads of an empty register; --nil unknown ignores them",
+            Nil::Unknown => "ignored; --nil nothing treats them as reads of an empty register",
         };
-        writeln!(out, "reads that found nil: {nil_reads}, {meaning}")?;
+        writeln!(out, "nil reads: {nil_reads}, {meaning}")?;
     }
     Ok(())
 }

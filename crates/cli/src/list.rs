@@ -1,4 +1,4 @@
-//! `faultline list`: the catalogue, or what is found in it by words.
+//! `faultline list`: the catalogue and its full-text search.
 
 use super::options;
 use super::{FINE, Failure, UNEXPECTED, help};
@@ -29,7 +29,7 @@ pub(super) fn command() -> Command {
 
 pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
     if as_json {
-        let entries: Vec<String> = catalogue.entries().map(|listed| described(listed).to_string()).collect();
+        let entries: Vec<String> = catalogue.entries().map(|listed| to_json(listed).to_string()).collect();
         writeln!(out, "[\n{}\n]", entries.join(",\n"))?;
         return Ok(FINE);
     }
@@ -39,8 +39,8 @@ pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> 
         for Listed { protocol, entry } in entries {
             let others = entry.expected.iter().filter(|expectation| expectation.verdict != Expected::Holds);
             let others: Vec<String> = others.map(|e| format!("{} ({})", e.property, e.verdict.word())).collect();
-            let but = if others.is_empty() { String::new() } else { format!(" but {}", others.join(", ")) };
-            writeln!(out, "  {:<width$}  {}, all hold{but}", entry.id, protocol.id())?;
+            let exceptions = if others.is_empty() { String::new() } else { format!(" except {}", others.join(", ")) };
+            writeln!(out, "  {:<width$}  {}, all hold{exceptions}", entry.id, protocol.id())?;
         }
     }
     Ok(FINE)
@@ -62,7 +62,7 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
         let hits = matches.iter().map(|hit| (hit, kind)).chain(related.iter().map(|hit| (hit, "related")));
         let entries = hits.map(|(hit, kind)| {
             let reason = |Reason { field, excerpt }: Reason| json!({ "field": field.key(), "excerpt": excerpt.text });
-            let mut entry = described(hit.listed);
+            let mut entry = to_json(hit.listed);
             entry["match"] = kind.into();
             entry["reasons"] = reasons(hit).into_iter().map(reason).collect();
             entry.to_string()
@@ -76,8 +76,8 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
         writeln!(out, "{}", results.summary())?;
     }
     let width = matches.iter().chain(related).map(|hit| hit.listed.entry.id.len()).max().unwrap_or(0);
-    for (place, hit) in matches.iter().chain(related).enumerate() {
-        if place > 0 && place == matches.len() {
+    for (index, hit) in matches.iter().chain(related).enumerate() {
+        if index > 0 && index == matches.len() {
             writeln!(out, "\nRelated:")?;
         }
         let entry = hit.listed.entry;
@@ -92,7 +92,7 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
     Ok(code)
 }
 
-fn described(Listed { protocol, entry }: Listed) -> Value {
+fn to_json(Listed { protocol, entry }: Listed) -> Value {
     let expected: serde_json::Map<String, Value> = entry
         .expected
         .iter()

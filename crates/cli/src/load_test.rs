@@ -1,5 +1,4 @@
-//! `faultline sample … --requests` and the second half of `faultline bench`: a scenario under very many requests, with
-//! the same code that the page's worker has.
+//! The load test of `faultline sample --requests` and `faultline bench`. It runs the same code as the page's worker.
 
 use super::memory::Memory;
 use super::{FINE, Failure};
@@ -14,75 +13,74 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;
 
-/// A test that was carried out.
-pub(super) struct Tested {
+/// A finished load test with its wall time and memory.
+pub(super) struct Measurement {
     pub link: String,
     report: LoadReport,
     seconds: f64,
-    /// The most that the process held meanwhile; none where the system does not tell.
+    /// The peak resident memory, if the OS reports it.
     peak_bytes: Option<u64>,
 }
 
-/// The first scenario of the catalogue that can be put under any load.
+/// The first catalogue scenario that supports load tests.
 pub(super) fn first(catalogue: Catalogue) -> Option<Scenario> {
     catalogue.entries().map(Listed::scenario).find(LoadTest::is_possible)
 }
 
-/// Carries it out; none if the scenario cannot be put under load.
-pub(super) fn test(scenario: Scenario, requests: u32) -> Option<Tested> {
+/// Runs a load test; `None` if the scenario does not support one.
+pub(super) fn measure(scenario: Scenario, requests: u32) -> Option<Measurement> {
     let memory = Memory::watch();
-    let begun = Instant::now();
+    let start = Instant::now();
     let mut test = LoadTest::new(&scenario, requests)?;
     while !test.go_on(u32::MAX) {}
     let report = test.report();
-    let seconds = begun.elapsed().as_secs_f64();
-    Some(Tested { link: Link::of(scenario).to_string(), report, seconds, peak_bytes: memory.peak_bytes() })
+    let seconds = start.elapsed().as_secs_f64();
+    Some(Measurement { link: Link::of(scenario).to_string(), report, seconds, peak_bytes: memory.peak_bytes() })
 }
 
 /// `faultline sample … --requests`.
 pub(super) fn sample(scenario: Scenario, requests: u32, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
-    let Some(tested) = test(scenario, requests) else {
-        let sentence = "--requests needs a scenario whose load can be any size, such as those of load balancers";
-        return Err(Failure::Input(sentence.to_owned()));
+    let Some(measurement) = measure(scenario, requests) else {
+        let message = "--requests needs a scenario whose load can be any size, such as a load balancer's";
+        return Err(Failure::Input(message.to_owned()));
     };
     if as_json {
-        writeln!(out, "{}", tested.described())?;
+        writeln!(out, "{}", measurement.to_json())?;
         return Ok(FINE);
     }
-    writeln!(out, "scenario  {}", tested.link)?;
-    writeln!(out, "requests  {}", tested.report.sentence())?;
-    writeln!(out, "events    {} (digest {})", tested.report.events, tested.report.digest)?;
-    writeln!(out, "lasted    {} of virtual time", tested.report.lasted)?;
-    writeln!(out, "speed     {}", tested.speed())?;
-    writeln!(out, "memory    {}", tested.memory())?;
+    writeln!(out, "scenario  {}", measurement.link)?;
+    writeln!(out, "requests  {}", measurement.report.sentence())?;
+    writeln!(out, "events    {} (digest {})", measurement.report.events, measurement.report.digest)?;
+    writeln!(out, "duration  {} of virtual time", measurement.report.lasted)?;
+    writeln!(out, "speed     {}", measurement.throughput())?;
+    writeln!(out, "memory    {}", measurement.memory())?;
     writeln!(out)?;
-    for figure in &tested.report.figures {
+    for figure in &measurement.report.figures {
         let value = figure.value.map_or_else(|| "no value".to_owned(), |value| amount(value, figure.unit));
         writeln!(out, "{:<20}{value:>14}", figure.id)?;
     }
     Ok(FINE)
 }
 
-impl Tested {
+impl Measurement {
     fn per_second(&self, count: u32) -> u64 {
         (f64::from(count) / self.seconds) as u64
     }
 
-    pub fn speed(&self) -> String {
+    pub fn throughput(&self) -> String {
         let LoadReport { settled, events, .. } = self.report;
         let (requests, events) = (self.per_second(settled), self.per_second(events));
-        format!("{settled} requests in {:.3} s: {requests} requests and {events} events a second", self.seconds)
+        format!("{settled} requests in {:.3} s: {requests} requests/s, {events} events/s", self.seconds)
     }
 
     pub fn memory(&self) -> String {
         self.peak_bytes.map_or_else(
             || "unknown on this system".to_owned(),
-            |bytes| format!("{:.1} MB at most, the whole process", bytes as f64 / 1e6),
+            |bytes| format!("{:.1} MB peak, whole process", bytes as f64 / 1e6),
         )
     }
 
-    /// How fast it was, as machines read it.
-    pub fn speeds(&self) -> Value {
+    pub fn throughput_json(&self) -> Value {
         let LoadReport { settled, events, digest, .. } = &self.report;
         json!({
             "scenario": self.link,
@@ -96,8 +94,7 @@ impl Tested {
         })
     }
 
-    /// All of it, as machines read it.
-    fn described(&self) -> Value {
+    fn to_json(&self) -> Value {
         let LoadReport { requests, lasted, figures, charts, .. } = &self.report;
         let figures: Vec<Value> = figures
             .iter()
@@ -106,17 +103,17 @@ impl Tested {
                 json!({ "measure": figure.id, "name": name, "unit": unit, "value": figure.value })
             })
             .collect();
-        let mut described = self.speeds();
-        described["wanted"] = json!(requests);
-        described["lasted_us"] = json!(lasted.as_micros());
-        described["figures"] = json!(figures);
-        described["charts"] = json!(charts.iter().map(drawn).collect::<Vec<_>>());
-        described
+        let mut object = self.throughput_json();
+        object["wanted"] = json!(requests);
+        object["lasted_us"] = json!(lasted.as_micros());
+        object["figures"] = json!(figures);
+        object["charts"] = json!(charts.iter().map(chart_json).collect::<Vec<_>>());
+        object
     }
 }
 
-/// A chart's lines as pairs of microseconds and values.
-fn drawn(chart: &Chart) -> Value {
+/// Each point is a pair of microseconds and a value.
+fn chart_json(chart: &Chart) -> Value {
     let lines: Vec<Value> = chart
         .series
         .iter()

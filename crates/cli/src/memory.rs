@@ -1,25 +1,24 @@
-//! How much memory the process holds, where the system tells.
+//! The resident memory of this process, where the OS reports it.
 
 use std::fs;
 
-/// Memory that is being watched.
+/// A measurement of peak memory.
 pub(super) struct Memory;
 
 impl Memory {
-    /// Begins to watch the peak, afresh where the system allows it.
+    /// Starts a measurement, resetting the peak if the OS allows it.
     pub fn watch() -> Memory {
-        // Linux forgets the peak so far on a 5; elsewhere, or where it is not allowed, the peak of the process counts.
+        // Writing 5 resets the peak on Linux. If that fails, the peak covers the whole life of the process.
         let _ = fs::write("/proc/self/clear_refs", "5");
         Memory
     }
 
-    /// The most that the process has held since, in bytes.
     pub fn peak_bytes(&self) -> Option<u64> {
         status_bytes("VmHWM:")
     }
 }
 
-/// A line of what Linux says about the process, in bytes.
+/// A field of `/proc/self/status`, in bytes.
 pub(super) fn status_bytes(line: &str) -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|other| other.strip_prefix(line))?;

@@ -1,14 +1,13 @@
-//! `faultline model`: searches a reference model, and says what became of its properties.
+//! `faultline model`: model checking of a published specification.
 
 use super::options::{self, Parsed, number};
-use super::search_report::{Bounds, Searched, exit_code};
+use super::search_report::{Bounds, SearchResult, exit_code};
 use super::{Failure, help};
 use clap::{Arg, ArgMatches, Command};
 use faultline_models::{CATALOGUE, ReferenceModel, SearchWith};
 use serde_json::{Map, Value};
 use std::io::Write;
 
-/// What to search, and how far.
 struct Request {
     model: &'static ReferenceModel,
     values: Vec<u32>,
@@ -41,12 +40,12 @@ fn models() -> String {
 
 pub(super) fn model(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
     let Request { model, values, search, symmetry, bounds } = Request::read(arguments)?;
-    let searched = Searched::by(&bounds, |options, watch| search(&values, options, watch))
-        .map_err(|sentence| Failure::Input(format!("{}: {sentence}", model.id)))?;
+    let result = SearchResult::measure(&bounds, |options, watch| search(&values, options, watch))
+        .map_err(|message| Failure::Input(format!("{}: {message}", model.id)))?;
     let constants = model.constants.iter().map(|constant| constant.key).zip(values);
     if bounds.json {
         let constants: Map<String, Value> = constants.map(|(key, value)| (key.to_owned(), value.into())).collect();
-        let mut object = searched.described();
+        let mut object = result.to_json();
         object.insert("model".to_owned(), model.id.into());
         object.insert("constants".to_owned(), constants.into());
         object.insert("symmetry".to_owned(), symmetry.into());
@@ -56,11 +55,11 @@ pub(super) fn model(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         writeln!(out, "model       {}: {} ({})", model.id, model.title, constants.join(", "))?;
         writeln!(out, "source      {}", model.source)?;
         if symmetry {
-            writeln!(out, "symmetry    one state for all that become each other when parts change places")?;
+            writeln!(out, "symmetry    states that differ only by a permutation of nodes are merged")?;
         }
-        searched.write(out)?;
+        result.write(out)?;
     }
-    Ok(exit_code(&searched.report, &bounds))
+    Ok(exit_code(&result.report, &bounds))
 }
 
 impl Request {
@@ -80,20 +79,20 @@ impl Request {
     }
 }
 
-/// Sets a constant as `key=value` says; the error is a sentence.
+/// Applies one `--set key=value`.
 fn set(model: &ReferenceModel, values: &mut [u32], setting: &str) -> Result<(), String> {
     let Some((key, value)) = setting.split_once('=') else {
         return Err(format!("“{setting}” has no value; write --set key=value"));
     };
-    let Some(place) = model.constants.iter().position(|constant| constant.key == key) else {
+    let Some(index) = model.constants.iter().position(|constant| constant.key == key) else {
         let known = model.constants.iter().map(|constant| constant.key).collect::<Vec<_>>().join(", ");
         return Err(format!("unknown constant “{key}” of {}; expected one of: {known}", model.id));
     };
-    let constant = &model.constants[place];
+    let constant = &model.constants[index];
     let (minimum, maximum) = (constant.minimum, constant.maximum);
     match number(value, u64::from(minimum), u64::from(maximum)) {
         Some(number) => {
-            values[place] = number as u32;
+            values[index] = number as u32;
             Ok(())
         }
         None => Err(format!("{key} is the number of {}, from {minimum} to {maximum}, not “{value}”", constant.meaning)),
@@ -102,18 +101,18 @@ fn set(model: &ReferenceModel, values: &mut [u32], setting: &str) -> Result<(), 
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{called, called_in_earnest};
+    use super::super::tests::{cli, cli_with_catalogue};
     use super::super::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
     use serde_json::Value;
 
     fn json(arguments: &[&str]) -> (i32, Value) {
-        let (code, out, err) = called(arguments);
+        let (code, out, err) = cli(arguments);
         assert_eq!(err, "");
         (code, serde_json::from_str(&out).unwrap())
     }
 
     #[test]
-    fn it_counts_as_published() {
+    fn state_counts_match_the_published_ones() {
         let (code, report) = json(&["model", "two-phase", "--set", "rms=4", "--json"]);
         assert_eq!(code, FINE);
         assert_eq!((report["complete"].as_bool(), report["distinct"].as_u64()), (Some(true), Some(1_568)));
@@ -125,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn one_state_stands_for_all_that_become_each_other() {
+    fn symmetry_reduction_merges_states() {
         let (code, report) = json(&["model", "two-phase", "--set", "rms=5", "--symmetry", "--exact", "--json"]);
         assert_eq!((code, report["symmetry"].as_bool()), (FINE, Some(true)));
         assert!(report["distinct"].as_u64().unwrap() < 8_832 / 10, "{report}");
@@ -133,44 +132,44 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_property_is_exit_code_1_with_the_way_there() {
+    fn a_violation_exits_with_1_and_a_counterexample() {
         let (code, report) = json(&["model", "ACP_NB_WRONG", "--json"]);
         assert_eq!(code, UNEXPECTED);
         let agreement = &report["properties"][0];
         assert_eq!((agreement["property"].as_str(), agreement["verdict"].as_str()), (Some("ac1"), Some("violated")));
         let last = agreement["path"].as_array().unwrap().last().unwrap();
         assert!(last.as_str().unwrap().starts_with("abortOnTimeout"));
-        let (code, out, _) = called(&["model", "acp-sb", "--set", "participants=2"]);
+        let (code, out, _) = cli(&["model", "acp-sb", "--set", "participants=2"]);
         assert_eq!(code, UNEXPECTED);
         assert!(out.contains("ac1    holds  always: All that decide decide alike"), "{out}");
-        assert!(out.contains("ac5    violated") && out.contains("and there it stays, for ever"), "{out}");
+        assert!(out.contains("ac5    violated") && out.contains("then stays in this state forever"), "{out}");
     }
 
     #[test]
-    fn a_search_that_is_cut_off_says_so_and_judges_nothing() {
+    fn an_incomplete_search_reports_its_limit_and_no_verdict() {
         let (code, report) = json(&["model", "two-phase", "--states", "100", "--json"]);
         assert_eq!((code, report["end"].as_str()), (FINE, Some("cut-off-by-states")));
         assert_eq!((report["complete"].as_bool(), report["distinct"].as_u64()), (Some(false), Some(100)));
         assert_eq!(report["properties"][0]["verdict"], "not-judged");
-        let (_, out, _) = called(&["model", "two-phase", "--depth", "3"]);
-        assert!(out.contains("cut off at the bound on depth") && out.contains("depth       3"), "{out}");
+        let (_, out, _) = cli(&["model", "two-phase", "--depth", "3"]);
+        assert!(out.contains("stopped at the depth limit") && out.contains("depth       3"), "{out}");
     }
 
     #[test]
-    fn require_complete_fails_only_a_search_that_is_cut_off_without_a_violation() {
-        let (code, out, _) = called(&["model", "two-phase", "--states", "100", "--require-complete"]);
+    fn require_complete_fails_only_an_incomplete_search_without_a_violation() {
+        let (code, out, _) = cli(&["model", "two-phase", "--states", "100", "--require-complete"]);
         assert_eq!(code, INCOMPLETE);
         assert!(out.contains("  incomplete  always") && !out.contains("  holds  "), "{out}");
         assert!(out.ends_with("no violation in 100 states, which is not a proof.\n"), "{out}");
-        let (code, out, _) = called(&["model", "two-phase", "--require-complete"]);
+        let (code, out, _) = cli(&["model", "two-phase", "--require-complete"]);
         assert!(code == FINE && !out.contains("incomplete"), "{out}");
-        assert_eq!(called(&["model", "ACP_NB_WRONG", "--require-complete"]).0, UNEXPECTED);
-        assert_eq!(called_in_earnest(&["check", "2pc", "--states", "10", "--require-complete"]).0, INCOMPLETE);
+        assert_eq!(cli(&["model", "ACP_NB_WRONG", "--require-complete"]).0, UNEXPECTED);
+        assert_eq!(cli_with_catalogue(&["check", "2pc", "--states", "10", "--require-complete"]).0, INCOMPLETE);
     }
 
     #[test]
-    fn what_cannot_be_understood_is_named() {
-        for (arguments, named) in [
+    fn invalid_arguments_are_reported() {
+        for (arguments, expected) in [
             (&["model"][..], "required arguments were not provided:\n  <MODEL>"),
             (&["model", "raft"], "unknown model “raft”; expected one of: transaction-commit, two-phase"),
             (&["model", "two-phase", "--set", "rms"], "“rms” has no value"),
@@ -188,9 +187,9 @@ mod tests {
             (&["model", "acp-sb", "--symmetry"], "acp-sb does not support symmetry reduction"),
             (&["model", "paxos", "--set", "acceptors=5", "--set", "ballots=8"], "at most 128 fit"),
         ] {
-            let (code, out, err) = called(arguments);
+            let (code, out, err) = cli(arguments);
             assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
-            assert!(err.contains(named), "{arguments:?}: {err}");
+            assert!(err.contains(expected), "{arguments:?}: {err}");
         }
     }
 }

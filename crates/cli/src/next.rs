@@ -1,4 +1,4 @@
-//! `faultline next`: what may come next at the instant of a link, and how each of it would end.
+//! `faultline next`: the events that can happen next at a link's time, and the outcome of each.
 
 use super::options;
 use super::{FINE, Failure, help};
@@ -23,7 +23,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-/// A line for each; its link opens the run in which that comes next, paused where it does.
+/// Prints each event with a link to the run in which it happens next, paused at that point.
 pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
     if link.scenario.schedule.is_some() {
         return Err(Failure::Input(
@@ -40,14 +40,15 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
         let mut scenario: Scenario = run.scenario.clone();
         scenario.faults.extend(prospect.fault.clone());
         let link = Link { at: Some(run.trace.event(event).at), ..Link::of(scenario) };
-        let group = match prospect.group {
-            Group::UnderWay => "under way",
-            Group::Timers => "timer",
-            Group::Faults => "fault",
+        // Scripts rely on the name in JSON.
+        let (group, label) = match prospect.group {
+            Group::UnderWay => ("under way", "in flight"),
+            Group::Timers => ("timer", "timer"),
+            Group::Faults => ("fault", "fault"),
         };
-        let (verdict, property, says) = match end {
-            Some((end, says)) => (end.verdict.word(), end.property.id, says.to_string()),
-            None => ("not judged", "", "too long to be judged in passing".to_owned()),
+        let (verdict, property, outcome) = match end {
+            Some((end, outcome)) => (end.verdict.word(), end.property.id, outcome.to_string()),
+            None => ("not judged", "", "the run is too long to check here".to_owned()),
         };
         if as_json {
             let line = json!({
@@ -56,11 +57,11 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
             });
             writeln!(out, "{line}")?;
         } else {
-            writeln!(out, "{number:>2}  {group:<9}  {}: {says}\n    {link}", prospect.name)?;
+            writeln!(out, "{number:>2}  {label:<9}  {}: {outcome}\n    {link}", prospect.name)?;
         }
     }
     if left_out > 0 && !as_json {
-        writeln!(out, "{left_out} more are due later.")?;
+        writeln!(out, "{left_out} more events are due later.")?;
     }
     Ok(FINE)
 }

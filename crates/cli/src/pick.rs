@@ -1,4 +1,4 @@
-//! `faultline pick`: where an algorithm sends each key, or each successive request.
+//! `faultline pick`: the routing decisions of a load balancing algorithm.
 
 use super::options::{self, Parsed, number};
 use super::{FINE, Failure, help, input, providers};
@@ -12,11 +12,9 @@ use std::net::IpAddr;
 
 const SETTINGS: &str = "virtual-nodes, ring-size, table-size, factor";
 const REQUESTS_MAX: u64 = 10_000_000;
-/// How many requests are sent where nobody says how many.
-const REQUESTS: u64 = 10;
+const REQUESTS_DEFAULT: u64 = 10;
 
-/// What was asked for.
-struct Task {
+struct Router {
     algorithm: Algorithm,
     picker: Picker,
     fleet: Fleet,
@@ -29,7 +27,7 @@ pub(super) fn command() -> Command {
     let algorithms = options::one_of(Algorithm::ALL.map(|algorithm| (algorithm.key(), algorithm)));
     let servers = options::option("providers", "LIST", "The servers, as comma-separated `NAME[:PORT][=WEIGHT]`");
     let keys = options::option("keys", "FILE", "A file with one key per line, or `-` for standard input");
-    let requests = format!("The number of requests without keys, up to {REQUESTS_MAX} [default: {REQUESTS}]");
+    let requests = format!("The number of requests without keys, up to {REQUESTS_MAX} [default: {REQUESTS_DEFAULT}]");
     let Settings { virtual_nodes, ring_size, table_size, factor_hundredths } = Settings::default();
     Command::new("pick")
         .about("Show which server a load balancing algorithm picks for each key or request")
@@ -70,9 +68,9 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
     }
     let (seed, json) = (arguments.number("seed").unwrap_or(0), arguments.get_flag("json"));
     let picks = vec![0; fleet.providers().len()];
-    let mut task = Task { algorithm, picker: algorithm.picker(&settings), fleet, seed, json, picks };
+    let mut router = Router { algorithm, picker: algorithm.picker(&settings), fleet, seed, json, picks };
     match arguments.text("keys") {
-        Some(file) => task.answer(read_keys(file, algorithm).map_err(Failure::Input)?.into_iter(), out)?,
+        Some(file) => router.route(read_keys(file, algorithm).map_err(Failure::Input)?.into_iter(), out)?,
         None if algorithm.looks() == Looks::AtKey => {
             let name = algorithm.key();
             return Err(Failure::Input(format!(
@@ -80,8 +78,8 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
             )));
         }
         None => {
-            let requests = arguments.number("requests").unwrap_or(REQUESTS);
-            task.answer((1..=requests).map(|number| number.to_string()), out)?;
+            let requests = arguments.number("requests").unwrap_or(REQUESTS_DEFAULT);
+            router.route((1..=requests).map(|number| number.to_string()), out)?;
         }
     }
     Ok(FINE)
@@ -90,7 +88,7 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
 /// `table-size=7`.
 fn set(text: &str, settings: &mut Settings) -> Result<(), String> {
     let (key, value) = text.split_once('=').unwrap_or((text, ""));
-    let (place, minimum, maximum): (_, u64, u64) = match key {
+    let (field, minimum, maximum): (_, u64, u64) = match key {
         "virtual-nodes" => (&mut settings.virtual_nodes, 4, 100_000),
         "ring-size" => (&mut settings.ring_size, 1, 1_000_000),
         "table-size" => (&mut settings.table_size, 2, MAGLEV_SIZE_MAX.into()),
@@ -99,32 +97,32 @@ fn set(text: &str, settings: &mut Settings) -> Result<(), String> {
     };
     let set = number(value, minimum, maximum)
         .ok_or_else(|| format!("{key} must be an integer from {minimum} to {maximum}, not “{value}”"))?;
-    *place = set as u32;
-    if key == "table-size" && !is_prime(*place) {
+    *field = set as u32;
+    if key == "table-size" && !is_prime(*field) {
         return Err(format!("Maglev's table-size must be a prime, not “{value}”"));
     }
-    if key == "virtual-nodes" && !place.is_multiple_of(4) {
+    if key == "virtual-nodes" && !field.is_multiple_of(4) {
         return Err(format!("virtual-nodes must be a multiple of 4 (each MD5 digest yields four), not “{value}”"));
     }
     Ok(())
 }
 
-/// The keys of a file, one a line; blanks around a key are none of it, and empty lines have none.
+/// Reads one key per line, trimming whitespace and skipping empty lines.
 fn read_keys(file: &str, algorithm: Algorithm) -> Result<Vec<String>, String> {
     let text = input::read(file)?;
     let mut keys = Vec::new();
-    for (line, place) in text.lines().map(str::trim).zip(1..).filter(|(line, _)| !line.is_empty()) {
+    for (line, line_number) in text.lines().map(str::trim).zip(1..).filter(|(line, _)| !line.is_empty()) {
         if algorithm == Algorithm::IpHash && line.parse::<IpAddr>().is_err() {
-            return Err(format!("{}, line {place}: “{line}” is not an IP address", input::named(file)));
+            return Err(format!("{}, line {line_number}: “{line}” is not an IP address", input::display_name(file)));
         }
         keys.push(line.to_owned());
     }
-    if keys.is_empty() { Err(format!("{} has no key in it", input::named(file))) } else { Ok(keys) }
+    if keys.is_empty() { Err(format!("{} contains no keys", input::display_name(file))) } else { Ok(keys) }
 }
 
-impl Task {
-    /// Sends one request for every key; none is ever answered, so that all stay in flight.
-    fn answer(&mut self, keys: impl Iterator<Item = String>, out: &mut dyn Write) -> Result<(), Failure> {
+impl Router {
+    /// Routes one request per key. No request completes, so all of them stay in flight.
+    fn route(&mut self, keys: impl Iterator<Item = String>, out: &mut dyn Write) -> Result<(), Failure> {
         let mut picks: Vec<Value> = Vec::new();
         for (key, number) in keys.zip(0..) {
             let seed = self.seed;
@@ -155,15 +153,15 @@ impl Task {
 mod tests {
     use super::*;
 
-    /// A byte-order mark, a blank or the end of a line as Windows writes it would move keys to other servers.
+    /// A byte-order mark, a space or a CRLF would change a key's hash, and so its server.
     #[test]
-    fn keys_are_what_people_see_of_them() {
+    fn keys_are_read_without_bom_whitespace_or_crlf() {
         let file = std::env::temp_dir().join(format!("faultline-{}-seen-keys", std::process::id()));
         let name = file.to_str().unwrap();
         std::fs::write(&file, "\u{feff}user:1 \r\n\r\nuser:2\r\n").unwrap();
         assert_eq!(read_keys(name, Algorithm::Ketama).unwrap(), ["user:1", "user:2"]);
         std::fs::write(&file, "\n").unwrap();
-        assert!(read_keys(name, Algorithm::Ketama).unwrap_err().contains("has no key in it"));
+        assert!(read_keys(name, Algorithm::Ketama).unwrap_err().contains("contains no keys"));
         std::fs::remove_file(&file).unwrap();
     }
 }

@@ -1,4 +1,4 @@
-//! The servers that `faultline pick` chooses among, as people write them: `10.0.1.1:11211=600,10.0.1.2:11211=300`.
+//! The parser for the server list of `faultline pick`: `10.0.1.1:11211=600,10.0.1.2:11211=300`.
 
 use super::options::number;
 use faultline_components::balancing::{Fleet, Provider};
@@ -8,51 +8,51 @@ const WEIGHT_MAX: u64 = 1_000_000;
 const PORT_MAX: u64 = 65_535;
 const SEPARATORS: &str = ";|，、；";
 
-/// What stands behind a provider's name.
-enum Behind<'a> {
-    Nothing,
-    /// Behind `=`, or behind the colon that follows a port.
+/// The number after a provider's name.
+enum Suffix<'a> {
+    Absent,
+    /// After `=`, or after the colon that follows a port.
     Weight(&'a str),
-    /// Behind the only colon: a weight or a port.
-    Either(&'a str),
+    /// After the only colon, so either a weight or a port.
+    Ambiguous(&'a str),
 }
 
-/// Names with their ports, each with its weight behind `=`, 1 where there is none. `a:600` gives a weight too, if 600 cannot
-/// be taken for a port. An error is a sentence without its end.
+/// Parses comma-separated `NAME[:PORT][=WEIGHT]`. The default weight is 1. `a:600` also gives a weight, unless the
+/// number could be a port.
 pub(super) fn fleet(text: &str) -> Result<Fleet, String> {
     let mut parts = Vec::new();
-    // What is copied from a page may have marks that nobody sees.
-    let seen: String = text.chars().filter(|letter| !is_invisible(*letter)).collect();
-    for (part, place) in seen.split(',').map(str::trim).zip(1..) {
+    // Text copied from a web page may contain invisible characters.
+    let visible: String = text.chars().filter(|letter| !is_invisible(*letter)).collect();
+    for (part, position) in visible.split(',').map(str::trim).zip(1..) {
         if part.is_empty() {
-            return Err(format!("provider {place} of --providers is empty"));
+            return Err(format!("provider {position} of --providers is empty"));
         }
-        // Whatever else somebody separates servers with would become part of a name, and move keys.
+        // Any other separator would become part of a name and change the hashing.
         if let Some(mark) = part.chars().find(|mark| mark.is_whitespace() || SEPARATORS.contains(*mark)) {
             let what = if mark.is_whitespace() { "a space".to_owned() } else { format!("“{mark}”") };
-            return Err(format!("“{part}” has {what} in it: separate providers with commas"));
+            return Err(format!("“{part}” contains {what}: separate providers with commas"));
         }
-        let (name, behind) = apart(part);
+        let (name, suffix) = split_suffix(part);
         if name.is_empty() {
             return Err(format!("“{part}” has no name"));
         }
         if host(name).matches(':').count() > 1 && !host(name).starts_with('[') {
-            return Err(format!("“{part}” has colons of its own: write it in brackets, as [2001:db8::1]:8080=5"));
+            return Err(format!("“{part}” looks like an IPv6 address: write it in brackets, as [2001:db8::1]:8080=5"));
         }
-        parts.push((part, name, behind));
+        parts.push((part, name, suffix));
     }
     let has_ports = has_ports(&parts);
     let mut providers: Vec<Provider> = Vec::new();
-    for (part, name, behind) in parts {
-        let (name, weight) = match behind {
-            Behind::Nothing => (name, "1"),
-            Behind::Weight(weight) => (name, weight),
-            Behind::Either(port) if has_ports && looks_like_port(port) => (part, "1"),
-            Behind::Either(port) if looks_like_port(port) || (has_ports && number(port, 1, PORT_MAX).is_some()) => {
-                let forms = format!("write {part}=1 if it is a port, {name}={port} if it is a weight");
-                return Err(format!("is {port} in “{part}” a port or a weight? Please {forms}"));
+    for (part, name, suffix) in parts {
+        let (name, weight) = match suffix {
+            Suffix::Absent => (name, "1"),
+            Suffix::Weight(weight) => (name, weight),
+            Suffix::Ambiguous(port) if has_ports && looks_like_port(port) => (part, "1"),
+            Suffix::Ambiguous(port) if looks_like_port(port) || (has_ports && number(port, 1, PORT_MAX).is_some()) => {
+                let hint = format!("Write {part}=1 if it is a port, {name}={port} if it is a weight");
+                return Err(format!("is {port} in “{part}” a port or a weight? {hint}"));
             }
-            Behind::Either(weight) => (name, weight),
+            Suffix::Ambiguous(weight) => (name, weight),
         };
         if providers.iter().any(|provider| *provider.name == *name) {
             return Err(format!("“{name}” appears twice in --providers"));
@@ -68,36 +68,34 @@ pub(super) fn fleet(text: &str) -> Result<Fleet, String> {
     Ok(Fleet::of(providers))
 }
 
-/// A provider's name, and what stands behind it.
-fn apart(part: &str) -> (&str, Behind<'_>) {
+fn split_suffix(part: &str) -> (&str, Suffix<'_>) {
     if let Some((name, weight)) = part.rsplit_once('=') {
-        return (name, Behind::Weight(weight));
+        return (name, Suffix::Weight(weight));
     }
     match part.rsplit_once(':') {
-        // The last colon of an address in brackets, or of `http://a`.
-        Some((_, behind)) if behind.ends_with(']') || behind.starts_with("//") => (part, Behind::Nothing),
-        Some((name, behind)) => {
+        // The colon belongs to a bracketed IPv6 address or to a URL scheme.
+        Some((_, suffix)) if suffix.ends_with(']') || suffix.starts_with("//") => (part, Suffix::Absent),
+        Some((name, suffix)) => {
             let address = host(name).rsplit_once(']').map_or(host(name), |(_, port)| port);
-            (name, if address.contains(':') { Behind::Weight(behind) } else { Behind::Either(behind) })
+            (name, if address.contains(':') { Suffix::Weight(suffix) } else { Suffix::Ambiguous(suffix) })
         }
-        None => (part, Behind::Nothing),
+        None => (part, Suffix::Absent),
     }
 }
 
-/// A name without `http://`.
+/// A name without its URL scheme.
 fn host(name: &str) -> &str {
     name.split_once("://").map_or(name, |(_, host)| host)
 }
 
-/// Whether a number behind the only colon must be a port: another provider has its weight behind `=`, or one host stands
-/// there several times.
-fn has_ports(parts: &[(&str, &str, Behind)]) -> bool {
-    let is_port = |behind: &Behind| matches!(behind, Behind::Either(port) if looks_like_port(port));
-    let stands_twice = |name: &str| parts.iter().filter(|(_, other, _)| *other == name).count() > 1;
-    parts.iter().any(|(part, name, behind)| part.contains('=') || (is_port(behind) && stands_twice(name)))
+/// Whether a number after the only colon must be a port: another provider uses `=`, or a host appears more than once.
+fn has_ports(parts: &[(&str, &str, Suffix)]) -> bool {
+    let is_port = |suffix: &Suffix| matches!(suffix, Suffix::Ambiguous(port) if looks_like_port(port));
+    let is_repeated = |name: &str| parts.iter().filter(|(_, other, _)| *other == name).count() > 1;
+    parts.iter().any(|(part, name, suffix)| part.contains('=') || (is_port(suffix) && is_repeated(name)))
 }
 
-/// Servers listen at such numbers; smaller ones are common weights.
+/// Other numbers below 1024 are more likely to be weights.
 fn looks_like_port(text: &str) -> bool {
     matches!(number(text, 1, PORT_MAX), Some(80 | 443 | 1024..))
 }
@@ -113,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn names_ports_and_weights_are_told_apart() {
+    fn names_ports_and_weights_are_parsed() {
         for (text, providers) in [
             ("a,b", "a 1, b 1"),
             ("a=600, b=300", "a 600, b 300"),
@@ -133,25 +131,22 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_a_port_is_asked() {
-        for (text, asked) in [
-            (
-                "a:11211,b:11212",
-                "is 11211 in “a:11211” a port or a weight? Please write a:11211=1 if it is a port, a=11211",
-            ),
+    fn ambiguous_and_invalid_lists_are_rejected() {
+        for (text, expected) in [
+            ("a:11211,b:11212", "is 11211 in “a:11211” a port or a weight? Write a:11211=1 if it is a port, a=11211"),
             ("a=5,b:3", "is 3 in “b:3” a port or a weight?"),
             ("a:5,b:80", "is 80 in “b:80” a port or a weight?"),
             ("[::1]:8080", "is 8080 in “[::1]:8080” a port or a weight?"),
             ("http://a:8080", "is 8080 in “http://a:8080” a port or a weight?"),
             ("a:5,a:3", "“a” appears twice"),
             ("a:11211=1,a:11211", "“a:11211” appears twice"),
-            ("a b", "“a b” has a space in it"),
-            ("a:8080;b:8080", "has “;” in it: separate providers with commas"),
-            ("甲，乙", "has “，” in it: separate providers with commas"),
+            ("a b", "“a b” contains a space"),
+            ("a:8080;b:8080", "contains “;”: separate providers with commas"),
+            ("甲，乙", "contains “，”: separate providers with commas"),
             ("a=", "invalid weight “” for “a”"),
         ] {
             let why = read(text).unwrap_err();
-            assert!(why.contains(asked), "{text}: {why}");
+            assert!(why.contains(expected), "{text}: {why}");
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Generates `docs/cli.md` from the clap definitions, and runs every example in it and in the help.
+//! The generator of `docs/cli.md`, and a test that runs every example in it and in the help.
 
-use super::tests::called_in_earnest;
+use super::tests::cli_with_catalogue;
 use super::{BAD_INPUT, FINE, UNEXPECTED, help, program};
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
@@ -91,9 +91,9 @@ fn the_reference_is_current() {
 #[test]
 fn every_command_has_an_example_and_every_example_runs() {
     let mut all = BTreeSet::from_iter(examples(&reference()));
-    all.extend(examples(&called_in_earnest(&["--help"]).1));
+    all.extend(examples(&cli_with_catalogue(&["--help"]).1));
     for name in program().get_subcommands().map(Command::get_name) {
-        let own = examples(&called_in_earnest(&[name, "--help"]).1);
+        let own = examples(&cli_with_catalogue(&[name, "--help"]).1);
         assert!(own.iter().any(|(line, _)| line.split(' ').next() == Some(name)), "{name} has no example");
         all.extend(own);
     }
@@ -107,7 +107,7 @@ fn every_command_has_an_example_and_every_example_runs() {
     };
     for (line, expected) in all {
         let words: Vec<String> = line.split(' ').map(unquoted).map(resolved).collect();
-        let (code, out, err) = called_in_earnest(&words.iter().map(String::as_str).collect::<Vec<_>>());
+        let (code, out, err) = cli_with_catalogue(&words.iter().map(String::as_str).collect::<Vec<_>>());
         if words[0] == "pages" {
             // This needs a built site, so here it only gets as far as reading it. The browser tests run it on one.
             assert!(code == BAD_INPUT && err.contains("index.html cannot be read"), "{line}: {err}");

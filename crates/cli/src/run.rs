@@ -18,7 +18,7 @@ pub(super) fn command() -> Command {
         .args([options::scenario(), options::json()])
         .after_help(help::notes(
             "Exits with 1 if a property is violated, or if the digest differs from the link's. An unchanged catalogue scenario\n\
-             is compared with its expected verdicts instead: it exits with 0 if it ends in them, even if one is a violation.\n\
+             is compared with its expected verdicts instead: it exits with 0 if they match, even if one is a violation.\n\
              `not-yet` and `not-seen` are not violations. `--json` prints one object per line.",
             &[
                 ("Run a scenario from the catalogue", "run 2pc-coordinator-dies"),
@@ -33,9 +33,9 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
         writeln!(err, "faultline: {warning}.")?;
     }
     let run = Run::of(link.scenario.clone());
-    let expecting = expecting(&link);
+    let original = unmodified(&link);
     if as_json {
-        write_json(&run, &link, expecting, out)?;
+        write_json(&run, &link, original, out)?;
     } else {
         out.write_all(transcript(&run, link.entry).as_bytes())?;
         if let Some(outlook) = outlook(&run) {
@@ -44,10 +44,10 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
     }
     let mut code = FINE;
     for judged in &run.verdicts {
-        let expected = expecting.and_then(|listed| listed.expected(judged.property.id));
+        let expected = original.and_then(|listed| listed.expected(judged.property.id));
         if let Some(expected) = expected.filter(|expected| expected.word() != judged.verdict.word()) {
-            let (id, is, expected) = (judged.property.id, judged.verdict.word(), expected.word());
-            writeln!(err, "faultline: {id} was expected to end as “{expected}” and ended as “{is}”.")?;
+            let (id, actual, expected) = (judged.property.id, judged.verdict.word(), expected.word());
+            writeln!(err, "faultline: unexpected verdict for {id}: expected “{expected}”, got “{actual}”.")?;
             code = UNEXPECTED;
         } else if expected.is_none() && matches!(judged.verdict, Verdict::Violated { .. }) {
             code = UNEXPECTED;
@@ -60,18 +60,18 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
     Ok(code)
 }
 
-/// The entry whose verdicts this run must end in: the link's, unless the link changes its run.
-fn expecting(link: &Link) -> Option<Listed> {
+/// The catalogue scenario whose expected verdicts apply; `None` if the link modifies the run.
+fn unmodified(link: &Link) -> Option<Listed> {
     let listed = Listed { protocol: link.scenario.protocol, entry: link.entry? };
     (listed.scenario() == link.scenario).then_some(listed)
 }
 
-fn write_json(run: &Run, link: &Link, expecting: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_json(run: &Run, link: &Link, original: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {
     for scene in run.scenes_in_words() {
         writeln!(out, "{}", json::event(run, &scene))?;
     }
     for judged in &run.verdicts {
-        let expected = expecting.and_then(|listed| listed.expected(judged.property.id));
+        let expected = original.and_then(|listed| listed.expected(judged.property.id));
         writeln!(out, "{}", json::verdict(judged, expected.map(|expected| expected.word())))?;
     }
     writeln!(out, "{}", json::ending(run, link))?;

@@ -1,4 +1,4 @@
-//! `faultline sample`: one scenario under many seeds, or under very many requests.
+//! `faultline sample`: a seed sweep or a load test of one scenario.
 
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, help, load_test};
@@ -13,11 +13,10 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Instant;
 
-/// How many seeds are tried where nothing else is said.
-const SEEDS: u32 = 1_000;
+const SEEDS_DEFAULT: u32 = 1_000;
 
 pub(super) fn command() -> Command {
-    let seeds = format!("The number of seeds, up to {SEEDS_MAX} [default: {SEEDS}]");
+    let seeds = format!("The number of seeds, up to {SEEDS_MAX} [default: {SEEDS_DEFAULT}]");
     let requests = format!("Load test instead: one run with this many requests, up to {REQUESTS_MAX}");
     Command::new("sample")
         .about("Run a seed sweep or a load test of one scenario")
@@ -43,32 +42,32 @@ pub(super) fn sample(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn W
     if let Some(requests) = arguments.number("requests") {
         return load_test::sample(scenario, requests as u32, as_json, out);
     }
-    let seeds = arguments.number("seeds").map_or(SEEDS, |seeds| seeds as u32);
-    let begun = Instant::now();
+    let seeds = arguments.number("seeds").map_or(SEEDS_DEFAULT, |seeds| seeds as u32);
+    let start = Instant::now();
     let mut sampling = Sampling::new(scenario.clone(), seeds);
     while !sampling.go_on(u32::MAX) {}
-    let (survey, seconds) = (sampling.survey(), begun.elapsed().as_secs_f64());
+    let (sweep, seconds) = (sampling.survey(), start.elapsed().as_secs_f64());
     if as_json {
-        writeln!(out, "{}", described(&scenario, &survey, seconds))?;
+        writeln!(out, "{}", to_json(&scenario, &sweep, seconds))?;
     } else {
-        write_table(&scenario, &survey, seconds, out)?;
+        write_table(&scenario, &sweep, seconds, out)?;
     }
-    let failed = survey.properties.iter().any(|tally| tally.violated > 0);
+    let failed = sweep.properties.iter().any(|tally| tally.violated > 0);
     Ok(if failed { UNEXPECTED } else { FINE })
 }
 
 /// The link to the first run that violates the property, if one does.
-fn failing(scenario: &Scenario, tally: &Tally) -> Option<String> {
+fn first_failure(scenario: &Scenario, tally: &Tally) -> Option<String> {
     let seed = tally.violated_first?;
     Some(Link::of(Scenario { seed, ..scenario.clone() }).to_string())
 }
 
-fn write_table(scenario: &Scenario, survey: &Survey, seconds: f64, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_table(scenario: &Scenario, sweep: &Survey, seconds: f64, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(out, "scenario  {}", Link::of(scenario.clone()))?;
-    writeln!(out, "seeds     {} from {}, {} events in {seconds:.3} s", survey.done, scenario.seed, survey.events)?;
+    writeln!(out, "seeds     {} from {}, {} events in {seconds:.3} s", sweep.done, scenario.seed, sweep.events)?;
     writeln!(out)?;
-    writeln!(out, "{:<20}{:>14}{:>14}{:>14}{:>14}{:>14}", "", "least", "median", "mean", "95 %", "greatest")?;
-    for Spread { id, unit, quantiles, goes_on, for_ever, .. } in &survey.costs {
+    writeln!(out, "{:<20}{:>14}{:>14}{:>14}{:>14}{:>14}", "", "min", "median", "mean", "p95", "max")?;
+    for Spread { id, unit, quantiles, goes_on, for_ever, .. } in &sweep.costs {
         let Some(Quantiles { least, median, mean, percentile_95, greatest, .. }) = *quantiles else {
             writeln!(out, "{id:<20}{:>14}", "no value")?;
             continue;
@@ -76,29 +75,29 @@ fn write_table(scenario: &Scenario, survey: &Survey, seconds: f64, out: &mut dyn
         let cells = [least, median, mean, percentile_95, greatest].map(|value| format!("{:>14}", amount(value, *unit)));
         let mut line = format!("{id:<20}{}", cells.concat());
         if *goes_on > 0 {
-            line.push_str(&format!("  (went on in {goes_on})"));
+            line.push_str(&format!("  (unfinished in {goes_on})"));
         }
         if *for_ever > 0 {
-            line.push_str(&format!("  (for ever in {for_ever})"));
+            line.push_str(&format!("  (never ends in {for_ever})"));
         }
         writeln!(out, "{line}")?;
     }
     writeln!(out)?;
-    for tally in &survey.properties {
+    for tally in &sweep.properties {
         let Tally { id, holds, violated, not_yet, not_seen, .. } = tally;
         let parts = [(violated, "violated"), (not_yet, "not yet"), (not_seen, "not seen"), (holds, "holds")];
         let parts: Vec<String> =
             parts.iter().filter(|(count, _)| **count > 0).map(|(count, word)| format!("{word} in {count}")).collect();
         writeln!(out, "{id}: {}", parts.join(", "))?;
-        if let Some(link) = failing(scenario, tally) {
+        if let Some(link) = first_failure(scenario, tally) {
             writeln!(out, "    {link}")?;
         }
     }
     Ok(())
 }
 
-fn described(scenario: &Scenario, survey: &Survey, seconds: f64) -> Value {
-    let costs: Vec<Value> = survey
+fn to_json(scenario: &Scenario, sweep: &Survey, seconds: f64) -> Value {
+    let costs: Vec<Value> = sweep
         .costs
         .iter()
         .map(|spread| {
@@ -113,7 +112,7 @@ fn described(scenario: &Scenario, survey: &Survey, seconds: f64) -> Value {
             })
         })
         .collect();
-    let properties: Vec<Value> = survey
+    let properties: Vec<Value> = sweep
         .properties
         .iter()
         .map(|tally| {
@@ -124,14 +123,14 @@ fn described(scenario: &Scenario, survey: &Survey, seconds: f64) -> Value {
                 "violated": tally.violated,
                 "not_yet": tally.not_yet,
                 "not_seen": tally.not_seen,
-                "link": failing(scenario, tally),
+                "link": first_failure(scenario, tally),
             })
         })
         .collect();
     json!({
         "scenario": Link::of(scenario.clone()).to_string(),
-        "seeds": survey.done,
-        "events": survey.events,
+        "seeds": sweep.done,
+        "events": sweep.events,
         "seconds": seconds,
         "costs": costs,
         "properties": properties,

@@ -1,4 +1,4 @@
-//! What `faultline model` and `faultline check` have in common: bounds on a search, and how its report is written.
+//! The search limits and the report that `faultline model` and `faultline check` share.
 
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
@@ -9,11 +9,11 @@ use serde_json::{Map, Value, json};
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-/// The longest that a search may be given, in seconds: a year.
+/// One year.
 const SECONDS_MAX: u64 = 365 * 24 * 3_600;
 const THREADS_MAX: u64 = 1_024;
 
-/// How far to search, and how to say what was found.
+/// The search limits and output options.
 pub(super) struct Bounds {
     pub options: Options,
     pub time_max: Duration,
@@ -54,58 +54,57 @@ impl Bounds {
     }
 }
 
-/// A search that is over, and what it cost.
-pub(super) struct Searched {
+/// A finished search with its time and memory.
+pub(super) struct SearchResult {
     pub report: Report<()>,
     elapsed: Duration,
     peak_memory_bytes: Option<u64>,
     threads: usize,
-    /// For each finding what opens it in the player, where something does.
-    pub opens: Vec<Option<Opens>>,
+    /// For each finding, a link that replays it, if there is one.
+    pub replays: Vec<Option<Replay>>,
 }
 
-/// A counterexample in the player.
-pub(super) struct Opens {
+/// A link to a counterexample.
+pub(super) struct Replay {
     pub link: String,
-    /// By order only: no faults bring it about in time.
+    /// Whether the link fixes an interleaving, because no timed faults reproduce it.
     pub order_only: bool,
 }
 
 /// A violation takes precedence over an incomplete search.
 pub(super) fn exit_code<S>(report: &Report<S>, bounds: &Bounds) -> i32 {
-    search_exit_code(has_violation(report), bounds.require_complete && is_cut_off(report.end))
+    search_exit_code(has_violation(report), bounds.require_complete && hit_limit(report.end))
 }
 
 fn has_violation<S>(report: &Report<S>) -> bool {
     report.findings.iter().any(|finding| finding.outcome.is_broken())
 }
 
-fn is_cut_off(end: End) -> bool {
+fn hit_limit(end: End) -> bool {
     !matches!(end, End::Complete | End::Decided)
 }
 
-impl Searched {
-    /// Lets `search` search within the bounds, and measures it.
-    pub fn by<E>(
+impl SearchResult {
+    /// Runs `search` within the limits, and measures it.
+    pub fn measure<E>(
         bounds: &Bounds,
         search: impl FnOnce(Options, &mut Watch) -> Result<Report<()>, E>,
-    ) -> Result<Searched, E> {
+    ) -> Result<SearchResult, E> {
         let memory = Memory::watch();
         let start = Instant::now();
         let mut watch = |_| (start.elapsed() >= bounds.time_max).then_some(End::Time);
         let report = search(bounds.options.clone(), &mut watch)?;
         let (elapsed, peak_memory_bytes) = (start.elapsed(), memory.peak_bytes());
-        Ok(Searched { report, elapsed, peak_memory_bytes, threads: bounds.options.threads, opens: Vec::new() })
+        Ok(SearchResult { report, elapsed, peak_memory_bytes, threads: bounds.options.threads, replays: Vec::new() })
     }
 
     fn per_second(&self) -> u64 {
         (self.report.generated as f64 / self.elapsed.as_secs_f64().max(1e-9)) as u64
     }
 
-    /// As JSON.
-    pub fn described(&self) -> Map<String, Value> {
+    pub fn to_json(&self) -> Map<String, Value> {
         let report = &self.report;
-        let described = |(place, found)| finding(found, self.opens_as(place));
+        let property = |(index, found)| finding(found, self.replay(index));
         let (identity, odds) = match report.identity {
             Identity::Exact => ("exact", 0.0),
             Identity::Fingerprint { collision_odds } => ("fingerprint-64", collision_odds),
@@ -124,7 +123,7 @@ impl Searched {
             "peak_memory_bytes": self.peak_memory_bytes,
             "identity": identity,
             "collision_odds": odds,
-            "properties": report.findings.iter().enumerate().map(described).collect::<Vec<_>>(),
+            "properties": report.findings.iter().enumerate().map(property).collect::<Vec<_>>(),
         });
         match object {
             Value::Object(object) => object,
@@ -132,43 +131,43 @@ impl Searched {
         }
     }
 
-    fn opens_as(&self, place: usize) -> Option<&Opens> {
-        self.opens.get(place)?.as_ref()
+    fn replay(&self, index: usize) -> Option<&Replay> {
+        self.replays.get(index)?.as_ref()
     }
 
-    /// For people to read.
+    /// Writes the text report.
     pub fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
         let report = &self.report;
         writeln!(out, "distinct    {} states, {} generated", report.distinct, report.generated)?;
         writeln!(out, "depth       {}, {} states left to expand", report.depth, report.frontier)?;
-        let incomplete = if is_cut_off(report.end) { "incomplete: " } else { "" };
+        let incomplete = if hit_limit(report.end) { "incomplete: " } else { "" };
         writeln!(out, "covered     {incomplete}{}", covered(report.end))?;
         match report.identity {
             Identity::Exact => writeln!(out, "identity    exact")?,
             Identity::Fingerprint { collision_odds } => {
                 writeln!(
                     out,
-                    "identity    64-bit fingerprints; some state was missed with odds of at most {collision_odds:.1e}"
+                    "identity    64-bit fingerprints; probability of a missed state at most {collision_odds:.1e}"
                 )?;
             }
         }
         let (seconds, threads) = (self.elapsed.as_secs_f64(), self.threads);
         let threads = if threads == 1 { "1 thread".to_owned() } else { format!("{threads} threads") };
-        writeln!(out, "time        {seconds:.3} s, {} states a second, {threads}", self.per_second())?;
-        let own = report.memory_bytes as f64 / 1e6;
+        writeln!(out, "time        {seconds:.3} s, {} states/s, {threads}", self.per_second())?;
+        let search_mb = report.memory_bytes as f64 / 1e6;
         match self.peak_memory_bytes {
             Some(peak) => {
-                writeln!(out, "memory      {:.1} MB at the peak, {own:.1} MB of it the search's", peak as f64 / 1e6)?
+                writeln!(out, "memory      {:.1} MB peak, {search_mb:.1} MB for the search", peak as f64 / 1e6)?
             }
-            None => writeln!(out, "memory      {own:.1} MB for the search")?,
+            None => writeln!(out, "memory      {search_mb:.1} MB for the search")?,
         }
         let width = report.findings.iter().map(|finding| finding.id.len()).max().unwrap_or(0);
-        for (place, finding) in report.findings.iter().enumerate() {
+        for (index, finding) in report.findings.iter().enumerate() {
             let kind = finding.kind.word();
             let word = match finding.outcome {
-                Outcome::NotJudged if is_cut_off(report.end) => "incomplete",
+                Outcome::NotJudged if hit_limit(report.end) => "incomplete",
                 // One run proves a `sometimes` property, but "holds" would read as a result of the whole search.
-                Outcome::Seen(_) if is_cut_off(report.end) => "seen",
+                Outcome::Seen(_) if hit_limit(report.end) => "seen",
                 _ => finding.outcome.word(),
             };
             writeln!(out, "\n{:<width$}  {word}  {kind}: {}", finding.id, finding.title)?;
@@ -176,24 +175,24 @@ impl Searched {
                 writeln!(out, "{:<width$}  {why}", "")?;
             }
             if let Some(path) = finding.outcome.path() {
-                for (place, name) in names(path).iter().enumerate() {
-                    writeln!(out, "{:>6}  {name}", place + 1)?;
+                for (index, name) in names(path).iter().enumerate() {
+                    writeln!(out, "{:>6}  {name}", index + 1)?;
                 }
             }
             if let Outcome::Violated { trapped_among: Some(size), .. } = finding.outcome {
-                let ever = if size == 1 {
-                    "and there it stays".to_owned()
+                let lasso = if size == 1 {
+                    "then stays in this state".to_owned()
                 } else {
-                    format!("and goes round among {size} states")
+                    format!("then cycles through {size} states")
                 };
-                writeln!(out, "        {ever}, for ever")?;
+                writeln!(out, "        {lasso} forever")?;
             }
-            if let Some(Opens { link, order_only }) = self.opens_as(place) {
+            if let Some(Replay { link, order_only }) = self.replay(index) {
                 let how = if *order_only { " (order only)" } else { "" };
                 writeln!(out, "{:<width$}  open{how}: {link}", "")?;
             }
         }
-        if is_cut_off(report.end) && !has_violation(report) {
+        if hit_limit(report.end) && !has_violation(report) {
             writeln!(
                 out,
                 "\nThe search is incomplete: no violation in {} states, which is not a proof.",
@@ -204,7 +203,7 @@ impl Searched {
     }
 }
 
-fn finding(finding: &Finding<()>, opens: Option<&Opens>) -> Value {
+fn finding(finding: &Finding<()>, replay: Option<&Replay>) -> Value {
     let path = finding.outcome.path().map(names);
     let trapped_among = match finding.outcome {
         Outcome::Violated { trapped_among, .. } => trapped_among,
@@ -218,8 +217,8 @@ fn finding(finding: &Finding<()>, opens: Option<&Opens>) -> Value {
         "why": finding.why,
         "path": path,
         "trapped_among": trapped_among,
-        "link": opens.map(|opens| &opens.link),
-        "order_only": opens.map(|opens| opens.order_only),
+        "link": replay.map(|replay| &replay.link),
+        "order_only": replay.map(|replay| replay.order_only),
     })
 }
 
@@ -229,12 +228,12 @@ fn names(path: &Path<()>) -> Vec<&str> {
 
 fn covered(end: End) -> &'static str {
     match end {
-        End::Complete => "every state that can be reached",
-        End::Decided => "as much as it took to decide every property",
-        End::States => "cut off at the bound on states",
-        End::Depth => "cut off at the bound on depth",
-        End::Memory => "cut off at the bound on memory",
-        End::Time => "cut off when its time was over",
+        End::Complete => "all reachable states",
+        End::Decided => "enough states to decide every property",
+        End::States => "stopped at the state limit",
+        End::Depth => "stopped at the depth limit",
+        End::Memory => "stopped at the memory limit",
+        End::Time => "stopped at the time limit",
         End::Cancelled => "cancelled",
     }
 }

@@ -1,4 +1,4 @@
-//! `faultline shop`: what the page of the shop shows of a design.
+//! `faultline shop`: the capacity analysis of a shop design.
 
 use super::options;
 use super::{FINE, Failure, help};
@@ -30,15 +30,15 @@ pub(super) fn command() -> Command {
         ))
 }
 
-/// Studies the design of a link, or of what stands behind a link's `?`.
-pub(super) fn shop(said: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
-    let link = match said.split_once('#').map_or(said, |(_, fragment)| fragment) {
+/// Analyses the design in a link, or in a bare query.
+pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+    let link = match argument.split_once('#').map_or(argument, |(_, fragment)| fragment) {
         link if link.split('?').next() == Some(PATH) => link.to_owned(),
         query => format!("{PATH}?{query}"),
     };
     let findings = Study::new(&Design::read(&link)?).finish();
     match as_json {
-        true => writeln!(out, "{}", described(&findings))?,
+        true => writeln!(out, "{}", to_json(&findings))?,
         false => write(&findings, out)?,
     }
     Ok(FINE)
@@ -65,11 +65,11 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(out, "\n{LOAD_LEGEND}")?;
     if let Some(limit) = findings.limit(design) {
         let (machines, rate, name) = (layout.all_machines(), rounded_down(limit.rate), limit.part.name());
-        writeln!(out, "\n{machines} machines take up to {rate} requests a second; the limit is the {name}.")?;
+        writeln!(out, "\n{machines} machines sustain up to {rate} requests/s; the bottleneck is the {name}.")?;
     }
     for technique in Technique::ALL.into_iter().filter(|technique| !design.has(*technique)) {
-        if let Some(promise) = findings.promise(technique) {
-            writeln!(out, "  with {:<10}{promise}", technique.key())?;
+        if let Some(gain) = findings.promise(technique) {
+            writeln!(out, "  with {:<10}{gain}", technique.key())?;
         }
     }
     if let Some(remedy) = findings.remedy() {
@@ -105,7 +105,7 @@ fn saturation_id(saturation: Saturation) -> &'static str {
     }
 }
 
-fn described(findings: &Findings) -> Value {
+fn to_json(findings: &Findings) -> Value {
     let (design, outcome) = (&findings.design, findings.outcome.clone().unwrap_or_default());
     let part = |usage: &Usage| {
         json!({

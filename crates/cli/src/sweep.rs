@@ -6,13 +6,13 @@ use super::table::write_table;
 use super::{Failure, help, search_exit_code};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
-use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::share::Share;
 use faultline_scenario::sweep::{
     Axis, CELL_STEPS_DEFAULT, Cell, Grid, Outcome, Request, Sweep, VALUES_MAX, default_values,
 };
+use faultline_scenario::{Scenario, alias};
 use serde_json::{Value, json};
 use std::fmt::Alignment;
 use std::io::Write;
@@ -60,7 +60,7 @@ pub(super) fn sweep(
     while !sweep.go_on(u32::MAX) {}
     let grid = sweep.grid();
     if arguments.get_flag("json") {
-        writeln!(out, "{}", described(grid, &request.axes))?;
+        writeln!(out, "{}", to_json(grid, &request.axes))?;
     } else {
         write_grid(grid, &request.axes, out)?;
     }
@@ -71,10 +71,11 @@ pub(super) fn sweep(
 }
 
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, Failure> {
+    let released = |key| alias::parameter(scenario.protocol, key).map_or(key, |parameter| parameter.key).to_owned();
     if let Some((key, values)) = text.split_once('=') {
-        return Ok(Axis { key: key.to_owned(), values: values.to_owned() });
+        return Ok(Axis { key: released(key), values: values.to_owned() });
     }
-    let axis = Axis { key: text.to_owned(), values: String::new() };
+    let axis = Axis { key: released(text), values: String::new() };
     Ok(Axis { values: default_values(scenario, axis.dimension(scenario)?, None), ..axis })
 }
 
@@ -101,7 +102,7 @@ fn write_grid(grid: &Grid, axes: &[Axis], out: &mut dyn Write) -> Result<(), Fai
     Ok(())
 }
 
-fn described(grid: &Grid, axes: &[Axis]) -> Value {
+fn to_json(grid: &Grid, axes: &[Axis]) -> Value {
     let cell = |(values, cell): (Vec<&String>, &Cell)| {
         let (verdict, faults) = match &cell.outcome {
             Outcome::Violated(found) => ("violated", Some(&found.run.added)),

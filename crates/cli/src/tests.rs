@@ -6,8 +6,8 @@ use serde_json::Value;
 
 const CATALOGUE: Catalogue = Catalogue(&[&errand::Errand]);
 
-/// Exit code, standard output, standard error.
-pub(super) fn called(arguments: &[&str]) -> (i32, String, String) {
+/// Runs the CLI on the test protocol. Returns the exit code, standard output and standard error.
+pub(super) fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = main(CATALOGUE, &arguments, &mut out, &mut err);
@@ -20,7 +20,7 @@ fn lines(out: &str) -> Vec<Value> {
 
 #[test]
 fn list_names_every_scenario_with_its_verdicts() {
-    let (code, out, err) = called(&["list", "--json"]);
+    let (code, out, err) = cli(&["list", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let listed: Value = serde_json::from_str(&out).unwrap();
     let ids: Vec<&str> = listed.as_array().unwrap().iter().map(|entry| entry["id"].as_str().unwrap()).collect();
@@ -28,25 +28,25 @@ fn list_names_every_scenario_with_its_verdicts() {
     assert_eq!(listed[1]["protocol"], "errand");
     assert_eq!(listed[1]["family"], "messaging");
     assert_eq!(listed[1]["expected"]["answered"], "not-seen");
-    let (_, out, _) = called(&["list"]);
-    assert!(out.contains("errand-lost   errand, all hold but answered (not-seen)"), "{out}");
+    let (_, out, _) = cli(&["list"]);
+    assert!(out.contains("errand-lost   errand, all hold except answered (not-seen)"), "{out}");
 }
 
 #[test]
 fn list_finds_scenarios_by_words() {
-    let (code, out, _) = called(&["list", "errand", "lost"]);
+    let (code, out, _) = cli(&["list", "errand", "lost"]);
     assert_eq!(code, FINE);
     assert!(out.starts_with("errand-lost"), "{out}");
-    let (code, out, _) = called(&["list", "submarine"]);
+    let (code, out, _) = cli(&["list", "submarine"]);
     assert_eq!(code, UNEXPECTED);
     assert!(out.contains("No scenario mentions “submarine”"), "{out}");
 }
 
 #[test]
-fn list_says_why_a_scenario_matched_and_when_it_is_only_related() {
-    let (code, out, _) = called_in_earnest(&["list", "lockWatchdogTimeout"]);
+fn list_shows_match_reasons_and_related_results() {
+    let (code, out, _) = cli_with_catalogue(&["list", "lockWatchdogTimeout"]);
     assert!(code == FINE && out.contains("lockWatchdogTimeout"), "{out}");
-    let (code, out, _) = called_in_earnest(&["list", "PBFT", "--json"]);
+    let (code, out, _) = cli_with_catalogue(&["list", "PBFT", "--json"]);
     let results: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((code, &results[0]["match"]), (UNEXPECTED, &"related".into()), "{out}");
 }
@@ -60,22 +60,32 @@ fn run_exits_with_1_for_a_violation_that_the_catalogue_does_not_expect() {
         ("1/redis-lock-pause?until=61s", UNEXPECTED),
         ("1/2pc?crash=c@after:commit.1:p1&until=5s", FINE),
     ] {
-        let (code, _, err) = called_in_earnest(&["run", link]);
+        let (code, _, err) = cli_with_catalogue(&["run", link]);
         assert_eq!((code, err.as_str()), (expected, ""), "{link}");
     }
 }
 
 #[test]
-fn an_unknown_parameter_leads_to_similar_ones() {
+fn an_unknown_parameter_suggests_similar_ones() {
     for (link, suggestion) in [("raft?timeout=1s", "`election`"), ("raft?zzz=1", "")] {
-        let (code, _, err) = called_in_earnest(&["run", link]);
+        let (code, _, err) = cli_with_catalogue(&["run", link]);
         assert!(code == BAD_INPUT && err.contains(suggestion) && err.contains("`faultline describe raft`"), "{err}");
     }
 }
 
 #[test]
-fn run_gives_events_then_verdicts_then_the_end() {
-    let (code, out, err) = called(&["run", "errand-lost", "--json"]);
+fn links_set_and_vary_accept_aliases() {
+    assert_eq!(cli(&["run", "errand?timeout=50ms"]), cli(&["run", "errand?patience=50ms"]));
+    assert_eq!(cli(&["check", "errand", "--set", "timeout=50ms", "--states", "10"]).0, FINE);
+    assert!(cli(&["describe", "errand"]).1.contains("patience (or timeout)"));
+    let sweep = |vary| cli_with_catalogue(&["sweep", "idempotent-request", "--vary", vary, "--steps", "1000"]);
+    let (aliased, released) = (sweep("strategy=row-first"), sweep("way=row-first"));
+    assert_eq!((aliased.2.as_str(), &aliased), ("", &released));
+}
+
+#[test]
+fn run_prints_events_then_verdicts_then_a_summary() {
+    let (code, out, err) = cli(&["run", "errand-lost", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let lines = lines(&out);
     let [events @ .., verdict, end] = &lines[..] else { panic!("{out}") };
@@ -92,9 +102,9 @@ fn run_gives_events_then_verdicts_then_the_end() {
 }
 
 #[test]
-fn ids_and_links_run_alike() {
+fn ids_and_links_give_the_same_run() {
     let end = |argument: &str| {
-        let (code, out, err) = called(&["run", argument]);
+        let (code, out, err) = cli(&["run", argument]);
         assert_eq!((code, err.as_str()), (FINE, ""), "{argument}");
         out.lines().last().unwrap().to_owned()
     };
@@ -104,22 +114,22 @@ fn ids_and_links_run_alike() {
 }
 
 #[test]
-fn another_verdict_than_expected_is_told_by_the_exit_code() {
-    let (code, _, err) = called(&["run", "errand-wrong"]);
+fn an_unexpected_verdict_exits_with_1() {
+    let (code, _, err) = cli(&["run", "errand-wrong"]);
     assert_eq!(code, UNEXPECTED);
-    assert!(err.contains("answered was expected to end as “holds” and ended as “not-seen”"), "{err}");
-    assert_eq!(called(&["run", "1/errand-wrong?seed=3"]).0, FINE, "of another run nothing is expected");
+    assert!(err.contains("unexpected verdict for answered: expected “holds”, got “not-seen”"), "{err}");
+    assert_eq!(cli(&["run", "1/errand-wrong?seed=3"]).0, FINE, "a modified run has no expected verdicts");
 }
 
 #[test]
-fn a_link_that_no_longer_replays_is_told_by_the_exit_code() {
-    let (code, _, err) = called(&["run", "1/errand?model=1&digest=00000000"]);
+fn a_digest_mismatch_exits_with_1() {
+    let (code, _, err) = cli(&["run", "1/errand?model=1&digest=00000000"]);
     assert_eq!(code, UNEXPECTED);
     assert!(err.contains("version 1 of the model") && err.contains("digest 00000000"), "{err}");
 }
 
 #[test]
-fn bad_input_is_named_on_standard_error() {
+fn invalid_input_is_reported_on_standard_error() {
     for (arguments, part) in [
         (&[][..], "requires a subcommand"),
         (&["walk"], "'walk'"),
@@ -128,7 +138,7 @@ fn bad_input_is_named_on_standard_error() {
         (&["run", "errand-done", "twice"], "'twice'"),
         (&["compare"], "not provided:\n  <SCENARIO>"),
         (&["compare", "errand-done", "erand"], "“erand”"),
-        (&["run", "errand-dome"], "the nearest is errand-done"),
+        (&["run", "errand-dome"], "did you mean “errand-done”?"),
         (&["run", "1/errand?crash=w9@1ms"], "“w9” at character 16"),
         (&["run", "2/errand"], "version"),
         (&["run", ""], "“”"),
@@ -138,32 +148,32 @@ fn bad_input_is_named_on_standard_error() {
         (&["export", "errand-done", "--as", "pdf"], "'pdf'"),
         (&["export", "1/errand-done?play=900s-", "--as", "svg"], "Nothing happens"),
     ] {
-        let (code, out, err) = called(arguments);
+        let (code, out, err) = cli(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.starts_with("faultline: ") && err.contains(part), "{arguments:?}: {err}");
     }
 }
 
 #[test]
-fn compare_gives_a_run_for_each_protocol_with_what_it_cost() {
-    let (code, out, err) = called(&["compare", "errand-lost", "errand", "--json"]);
+fn compare_reports_the_costs_of_each_protocol() {
+    let (code, out, err) = cli(&["compare", "errand-lost", "errand", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let lines = lines(&out);
     assert_eq!(lines.len(), 2);
     assert_eq!(lines[0]["verdicts"][0]["verdict"], lines[1]["verdicts"][0]["verdict"]);
     assert_eq!((&lines[0]["first_difference_us"], &lines[0]["left_behind"]), (&Value::Null, &Value::Array(vec![])));
     assert!(lines[1]["costs"].as_array().is_some_and(|costs| !costs.is_empty()));
-    let (_, out, _) = called(&["compare", "errand-lost", "errand"]);
+    let (_, out, _) = cli(&["compare", "errand-lost", "errand"]);
     assert!(out.trim_start().starts_with("errand "), "{out}");
-    let (_, out, _) = called_in_earnest(&["compare", "2pc-coordinator-dies", "saga"]);
+    let (_, out, _) = cli_with_catalogue(&["compare", "2pc-coordinator-dies", "saga"]);
     let column = out.find("2pc").unwrap();
     let table = out.lines().take_while(|line| !line.starts_with("digest"));
     assert!(table.clone().all(|line| line[column - 2..column] == *"  " && !line[column..].starts_with(' ')), "{out}");
     assert!(table.clone().any(|line| line.starts_with("answer-time") && line.contains(" 4.5 ms")), "{out}");
 }
 
-/// As [`called`], over the catalogue of the program.
-pub(super) fn called_in_earnest(arguments: &[&str]) -> (i32, String, String) {
+/// Like [`cli`], with the real catalogue.
+pub(super) fn cli_with_catalogue(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let known = faultline_scenario::catalogue::Catalogue(faultline_catalogue::CATALOGUE);
@@ -172,9 +182,9 @@ pub(super) fn called_in_earnest(arguments: &[&str]) -> (i32, String, String) {
 }
 
 #[test]
-fn explore_gives_a_link_that_breaks_the_property() {
+fn explore_links_to_a_counterexample() {
     let (code, out, err) =
-        called_in_earnest(&["explore", "3pc", "--property", "agreement,irrevocable", "--faults=crash:c=1", "--json"]);
+        cli_with_catalogue(&["explore", "3pc", "--property", "agreement,irrevocable", "--faults=crash:c=1", "--json"]);
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((&report["standing"], &report["covered_at_most"]), (&"covered".into(), &1.into()));
@@ -183,21 +193,21 @@ fn explore_gives_a_link_that_breaks_the_property() {
     }
     let [agreement, irrevocable] = &report["properties"].as_array().unwrap()[..] else { panic!("{out}") };
     assert_eq!((&agreement["verdict"], &irrevocable["verdict"]), (&"violated".into(), &"not-violated".into()));
-    let (_, run, _) = called_in_earnest(&["run", agreement["link"].as_str().unwrap(), "--json"]);
+    let (_, run, _) = cli_with_catalogue(&["run", agreement["link"].as_str().unwrap(), "--json"]);
     let judged: Vec<Value> = lines(&run).into_iter().filter(|line| line["property"] == "agreement").collect();
     assert_eq!((&judged[0]["verdict"], &judged[0]["at_event"]), (&"violated".into(), &agreement["at_event"]));
-    let (code, out, _) = called_in_earnest(&["explore", "3pc", "--faults", "crash:c=1"]);
+    let (code, out, _) = cli_with_catalogue(&["explore", "3pc", "--faults", "crash:c=1"]);
     assert_eq!(code, UNEXPECTED);
     assert!(out.contains("violated      agreement\n    + crash=c@after:pre-commit.1:p1\n"), "{out}");
 }
 
 #[test]
-fn explore_says_what_it_covered() {
-    let (code, out, err) = called_in_earnest(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
+fn explore_reports_its_coverage() {
+    let (code, out, err) = cli_with_catalogue(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     assert!(out.contains("with at most 1 crash, each watched for 5 s; not a proof beyond that"), "{out}");
     let from = ["explore", "2pc", "--from", "1/2pc?until=5s&crash=c@4ms&t=1s", "--steps", "9999", "--json"];
-    let report: Value = serde_json::from_str(&called_in_earnest(&from).1).unwrap();
+    let report: Value = serde_json::from_str(&cli_with_catalogue(&from).1).unwrap();
     assert_eq!((&report["from_us"], &report["at_most"]), (&1_000_000.into(), &2.into()));
 }
 
@@ -205,7 +215,7 @@ fn explore_says_what_it_covered() {
 fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_search() {
     let link = "1/idempotent-request?way=charge-first&t=9ms";
     let report = |more: &[&str]| {
-        let (code, out, _) = called_in_earnest(&[&["explore", link, "--json"], more].concat());
+        let (code, out, _) = cli_with_catalogue(&[&["explore", link, "--json"], more].concat());
         (code, serde_json::from_str::<Value>(&out).unwrap())
     };
     let ((code, default), (_, exhaustive)) = (report(&[]), report(&["--faults", "partition=1"]));
@@ -215,27 +225,27 @@ fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_se
 
 #[test]
 fn an_incomplete_explore_exits_with_3_on_request() {
-    let cut_off = ["explore", "2pc", "--property", "agreement", "--steps", "1000"];
-    let (code, out, _) = called_in_earnest(&cut_off);
+    let limited = ["explore", "2pc", "--property", "agreement", "--steps", "1000"];
+    let (code, out, _) = cli_with_catalogue(&limited);
     assert_eq!((code, out.starts_with("Incomplete")), (FINE, true), "{out}");
-    assert_eq!(called_in_earnest(&[&cut_off[..], &["--require-complete"]].concat()).0, INCOMPLETE);
+    assert_eq!(cli_with_catalogue(&[&limited[..], &["--require-complete"]].concat()).0, INCOMPLETE);
 }
 
 #[test]
 fn sweep_gives_a_verdict_and_a_link_for_each_cell() {
     let sweep =
         ["sweep", "redis-lock-pause", "--vary", "lease=5s,30s", "--vary", "pause=10s", "--steps=20000", "--json"];
-    let (code, out, err) = called_in_earnest(&sweep);
+    let (code, out, err) = cli_with_catalogue(&sweep);
     let report: Value = serde_json::from_str(&out).unwrap_or_else(|_| panic!("{err}"));
     let [short, long] = &report["cells"].as_array().unwrap()[..] else { panic!("{out}") };
     assert_eq!((code, &short["verdict"], long["verdict"] == "violated"), (UNEXPECTED, &"violated".into(), false));
-    assert_eq!(called_in_earnest(&["run", short["link"].as_str().unwrap()]).0, UNEXPECTED);
-    let (code, _, err) = called_in_earnest(&["sweep", "redis-lock", "--vary", "leese"]);
+    assert_eq!(cli_with_catalogue(&["run", short["link"].as_str().unwrap()]).0, UNEXPECTED);
+    let (code, _, err) = cli_with_catalogue(&["sweep", "redis-lock", "--vary", "leese"]);
     assert_eq!((code, err.contains("leese")), (BAD_INPUT, true), "{err}");
 }
 
 #[test]
-fn explore_names_what_it_cannot_understand() {
+fn explore_reports_invalid_arguments() {
     for (arguments, part) in [
         (&["explore"][..], "not provided:\n  <SCENARIO>"),
         (&["explore", "nonsense"], "“nonsense”"),
@@ -247,13 +257,13 @@ fn explore_names_what_it_cannot_understand() {
         (&["explore", "2pc", "--property", "agreeable"], "“agreeable”"),
         (&["explore", "2pc", "--from", "1/3pc"], "3pc"),
     ] {
-        let (code, out, err) = called_in_earnest(arguments);
+        let (code, out, err) = cli_with_catalogue(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(part), "{arguments:?}: {err}");
     }
-    let (code, _, err) = called(&["explore", "errand", "--by", "faults"]);
+    let (code, _, err) = cli(&["explore", "errand", "--by", "faults"]);
     assert_eq!((code, err.contains("no safety property")), (BAD_INPUT, true), "{err}");
-    let (code, _, err) = called(&["explore", "errand", "--property", "answered"]);
+    let (code, _, err) = cli(&["explore", "errand", "--property", "answered"]);
     assert_eq!((code, err.contains("“answered”")), (BAD_INPUT, true), "{err}");
 }
 
@@ -268,39 +278,39 @@ fn explore_walks_by_exchanges() {
         "one-leader",
         "--json",
     ];
-    let (code, out, err) = called_in_earnest(&walk);
+    let (code, out, err) = cli_with_catalogue(&walk);
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
-    let (_, run, _) = called_in_earnest(&["run", report["properties"][0]["link"].as_str().unwrap()]);
+    let (_, run, _) = cli_with_catalogue(&["run", report["properties"][0]["link"].as_str().unwrap()]);
     assert!(run.contains("violated  one-leader"), "{run}");
-    let (code, out, err) = called_in_earnest(&["explore", "raft", "--by", "exchanges", "--steps", "1000"]);
+    let (code, out, err) = cli_with_catalogue(&["explore", "raft", "--by", "exchanges", "--steps", "1000"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     assert!(out.contains("not-judged    one-leader\n") && out.contains("Nothing broke in"), "{out}");
     for (arguments, part) in [
         (&["explore", "raft", "--by", "chance"][..], "'chance'"),
         (&["explore", "raft", "--faults", "crash", "--steps", "9"], "--by exchanges"),
-        (&["explore", "raft", "--by", "exchanges", "--faults", "crash"], "leave out --faults"),
+        (&["explore", "raft", "--by", "exchanges", "--faults", "crash"], "remove --faults"),
         (&["explore", "2pc", "--by", "exchanges"], "--by faults"),
     ] {
-        let (code, _, err) = called_in_earnest(arguments);
+        let (code, _, err) = cli_with_catalogue(arguments);
         assert_eq!((code, err.contains(part)), (BAD_INPUT, true), "{arguments:?}: {err}");
     }
 }
 
 #[test]
-fn sample_tells_costs_and_failures() {
+fn sample_reports_costs_and_violations() {
     let link = "1/2pc?latency-model=long-tailed&refuse=p2&mistake=reopen-after-abort&until=5s";
-    let (code, out, err) = called_in_earnest(&["sample", link, "--seeds", "150", "--json"]);
+    let (code, out, err) = cli_with_catalogue(&["sample", link, "--seeds", "150", "--json"]);
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
-    let survey: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!(survey["seeds"], 150);
-    let costs = survey["costs"].as_array().unwrap();
+    let sweep: Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(sweep["seeds"], 150);
+    let costs = sweep["costs"].as_array().unwrap();
     assert!(costs.iter().any(|cost| cost["measure"] == "messages" && cost["quantiles"]["median"].as_u64() > Some(5)));
     let broken: Vec<&Value> =
-        survey["properties"].as_array().unwrap().iter().filter(|property| property["violated"] != 0).collect();
-    let (_, run, _) = called_in_earnest(&["run", broken[0]["link"].as_str().unwrap()]);
+        sweep["properties"].as_array().unwrap().iter().filter(|property| property["violated"] != 0).collect();
+    let (_, run, _) = cli_with_catalogue(&["run", broken[0]["link"].as_str().unwrap()]);
     assert!(run.contains(&format!("violated  {}", broken[0]["property"].as_str().unwrap())), "{run}");
-    let (code, out, _) = called_in_earnest(&["sample", "2pc-all-yes", "--seeds=20"]);
+    let (code, out, _) = cli_with_catalogue(&["sample", "2pc-all-yes", "--seeds=20"]);
     assert_eq!(code, FINE);
     assert!(out.contains("agreement: holds in 20\n") && out.contains("\nfsyncs"), "{out}");
     for (arguments, part) in [
@@ -310,39 +320,39 @@ fn sample_tells_costs_and_failures() {
         (&["sample", "2pc", "3pc"], "'3pc'"),
         (&["sample", "nonsense"], "“nonsense”"),
     ] {
-        let (code, _, err) = called_in_earnest(arguments);
+        let (code, _, err) = cli_with_catalogue(arguments);
         assert_eq!((code, err.contains(part)), (BAD_INPUT, true), "{err}");
     }
 }
 
 #[test]
-fn pages_are_made_of_a_built_page_and_of_nothing_else() {
-    let (code, _, err) = called(&["pages", "no-such-folder"]);
+fn pages_needs_a_built_site_and_a_valid_base_url() {
+    let (code, _, err) = cli(&["pages", "no-such-folder"]);
     assert_eq!(code, BAD_INPUT);
     assert!(err.contains("no-such-folder/index.html cannot be read"), "{err}");
-    let (code, _, err) = called(&["pages", "docs", "--base", "example.org"]);
+    let (code, _, err) = cli(&["pages", "docs", "--base", "example.org"]);
     assert_eq!(code, BAD_INPUT);
     assert!(err.contains("'example.org' for '--base <URL>': expected a URL"), "{err}");
 }
 
 #[test]
-fn help_and_version_are_no_mistakes() {
-    assert!(called(&["--help"]).1.contains("faultline run"));
-    assert_eq!(called(&["help"]).0, FINE);
-    assert_eq!(called(&["--version"]).1, format!("faultline {}\n", env!("CARGO_PKG_VERSION")));
+fn help_and_version_succeed() {
+    assert!(cli(&["--help"]).1.contains("faultline run"));
+    assert_eq!(cli(&["help"]).0, FINE);
+    assert_eq!(cli(&["--version"]).1, format!("faultline {}\n", env!("CARGO_PKG_VERSION")));
 }
 
 #[test]
 fn help_and_version_take_precedence_over_other_arguments() {
-    let help = called(&["help", "run"]);
+    let help = cli(&["help", "run"]);
     assert!(help.1.contains("Usage: faultline run"), "{help:?}");
     for arguments in [&["run", "-h"][..], &["--help", "run"], &["--json", "run", "one", "two", "--help"]] {
-        assert_eq!(called(arguments), help, "{arguments:?}");
+        assert_eq!(cli(arguments), help, "{arguments:?}");
     }
-    assert_eq!(called(&["walk", "--help"]), called(&["--json", "help"]));
-    assert_eq!(called(&["help", "walk"]).0, BAD_INPUT);
+    assert_eq!(cli(&["walk", "--help"]), cli(&["--json", "help"]));
+    assert_eq!(cli(&["help", "walk"]).0, BAD_INPUT);
     for arguments in [&["-V"][..], &["run", "errand-done", "--version"], &["walk", "-V"], &["-V", "-h"]] {
-        assert_eq!(called(arguments), called(&["--version"]), "{arguments:?}");
+        assert_eq!(cli(arguments), cli(&["--version"]), "{arguments:?}");
     }
 }
 
@@ -357,61 +367,61 @@ fn equivalent_spellings_give_the_same_output() {
         ("pick random --providers -a,--b", "pick random --providers=-a,--b"),
         ("pick random --providers -V", "pick random --providers=-V"),
     ] {
-        let [spelt, expected] = [spelling, plain].map(|line| called(&line.split(' ').collect::<Vec<_>>()));
+        let [spelt, expected] = [spelling, plain].map(|line| cli(&line.split(' ').collect::<Vec<_>>()));
         assert_eq!((spelt.0, &spelt), (FINE, &expected), "{spelling}");
     }
-    assert_eq!(called(&["--json", "export", "errand-done", "--as", "svg"]).0, BAD_INPUT);
+    assert_eq!(cli(&["--json", "export", "errand-done", "--as", "svg"]).0, BAD_INPUT);
 }
 
 #[test]
 fn completions_cover_commands_and_options() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
-        let (code, out, _) = called(&["completions", shell]);
+        let (code, out, _) = cli(&["completions", shell]);
         assert!(code == FINE && out.contains("linearizable") && out.contains("partial-order"), "{shell}");
     }
-    assert_eq!(called(&["completions", "dos"]).0, BAD_INPUT);
+    assert_eq!(cli(&["completions", "dos"]).0, BAD_INPUT);
 }
 
 #[test]
-fn bench_tells_the_figures_and_the_machine() {
-    let (code, out, _) = called(&["bench", "errand-done", "--json"]);
+fn bench_reports_results_and_the_machine() {
+    let (code, out, _) = cli(&["bench", "errand-done", "--json"]);
     assert_eq!(code, FINE);
     let figures: Value = serde_json::from_str(&out).unwrap();
     assert!(figures["events"].as_u64().unwrap() > 5);
     assert!(figures["events_per_second"].as_u64().unwrap() > 0);
     assert!(figures["machine"]["threads"].as_u64().unwrap() > 0);
-    assert!(called(&["bench", "errand-done"]).1.contains("events a second"));
+    assert!(cli(&["bench", "errand-done"]).1.contains("events/s"));
 }
 
 #[test]
-fn a_scenario_is_put_under_as_many_requests_as_are_asked_for() {
-    let (code, out, err) = called_in_earnest(&["sample", "load-balancer-smooth", "--requests", "700", "--json"]);
+fn a_load_test_sends_the_given_number_of_requests() {
+    let (code, out, err) = cli_with_catalogue(&["sample", "load-balancer-smooth", "--requests", "700", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
-    let told: Value = serde_json::from_str(&out).unwrap();
+    let report: Value = serde_json::from_str(&out).unwrap();
     let figure = |id: &str| {
-        let figures = told["figures"].as_array().unwrap();
+        let figures = report["figures"].as_array().unwrap();
         figures.iter().find(|figure| figure["measure"] == id).unwrap()["value"].as_u64().unwrap()
     };
-    assert_eq!((told["requests"].as_u64(), told["wanted"].as_u64()), (Some(700), Some(700)));
+    assert_eq!((report["requests"].as_u64(), report["wanted"].as_u64()), (Some(700), Some(700)));
     // Weights of 5, 1 and 1: a hundred cycles of seven.
     assert_eq!(["requests-p1", "requests-p2", "requests-p3"].map(figure), [500, 100, 100]);
     assert_eq!(figure("fairness"), 1_000);
-    assert_eq!(told["charts"][0]["series"][0]["points"].as_array().unwrap().last().unwrap()[1], 500);
-    let (code, out, _) = called_in_earnest(&["sample", "load-balancer-smooth", "--requests=700"]);
+    assert_eq!(report["charts"][0]["series"][0]["points"].as_array().unwrap().last().unwrap()[1], 500);
+    let (code, out, _) = cli_with_catalogue(&["sample", "load-balancer-smooth", "--requests=700"]);
     assert!(code == FINE && out.contains("700 requests, all answered or failed"), "{out}");
     for (arguments, part) in [
         (&["sample", "2pc", "--requests", "10"][..], "any size"),
         (&["sample", "load-balancer", "--requests", "1000001"], "'1000001'"),
         (&["sample", "load-balancer", "--requests", "10", "--seeds", "10"], "cannot be used with '--seeds"),
     ] {
-        let (code, out, err) = called_in_earnest(arguments);
+        let (code, out, err) = cli_with_catalogue(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(part), "{arguments:?}: {err}");
     }
 }
 
 #[test]
-fn a_reader_that_goes_away_is_no_failure() {
+fn a_closed_pipe_is_not_an_error() {
     struct Closed;
     impl Write for Closed {
         fn write(&mut self, _: &[u8]) -> io::Result<usize> {
@@ -428,17 +438,17 @@ fn a_reader_that_goes_away_is_no_failure() {
 }
 
 #[test]
-fn next_lists_what_may_come_with_a_link_to_each() {
-    let (code, out, err) = called(&["next", "1/errand?t=0ms", "--json"]);
+fn next_lists_possible_events_with_a_link_to_each() {
+    let (code, out, err) = cli(&["next", "1/errand?t=0ms", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let listed = lines(&out);
     assert!(listed.len() > 2, "{out}");
     assert_eq!((&listed[0]["number"], &listed[0]["group"]), (&1.into(), &"under way".into()));
     for next in &listed {
-        let (code, run, err) = called(&["run", next["link"].as_str().unwrap(), "--json"]);
+        let (code, run, err) = cli(&["run", next["link"].as_str().unwrap(), "--json"]);
         assert_eq!((code, err.as_str()), (FINE, ""), "{next}");
         let verdict = lines(&run).into_iter().find(|line| line["property"] == next["property"]).unwrap();
         assert_eq!(verdict["verdict"], next["verdict"], "{next}");
     }
-    assert_eq!(called(&["next"]).0, BAD_INPUT);
+    assert_eq!(cli(&["next"]).0, BAD_INPUT);
 }

@@ -1,4 +1,4 @@
-//! The error for a link with an unknown key: which parameters the user may have meant.
+//! The error for an unknown key in a link, with suggestions of similar parameters.
 
 use faultline_protocol::Parameter;
 use faultline_scenario::catalogue::Catalogue;
