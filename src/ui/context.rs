@@ -1,9 +1,9 @@
-//! What every part of the page is drawn from: the state, the dispatcher, the language.
+//! The context passed to all rendering code: the state, the dispatcher and the playhead.
 //!
-//! Parts are plain functions of it wherever they need no hook: every component costs some 3 KB of the page.
+//! Prefer plain functions to components unless hooks are needed: each component adds about 3 KB to the download.
 
-use super::pen::Pen;
-use super::views::{Breadth, Stage};
+use super::playhead::Playhead;
+use super::views::{Breakpoint, ViewContext};
 use faultline::scenario::run::Scene;
 use faultline::state::shared::Shared;
 use faultline::state::{Action, State};
@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The state as Yew keeps it: after an action that changes nothing it is the same, and nothing is drawn.
+/// The Yew reducer. An action that changes nothing returns the same `Rc`, so nothing re-renders.
 pub struct Store(pub Shared<State>);
 
 impl Reducible for Store {
@@ -23,106 +23,109 @@ impl Reducible for Store {
     }
 }
 
-/// How views act: a dispatcher that never changes, so that it never causes a redraw.
+/// Dispatches actions. All dispatchers compare equal, so one never causes a re-render.
 #[derive(Clone)]
-pub struct Act {
-    dispatcher: UseReducerDispatcher<Store>,
+pub struct Dispatcher {
+    reducer: UseReducerDispatcher<Store>,
     now: Rc<RefCell<Shared<State>>>,
-    pen: Pen,
+    playhead: Playhead,
 }
 
-impl PartialEq for Act {
-    fn eq(&self, _: &Act) -> bool {
+impl PartialEq for Dispatcher {
+    fn eq(&self, _: &Dispatcher) -> bool {
         true
     }
 }
 
-impl Act {
-    /// `now` is kept up to date by whoever draws.
-    pub fn new(dispatcher: UseReducerDispatcher<Store>, now: Rc<RefCell<Shared<State>>>, pen: Pen) -> Act {
-        Act { dispatcher, now, pen }
+impl Dispatcher {
+    /// The root component updates `now` on every render.
+    pub fn new(
+        reducer: UseReducerDispatcher<Store>,
+        now: Rc<RefCell<Shared<State>>>,
+        playhead: Playhead,
+    ) -> Dispatcher {
+        Dispatcher { reducer, now, playhead }
     }
 
-    /// The state as it is now: for what is done after the drawing.
+    /// The current state, for callbacks that run after rendering.
     pub fn state(&self) -> Shared<State> {
         let now = self.now.borrow().clone();
-        match self.pen.led() {
+        match self.playhead.dragged_to() {
             Some(event) => Rc::new(Store(now)).reduce(Action::Drag(event)).0.clone(),
             None => now,
         }
     }
 
     pub fn emit(&self, action: Action) {
-        if let Some(event) = self.pen.take_led() {
-            self.dispatcher.dispatch(Action::Drag(event));
+        if let Some(event) = self.playhead.take_dragged_to() {
+            self.reducer.dispatch(Action::Drag(event));
         }
-        self.dispatcher.dispatch(action);
+        self.reducer.dispatch(action);
     }
 
-    /// A hand takes the pen along to a place on the axis, in pixels; it snaps to steps. The pen follows at once, and the
-    /// state is told when it is known what can be seen there, or when anything else is done: going through the whole page for
-    /// each place that a hand passes takes a slow machine a good part of a frame.
-    pub fn lead(&self, px: f64) {
+    /// Drags the playhead to the event nearest to an axis position in pixels. The playhead moves at once, but the state
+    /// is updated only when the scene is ready or another action is dispatched: re-rendering the page for every
+    /// position would take much of a frame on a slow device.
+    pub fn drag_to(&self, px: f64) {
         let now = self.now.borrow().clone();
         let bench = &now.bench;
         let event = bench.run.trace.event_at(bench.axis.nearest(px));
         if !bench.is_calm() {
             return self.emit(Action::Drag(event));
         }
-        let stands = self.pen.led().or((!bench.behind).then_some(bench.cursor));
-        if stands != Some(event) {
-            self.pen.lead(event, bench.axis.px(bench.run.trace.event(event).at));
+        let current = self.playhead.dragged_to().or((!bench.behind).then_some(bench.cursor));
+        if current != Some(event) {
+            self.playhead.drag_to(event, bench.axis.px(bench.run.trace.event(event).at));
         }
     }
 
-    /// What can be seen just after an event has become known; what a hand has left meanwhile is not asked for any more.
+    /// Delivers a computed scene, unless the drag has already moved past it.
     pub fn show(&self, scene: Shared<Scene>) {
-        if self.pen.led().is_none_or(|led| led == scene.event) {
+        if self.playhead.dragged_to().is_none_or(|dragged_to| dragged_to == scene.event) {
             self.emit(Action::Shown(scene));
         }
     }
 
-    /// A callback that always does the same.
+    /// A callback that maps an event to an action and dispatches it.
     pub fn on<Event>(&self, action: impl Fn(Event) -> Action + 'static) -> Callback<Event> {
-        let act = self.clone();
-        Callback::from(move |event| act.emit(action(event)))
+        let dispatcher = self.clone();
+        Callback::from(move |event| dispatcher.emit(action(event)))
     }
 }
 
-/// The page's state with the means to change it.
+/// The application state and the handles that change it.
 #[derive(Clone, PartialEq)]
-pub struct Laboratory {
+pub struct AppContext {
     pub state: Shared<State>,
-    pub act: Act,
-    pub pen: Pen,
-    pub breadth: Breadth,
+    pub dispatcher: Dispatcher,
+    pub playhead: Playhead,
+    pub breakpoint: Breakpoint,
 }
 
-/// What the few parts take that are components.
 #[derive(Clone, PartialEq, Properties)]
-pub struct LaboratoryProps {
-    pub laboratory: Laboratory,
+pub struct AppProps {
+    pub app: AppContext,
 }
 
-impl Laboratory {
+impl AppContext {
     pub fn language(&self) -> Language {
         self.state.language
     }
 
-    /// The laboratory as it is now: for what is done after this one was drawn.
-    pub fn now(&self) -> Laboratory {
-        Laboratory { state: self.act.state(), ..self.clone() }
+    /// This context with the current state, for callbacks that run after rendering.
+    pub fn now(&self) -> AppContext {
+        AppContext { state: self.dispatcher.state(), ..self.clone() }
     }
 
-    /// Whether only the pen has moved since.
-    pub fn only_moved(&self, before: &Laboratory) -> bool {
-        self.state.acts == before.state.acts && self.breadth == before.breadth
+    /// Whether only the playhead has moved since `before`.
+    pub fn only_playhead_moved(&self, before: &AppContext) -> bool {
+        self.state.acts == before.state.acts && self.breakpoint == before.breakpoint
     }
 
-    /// What the views of the run on the screen are drawn from.
-    pub fn stage(&self) -> Stage {
+    /// The context for views of the current run.
+    pub fn view_context(&self) -> ViewContext {
         let bench = &self.state.bench;
-        Stage {
+        ViewContext {
             run: bench.run.clone(),
             axis: bench.axis.clone(),
             scene: bench.scene.clone(),
@@ -134,16 +137,16 @@ impl Laboratory {
             playing: bench.playing,
             bare: self.state.frame.only.is_some(),
             choosing: bench.choosing.is_some(),
-            breadth: self.breadth,
+            breakpoint: self.breakpoint,
             language: self.state.language,
             read_only: self.state.frame.read_only,
-            act: self.act.clone(),
-            pen: self.pen.clone(),
+            dispatcher: self.dispatcher.clone(),
+            playhead: self.playhead.clone(),
         }
     }
 
-    /// Words in the visitor's language.
-    pub fn words(&self, text: &Text) -> String {
+    /// The text in the user's language.
+    pub fn text(&self, text: &Text) -> String {
         text.in_language(self.state.language).to_string()
     }
 }

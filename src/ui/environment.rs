@@ -1,13 +1,14 @@
-//! What the page learns from the browser and tells it: address, language, theme, breadth, storage. Storage may be
-//! blocked; then nothing is remembered. A frame in somebody's page leaves it alone.
+//! Browser APIs: the URL, language, theme, breakpoint, focus and local storage.
+//!
+//! Storage may be blocked, and is never used in an iframe.
 
-use super::views::Breadth;
+use super::views::Breakpoint;
 use faultline::state::Theme;
 use faultline::text::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
 
-/// The keys under which a visitor's choices are remembered; boot.js reads them before the first paint.
+/// Storage keys of the user's preferences. `boot.js` reads them before the first paint.
 const THEME_KEY: &str = "faultline.theme";
 const LANGUAGE_KEY: &str = "faultline.language";
 
@@ -15,22 +16,22 @@ pub fn window() -> Window {
     gloo::utils::window()
 }
 
-/// Real milliseconds since the page was opened.
+/// Wall-clock milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
     thread_local! {
-        // Asked several times a frame: fetching it costs more than reading it.
+        // Cached: it is read several times per frame, and the lookup costs more than the read.
         static CLOCK: Option<Performance> = window().performance();
     }
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }
 
-/// Whether the page stands in a frame of another page.
+/// Whether the page is in an iframe.
 pub fn is_framed() -> bool {
     let own = window();
     own.parent().ok().flatten().is_some_and(|parent| parent != own)
 }
 
-/// What stood after the `#` when the address changed: the page itself may have written another one since.
+/// The fragment at the time of a `hashchange`. The app may have overwritten it since.
 pub fn new_fragment(event: &Event) -> String {
     match event.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::new_url) {
         Some(address) => address.split_once('#').map_or_else(String::new, |(_, fragment)| fragment.to_owned()),
@@ -38,41 +39,41 @@ pub fn new_fragment(event: &Event) -> String {
     }
 }
 
-/// What stands after the `#`.
+/// The URL fragment, without `#`.
 pub fn fragment() -> String {
     window().location().hash().unwrap_or_default().trim_start_matches('#').to_owned()
 }
 
-/// Writes what stands after the `#`, as a new entry of the history or in place of the current one.
-pub fn write_fragment(text: &str, as_new: bool) {
+/// Sets the URL fragment by pushing or replacing a history entry.
+pub fn write_fragment(text: &str, push: bool) {
     if fragment() == text {
         return;
     }
     let Ok(history) = window().history() else { return };
     let address = format!("#{text}");
-    // Somebody has been there: static/boot.js shows only new entries from the top.
-    let entered = wasm_bindgen::JsValue::TRUE;
-    let written = match as_new {
-        true => history.push_state_with_url(&entered, "", Some(&address)),
-        false => history.replace_state_with_url(&entered, "", Some(&address)),
+    // Marks the entry as visited: static/boot.js scrolls to the top only for new entries.
+    let visited = wasm_bindgen::JsValue::TRUE;
+    let written = match push {
+        true => history.push_state_with_url(&visited, "", Some(&address)),
+        false => history.replace_state_with_url(&visited, "", Some(&address)),
     };
-    // A frame whose host forbids it keeps its address; nothing else depends on it.
+    // A sandbox may forbid this, and nothing depends on it.
     drop(written);
 }
 
-/// The page's address without what stands after the `#`.
-pub fn base_address() -> String {
+/// The page's URL without its fragment.
+pub fn base_url() -> String {
     let href = window().location().href().unwrap_or_default();
     href.split('#').next().unwrap_or_default().to_owned()
 }
 
-/// The address of a file that lies beside the page's module: a scenario's own page lies in a folder of its own.
+/// The URL of an asset. It is resolved against the app's module, because static pages are in subfolders.
 pub fn file(name: &str) -> String {
     let module = gloo::utils::document().query_selector("link[rel=modulepreload]").ok().flatten();
     let module = module.and_then(|link| link.get_attribute("href")).unwrap_or_default();
-    let beside = module.rfind('/').map_or("./", |slash| &module[..=slash]);
-    let whole = Url::new_with_base(&format!("{beside}{name}"), &base_address());
-    whole.map_or_else(|_| format!("{beside}{name}"), |address| address.href())
+    let folder = module.rfind('/').map_or("./", |slash| &module[..=slash]);
+    let parsed = Url::new_with_base(&format!("{folder}{name}"), &base_url());
+    parsed.map_or_else(|_| format!("{folder}{name}"), |address| address.href())
 }
 
 /// The URL of the static page in that folder and language, if this site has static pages.
@@ -82,17 +83,17 @@ pub fn page_of(folder: &str, language: Language) -> Option<String> {
     Some(file(&format!("{folder}/{under}")))
 }
 
-/// How much larger than usual the reader has set the browser's text.
+/// The browser's font size relative to the default.
 pub fn text_scale() -> f64 {
     const USUAL_PX: f64 = 16.0;
-    let whole = |size: String| size.split(['.', 'p']).next().and_then(|px| px.parse::<u32>().ok());
+    let parsed = |size: String| size.split(['.', 'p']).next().and_then(|px| px.parse::<u32>().ok());
     let root = gloo::utils::document().document_element();
     let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    size.and_then(whole).map_or(1.0, |px| f64::from(px) / USUAL_PX)
+    size.and_then(parsed).map_or(1.0, |px| f64::from(px) / USUAL_PX)
 }
 
-/// Tells the style sheet of the stage how many lanes there are, or that there is no stage.
+/// Sets or clears the lane count that the presentation's style sheet uses.
 pub fn set_lanes(lanes: Option<usize>) {
     let root = gloo::utils::document().document_element().and_then(|root| root.dyn_into::<HtmlElement>().ok());
     if let Some(style) = root.map(|root| root.style()) {
@@ -101,33 +102,32 @@ pub fn set_lanes(lanes: Option<usize>) {
     }
 }
 
-/// Whether a media query holds now.
 pub fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-pub fn wants_less_motion() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }
 
-pub fn breadth() -> Breadth {
+pub fn breakpoint() -> Breakpoint {
     match () {
-        () if matches("(min-width: 1200px)") => Breadth::Wide,
-        () if matches("(min-width: 720px) and (max-height: 500px)") => Breadth::Side,
-        () if matches("(min-width: 720px)") => Breadth::Tablet,
-        () => Breadth::Phone,
+        () if matches("(min-width: 1200px)") => Breakpoint::Wide,
+        () if matches("(min-width: 720px) and (max-height: 500px)") => Breakpoint::PhoneLandscape,
+        () if matches("(min-width: 720px)") => Breakpoint::Tablet,
+        () => Breakpoint::Phone,
     }
 }
 
-/// The language of a scenario's own page (`static/boot.js` has put it there), else the remembered one, else the browser's.
+/// The language of a static page (set by `static/boot.js`), else the stored one, else the browser's.
 pub fn language() -> Language {
     let own = gloo::utils::document().document_element().and_then(|root| root.get_attribute("data-language"));
-    let remembered = own.or_else(|| stored(LANGUAGE_KEY));
-    let wanted = remembered.or_else(|| window().navigator().language()).unwrap_or_default();
+    let preferred = own.or_else(|| stored(LANGUAGE_KEY));
+    let wanted = preferred.or_else(|| window().navigator().language()).unwrap_or_default();
     if wanted.starts_with("zh") { Language::SimplifiedChinese } else { Language::English }
 }
 
-/// The remembered theme, else the system's.
+/// The stored theme, else the system's.
 pub fn theme() -> Theme {
     match stored(THEME_KEY).as_deref() {
         Some("light") => Theme::Light,
@@ -136,9 +136,8 @@ pub fn theme() -> Theme {
     }
 }
 
-/// What the browser keeps under a key, if it keeps anything.
 pub fn stored(key: &str) -> Option<String> {
-    // The raw text: gloo's typed access would read it as JSON. Access itself throws where storage is blocked.
+    // gloo's typed API would parse the value as JSON.
     storage()?.get_item(key).ok().flatten()
 }
 
@@ -146,10 +145,10 @@ fn storage() -> Option<Storage> {
     if is_framed() { None } else { window().local_storage().ok().flatten() }
 }
 
-/// Has the browser keep a value under a key, or forget it.
+/// Stores a value, or removes the key for `None`.
 pub fn store(key: &str, value: Option<&str>) {
     if let Some(storage) = storage() {
-        // Full or forbidden storage: the choice holds until the page is left.
+        // If storage is full or blocked, the preference lasts until the page is closed.
         drop(match value {
             Some(value) => storage.set_item(key, value),
             None => storage.remove_item(key),
@@ -157,12 +156,12 @@ pub fn store(key: &str, value: Option<&str>) {
     }
 }
 
-/// Tells the document which language and theme it has.
+/// Sets the document's title, language and theme.
 pub fn show(language: Language, theme: Theme, title: &str) {
     let document = gloo::utils::document();
     document.set_title(title);
     let Some(root) = document.document_element() else { return };
-    let (tag, theme) = (tag(language), theme_word(theme));
+    let (tag, theme) = (tag(language), theme_name(theme));
     drop(root.set_attribute("lang", tag));
     drop(match theme {
         Some(word) => root.set_attribute("data-theme", word),
@@ -170,10 +169,9 @@ pub fn show(language: Language, theme: Theme, title: &str) {
     });
 }
 
-/// Remembers what the visitor chose.
 pub fn remember(language: Language, theme: Theme) {
     store(LANGUAGE_KEY, Some(tag(language)));
-    store(THEME_KEY, theme_word(theme));
+    store(THEME_KEY, theme_name(theme));
 }
 
 fn tag(language: Language) -> &'static str {
@@ -183,7 +181,7 @@ fn tag(language: Language) -> &'static str {
     }
 }
 
-fn theme_word(theme: Theme) -> Option<&'static str> {
+fn theme_name(theme: Theme) -> Option<&'static str> {
     match theme {
         Theme::Auto => None,
         Theme::Light => Some("light"),
@@ -191,19 +189,17 @@ fn theme_word(theme: Theme) -> Option<&'static str> {
     }
 }
 
-/// The element of that id.
 pub fn element(id: &str) -> Option<Element> {
     gloo::utils::document().get_element_by_id(id)
 }
 
-/// Puts the focus on the element of that id.
 pub fn focus(id: &str) {
     if let Some(element) = element(id).and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         drop(element.focus());
     }
 }
 
-/// Scrolls to the element of that id and puts the focus there.
+/// Scrolls to an element and focuses it.
 pub fn go_to(id: &str) {
     if let Some(element) = element(id) {
         element.scroll_into_view();
@@ -211,13 +207,12 @@ pub fn go_to(id: &str) {
     focus(id);
 }
 
-/// Whether the focus is on or in the element of that id.
 pub fn has_focus_in(id: &str) -> bool {
     let focused = gloo::utils::document().active_element();
     element(id).is_some_and(|element| element.contains(focused.as_deref()))
 }
 
-/// Whether keys typed now belong to a field rather than to the page.
+/// Whether a key event's target is a form field that consumes typing.
 pub fn is_typing(target: Option<web_sys::EventTarget>) -> bool {
     let Some(element) = target.and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
     let tag = element.tag_name();

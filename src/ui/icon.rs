@@ -1,4 +1,4 @@
-//! The few signs on buttons: strokes of 1.5 px on a 16 px square, in the colour of the text, and growing with it.
+//! Icons: 1.5 px strokes on a 16 px grid, in the colour and size of the text.
 
 use faultline::state::verdict::Standing;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ pub const REPLAY: &str = "M3 8a5 5 0 1 0 1.6-3.7M3 2v3h3";
 pub const UNDO: &str = "M6 3 3 6l3 3M3 6h6.500a3.500 3.500 0 0 1 0 7H6";
 pub const REDO: &str = "M10 3l3 3-3 3M13 6H6.500a3.500 3.500 0 0 0 0 7H10";
 pub const THEME: &str = "M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11";
-pub const WAY_OUT: &str = "M6.500 3H3v10h10V9.500M9.500 2.500h4v4M13.500 2.500 7.500 8.500";
+pub const EXTERNAL_LINK: &str = "M6.500 3H3v10h10V9.500M9.500 2.500h4v4M13.500 2.500 7.500 8.500";
 pub const SEARCH: &str = "M7 2.500a4.500 4.500 0 1 0 0 9 4.500 4.500 0 0 0 0-9zM10.500 10.500 14 14";
 pub const UP: &str = "M8 13V3M4 7l4-4 4 4";
 pub const DOWN: &str = "M8 3v10M4 9l4 4 4-4";
@@ -28,10 +28,10 @@ pub const SETTINGS: &str = "M2 5h12M2 11h12M6 2.500v5M10 8.500v5";
 pub const MORE: &str = "M2 8h2M7 8h2M12 8h2";
 pub const LEGEND: &str = "M5.500 5.500a2.500 2.500 0 1 1 3.700 2.200C8.400 8.200 8 8.700 8 10M8 12v1.500";
 
-/// The break: paper that is displaced.
+/// The logo's fault line.
 pub const BREAK: &str = "M1 5h7l-2 6h9M8 1v4M6 11v4";
 
-/// A sign; what it means is said by its button.
+/// A decorative icon; its button provides the accessible name.
 pub fn icon(path: &'static str) -> Html {
     html! {
         <svg width="1rem" height="1rem" viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.5"
@@ -39,9 +39,9 @@ pub fn icon(path: &'static str) -> Html {
     }
 }
 
-/// The sign of how a property stands: its shape says it without colour.
-pub fn glyph(standing: Standing) -> Html {
-    let (class, path) = match standing {
+/// A property's status icon. The shapes are distinguishable without colour.
+pub fn glyph(status: Standing) -> Html {
+    let (class, path) = match status {
         Standing::Violated => ("glyph violated", CLOSE),
         Standing::Open => ("glyph open", "M4 2h8M4 14h8M5 2c0 6 6 6 6 12M11 2c0 6-6 6-6 12"),
         Standing::Undecided => ("glyph", "M3 8h2M7 8h2M11 8h2"),

@@ -1,28 +1,27 @@
-//! The interface: pages, the player, the views, the fault editor. It knows what a protocol *has* (a ledger, a queue),
-//! never a protocol by name.
+//! The user interface: pages, the player, views and fault injection. It depends on what a protocol *has* (a ledger, a
+//! queue), never on a specific protocol.
 //!
-//! Everything that can change is in [`faultline::state`]; views are drawn from a [`views::Stage`] and answer with
-//! actions. Per frame nothing is rendered: the [`pen`] moves and its listeners touch the document directly.
+//! All mutable state is in [`faultline::state`]. Views render a [`views::ViewContext`] and dispatch actions. Nothing
+//! re-renders per frame: the [`playhead`] moves, and its subscribers update the DOM directly.
 
 pub mod app;
-pub mod breaking;
-pub mod choosing;
+pub mod chunks;
 pub mod comparison;
 pub mod context;
+pub mod deferred;
 pub mod draft;
 pub mod embedding;
 pub mod environment;
 pub mod exploring;
-pub mod following;
-pub mod frames;
+pub mod faults;
 pub mod history;
 pub mod icon;
-pub mod lab;
+pub mod jobs;
 pub mod page;
-pub mod parts;
-pub mod pen;
 pub mod player;
+pub mod playhead;
 pub mod presenting;
+pub mod scheduler;
 pub mod sharing;
 pub mod shop;
 pub mod style_sheet;

@@ -20,65 +20,65 @@ use js_sys::Uint8Array;
 #[derive(Default)]
 pub struct Exporter {
     /// The latest run, kept for an export in another format.
-    made: Option<Run>,
-    /// The GIF that is being encoded, with the number of its order.
+    last_run: Option<Run>,
+    /// The GIF being encoded, with its request number.
     cut: Option<(u32, Cut)>,
 }
 
-fn report(number: u32, news: News, made: &[u8]) {
-    port::post(&Response::Export(Report { number, news }), made);
+fn report(number: u32, news: News, output: &[u8]) {
+    port::post(&Response::Export(Report { number, news }), output);
 }
 
 impl Exporter {
-    pub fn handle(&mut self, Order { number, work }: Order, beside: &Uint8Array) {
+    pub fn handle(&mut self, Order { number, work }: Order, attachment: &Uint8Array) {
         self.cut = None;
-        let made = match work {
+        let output = match work {
             Work::Write { link, form, address } => self.write(&link, &form, address).map(String::into_bytes),
             Work::Sheet { link } => self.film(&link).map(|film| film.sheet().as_bytes().to_vec()),
             Work::Picture { width, height, address } => {
-                carrier::write(width, height, &beside.to_vec(), &address).ok_or_else(unpainted)
+                carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
             Work::Film { link, width, height, address, repeats } => {
                 let film = self.film(&link);
-                match film.and_then(|film| film.cut(width, height, &beside.to_vec(), &address, repeats)) {
+                match film.and_then(|film| film.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
                         self.cut = Some((number, cut));
                         return;
                     }
-                    Err(sentence) => Err(sentence),
+                    Err(error) => Err(error),
                 }
             }
-            Work::Read => match carrier::read(&beside.to_vec(), Catalogue(CATALOGUE)) {
+            Work::Read => match carrier::read(&attachment.to_vec(), Catalogue(CATALOGUE)) {
                 Ok(link) => return report(number, News::Carried(link.to_string()), &[]),
-                Err(_) if history::is_likely(&beside.to_vec()) => return report(number, News::History, &[]),
-                Err(sentence) => Err(sentence),
+                Err(_) if history::is_likely(&attachment.to_vec()) => return report(number, News::History, &[]),
+                Err(error) => Err(error),
             },
             Work::Judge { link, reading } => {
                 let of = history::CONFIGURATIONS_MAX;
                 let progress = |done| report(number, News::Progress { done: done as u32, of }, &[]);
-                let source = link.map_or_else(|| Source::File(beside.to_vec()), Source::Link);
+                let source = link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link);
                 // Numbers and text always encode.
                 history::open(source, reading, &progress)
                     .map(|opened| postcard::to_allocvec(&opened).unwrap_or_default())
             }
             Work::Stop => return,
         };
-        match made {
-            Ok(made) => report(number, News::Made, &made),
-            Err(sentence) => report(number, News::Refused(sentence), &[]),
+        match output {
+            Ok(output) => report(number, News::Made, &output),
+            Err(error) => report(number, News::Refused(error), &[]),
         }
     }
 
-    /// The link of a text and its run, which is kept.
+    /// Parses a link and simulates it, reusing the cached run if it matches.
     fn run_of(&mut self, link: &str) -> Result<(Link, &Run), Text> {
         let link = Link::read(link, Catalogue(CATALOGUE)).map_err(|bad| bad.sentence())?;
-        let run = self.made.take().filter(|run| run.scenario == link.scenario);
+        let run = self.last_run.take().filter(|run| run.scenario == link.scenario);
         let run = run.unwrap_or_else(|| Run::of(link.scenario.clone()));
-        Ok((link, self.made.insert(run)))
+        Ok((link, self.last_run.insert(run)))
     }
 
     fn write(&mut self, link: &str, form: &str, address: String) -> Result<String, Text> {
-        let form = Form::of(form).ok_or_else(|| say!("There is no such form", "没有这种导出格式"))?;
+        let form = Form::of(form).ok_or_else(|| say!("Unsupported format", "不支持的导出格式"))?;
         let (link, run) = self.run_of(link)?;
         Export { address, ..Export::of(run, &link)? }.write(form)
     }
@@ -94,9 +94,9 @@ impl Exporter {
 
     pub fn run_slice(&mut self) {
         let Some((number, mut cut)) = self.cut.take() else { return };
-        let begun = now_millis();
+        let started = now_millis();
         let mut done = Ok(false);
-        while done == Ok(false) && now_millis() - begun < SLICE_MILLIS {
+        while done == Ok(false) && now_millis() - started < SLICE_MILLIS {
             done = cut.go_on();
         }
         match done {
@@ -106,13 +106,13 @@ impl Exporter {
             }
             Ok(true) => match cut.finish() {
                 Ok(file) => report(number, News::Made, &file),
-                Err(sentence) => report(number, News::Refused(sentence), &[]),
+                Err(error) => report(number, News::Refused(error), &[]),
             },
-            Err(sentence) => report(number, News::Refused(sentence), &[]),
+            Err(error) => report(number, News::Refused(error), &[]),
         }
     }
 }
 
-fn unpainted() -> Text {
-    say!("The browser did not paint the picture", "浏览器未能绘制图片")
+fn render_error() -> Text {
+    say!("The browser could not render the image", "浏览器未能绘制图片")
 }

@@ -18,7 +18,7 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::MessageEvent;
 
-/// How long a slice of work lasts, in real milliseconds: a request waits no longer than this.
+/// The length of a time slice in wall-clock milliseconds. A request waits no longer than this.
 const SLICE_MILLIS: f64 = 40.0;
 
 thread_local! {

@@ -11,26 +11,25 @@ use faultline::scenario::wire::WireRun;
 use faultline::worker::message::{Order, Report, Response};
 use faultline::worker::work::Work;
 
-const STEPS_BETWEEN_LOOKS: u32 = 500;
-/// How often work under way is reported on, in real milliseconds.
+const STEPS_PER_CLOCK_CHECK: u32 = 500;
+/// The interval between progress reports, in wall-clock milliseconds.
 const REPORT_EVERY_MILLIS: f64 = 100.0;
 
-/// A task under way.
-struct UnderWay {
+struct RunningTask {
     number: u32,
     work: Work,
-    /// How long it has taken, not counting what lay between its slices.
+    /// Excludes the time between slices.
     took_millis: f64,
     reported_millis: f64,
 }
 
 #[derive(Default)]
 pub struct Simulator {
-    /// The latest run, with the number of its order. Scenes are taken from it.
-    made: Option<(u32, Run)>,
-    /// Where that run was last replayed to.
+    /// The latest run, with its request number. Scenes are replayed from it.
+    last_run: Option<(u32, Run)>,
+    /// The replay position in that run.
     replay: Replay,
-    task: Option<UnderWay>,
+    task: Option<RunningTask>,
 }
 
 fn report(report: Report) {
@@ -42,8 +41,8 @@ impl Simulator {
         match order {
             Order::Run { number, link } => self.run(number, &link),
             Order::Scene { number, event } => {
-                let made = self.made.as_ref().filter(|(of, run)| *of == number && !run.is_empty());
-                if let Some(scene) = made.and_then(|(_, run)| run.approach(&mut self.replay, event, u32::MAX)) {
+                let last_run = self.last_run.as_ref().filter(|(of, run)| *of == number && !run.is_empty());
+                if let Some(scene) = last_run.and_then(|(_, run)| run.approach(&mut self.replay, event, u32::MAX)) {
                     report(Report::Scene { number, scene: Box::new(scene) });
                 }
             }
@@ -63,13 +62,13 @@ impl Simulator {
         let run = Run::of(link.scenario);
         let took_micros = ((now_millis() - before) * 1_000.0) as u64;
         report(Report::Ran { number, run: Box::new(WireRun::of(&run)), took_micros });
-        self.made = Some((number, run));
+        self.last_run = Some((number, run));
         self.replay = Replay::default();
     }
 
-    /// Begins some work in place of what was under way; there is none if the order could not be read.
+    /// Replaces the current task. `work` is `None` if the request was invalid.
     fn begin(&mut self, number: u32, work: Option<Work>) {
-        self.task = work.map(|work| UnderWay { number, work, took_millis: 0.0, reported_millis: 0.0 });
+        self.task = work.map(|work| RunningTask { number, work, took_millis: 0.0, reported_millis: 0.0 });
         if self.task.is_none() {
             report(Report::Refused { number });
         }
@@ -81,12 +80,12 @@ impl Simulator {
 
     pub fn run_slice(&mut self) {
         let Some(mut task) = self.task.take() else { return };
-        let begun = now_millis();
+        let started = now_millis();
         let mut done = false;
-        while !done && now_millis() - begun < SLICE_MILLIS {
-            done = task.work.go_on(STEPS_BETWEEN_LOOKS);
+        while !done && now_millis() - started < SLICE_MILLIS {
+            done = task.work.go_on(STEPS_PER_CLOCK_CHECK);
         }
-        task.took_millis += now_millis() - begun;
+        task.took_millis += now_millis() - started;
         if done || task.took_millis - task.reported_millis >= REPORT_EVERY_MILLIS {
             task.reported_millis = task.took_millis;
             let (number, took_micros) = (task.number, (task.took_millis * 1_000.0) as u64);

@@ -1,18 +1,17 @@
-//! The same numbers as charts: a line of its own for each way and load, all on one scale.
+//! A comparison's charts: one row per strategy and condition, on a shared scale.
 
-use super::{Row, Tried, figure};
+use super::{Row, TrialResults, figure};
 use faultline::protocols::comparison::Column;
 use faultline::scenario::comparison_table::{Figure, figure as figure_of};
 use faultline::scenario::many_seeds::{Quantiles, Spread, Survey, Tally};
 use faultline::text::Text;
 use yew::prelude::*;
 
-/// A chart for each column that has something to draw.
-pub fn charts(tried: Tried) -> Html {
-    html! { <div class="charts">{ for tried.trial().columns.iter().filter_map(|column| chart(tried, *column)) }</div> }
+/// One chart per column that has non-zero data.
+pub fn charts(results: TrialResults) -> Html {
+    html! { <div class="charts">{ for results.trial().columns.iter().filter_map(|column| chart(results, *column)) }</div> }
 }
 
-/// One line of a chart.
 enum Line<'a> {
     Cost(&'a Spread, &'a Survey),
     Failed(&'a Tally),
@@ -27,62 +26,62 @@ fn line(row: Row<'_>, column: Column) -> Option<Line<'_>> {
 }
 
 impl Line<'_> {
-    /// The greatest that it draws.
-    fn most(&self) -> u64 {
+    /// The largest value drawn.
+    fn max(&self) -> u64 {
         match self {
             Line::Cost(spread, _) => spread.quantiles.map_or(0, |quantiles| quantiles.percentile_95),
             Line::Failed(tally) => tally.runs().into(),
         }
     }
 
-    fn has_something(&self) -> bool {
+    fn has_data(&self) -> bool {
         match self {
-            Line::Cost(spread, survey) => self.most() > 0 || spread.is_for_ever(survey.done),
+            Line::Cost(spread, survey) => self.max() > 0 || spread.is_for_ever(survey.done),
             Line::Failed(tally) => tally.broken() > 0,
         }
     }
 }
 
-fn chart(tried: Tried, column: Column) -> Option<Html> {
-    let lines: Vec<(Row, Line)> = tried.rows().filter_map(|row| Some((row, line(row, column)?))).collect();
-    if !lines.iter().any(|(_, line)| line.has_something()) {
+fn chart(results: TrialResults, column: Column) -> Option<Html> {
+    let lines: Vec<(Row, Line)> = results.rows().filter_map(|row| Some((row, line(row, column)?))).collect();
+    if !lines.iter().any(|(_, line)| line.has_data()) {
         return None;
     }
-    let most = lines.iter().map(|(_, line)| line.most()).max().unwrap_or(0).max(1);
-    let caption = tried.words(&tried.name(column));
+    let max = lines.iter().map(|(_, line)| line.max()).max().unwrap_or(0).max(1);
+    let caption = results.text(&results.name(column));
     Some(html! {
         <figure class="lines" key={caption.clone()}>
             <figcaption>{ caption }</figcaption>
-            <ul>{ for lines.iter().map(|(row, line)| drawn(tried, *row, line, most)) }</ul>
+            <ul>{ for lines.iter().map(|(row, line)| chart_row(results, *row, line, max)) }</ul>
             if matches!(column, Column::Cost(_)) {
                 <p class="muted small">
-                    { tried.words(&Text::new("thick: the middle half; thin: up to 95 % of the runs", "粗线：中间一半的运行；细线：直到 95% 的运行")) }
+                    { results.text(&Text::new("Thick: interquartile range. Thin: up to p95.", "粗线：四分位距；细线：延伸到 P95")) }
                 </p>
             }
         </figure>
     })
 }
 
-fn drawn(tried: Tried, row: Row, line: &Line, most: u64) -> Html {
-    let at = |value: u64| format!("{:.2}%", 100.0 * value.min(most) as f64 / most as f64);
+fn chart_row(results: TrialResults, row: Row, line: &Line, max: u64) -> Html {
+    let at = |value: u64| format!("{:.2}%", 100.0 * value.min(max) as f64 / max as f64);
     let (marks, value) = match line {
         Line::Cost(spread, survey) if spread.is_for_ever(survey.done) => {
             let mark = html! { <line class="ever" x1="0" x2="100%" y1="8" y2="8" /> };
-            (mark, figure::cost(tried.laboratory, spread, survey))
+            (mark, figure::cost(results.app, spread, survey))
         }
         Line::Cost(spread, survey) => {
-            let marks = spread.quantiles.map(|quantiles| spread_of(quantiles, at)).unwrap_or_default();
-            (marks, figure::cost(tried.laboratory, spread, survey))
+            let marks = spread.quantiles.map(|quantiles| box_plot(quantiles, at)).unwrap_or_default();
+            (marks, figure::cost(results.app, spread, survey))
         }
         Line::Failed(tally) => {
             let mark = html! { <rect class="failed" x="0" y="4" width={at(tally.broken().into())} height="8" /> };
-            (mark, figure::share(tried.laboratory, tally))
+            (mark, figure::share(results.app, tally))
         }
     };
-    let load = tried.words(&row.load.name);
+    let load = results.text(&row.load.name);
     html! {
         <li class={row.is_first.then_some("first")}>
-            <span class="way">{ tried.words(&row.way.name) }</span>
+            <span class="way">{ results.text(&row.way.name) }</span>
             <span class="load muted">{ load }</span>
             <svg aria-hidden="true"><line class="ground" x1="0" x2="100%" y1="8" y2="8" />{ marks }</svg>
             <span class="number">{ value }</span>
@@ -90,8 +89,8 @@ fn drawn(tried: Tried, row: Row, line: &Line, most: u64) -> Html {
     }
 }
 
-/// The middle half, what is above it, and the median.
-fn spread_of(quantiles: Quantiles, at: impl Fn(u64) -> String) -> Html {
+/// A box plot: the interquartile range, a whisker to p95, and the median.
+fn box_plot(quantiles: Quantiles, at: impl Fn(u64) -> String) -> Html {
     html! {
         <>
             <line class="most" x1={at(quantiles.lower_quartile)} x2={at(quantiles.percentile_95)} y1="8" y2="8" />

@@ -1,7 +1,7 @@
-//! One run of a way, under its figures: a lane for each client, a bar for each request, a wall where the line is cut.
+//! The timeline of a sample run: one lane per client, one bar per request, and a dashed line for the partition.
 
 use super::Row;
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use faultline::scenario::comparison_table::link;
 use faultline::sim::show::{Service, TimedRequest, Timeline};
 use faultline::sim::time::Instant;
@@ -10,21 +10,21 @@ use faultline::text::Text;
 use yew::prelude::*;
 
 pub const LEGEND: Text = Text::new(
-    "Under each way: one of its runs, from left to right. The dashed wall is the cut, with the small side above it. Filled: a write. \
-     Hollow: a read. Hatched: not served. ×: acknowledged and lost.",
-    "每种做法下方是其中一次运行，时间从左到右。虚线是分区，线的上方是少数派。实心是写，空心是读，斜线是失败的请求，× 是确认后又丢失的写入。",
+    "Below each strategy is a sample run. The dashed line is the partition, with the minority above it. Filled: write. \
+     Hollow: read. Hatched: failed request. ×: acknowledged write that was lost.",
+    "每种方案下方是其中一次运行，时间从左到右。虚线是分区，线的上方是少数派。实心是写，空心是读，斜线是失败的请求，× 是确认后又丢失的写入。",
 );
 
 /// In pixels: the height of a lane, and of a bar in it.
 const LANE: usize = 18;
 const BAR: usize = 9;
 
-/// The picture, as a link to its run; room for it while it is measured.
-pub fn timeline(laboratory: &Laboratory, row: Row) -> Html {
+/// The timeline as a link to its run, or a placeholder while it is being measured.
+pub fn timeline(app: &AppContext, row: Row) -> Html {
     let Some((seed, timeline)) = row.survey.and_then(|survey| survey.timeline.as_ref()) else {
         return html! { <div class="timeline" /> };
     };
-    let name = laboratory.words(&Text::new("Open this run: ", "打开这次运行：")) + &laboratory.words(&row.way.name);
+    let name = app.text(&Text::new("Open this run: ", "打开这次运行：")) + &app.text(&row.way.name);
     html! { <a class="timeline" href={format!("#{}", link(row.way, row.load, *seed))} aria-label={name}>{ picture(timeline) }</a> }
 }
 
@@ -42,7 +42,7 @@ fn picture(timeline: &Timeline) -> Html {
     let mark = |request: &TimedRequest| {
         let lane = lanes.iter().position(|(_, client)| *client == request.client).unwrap_or(0);
         let (x, y) = (percent(request.called.as_micros()), (lane * LANE + (LANE - BAR) / 2).to_string());
-        // The shortest request is still seen.
+        // Keep the shortest request visible.
         let width = percent(request.ended.since(request.called).as_micros().max(end / 300));
         let class = match (request.service, request.writes) {
             (Service::Lost, _) => {
@@ -54,11 +54,11 @@ fn picture(timeline: &Timeline) -> Html {
         };
         html! { <rect {class} {x} {y} {width} height={BAR.to_string()} /> }
     };
-    let wall = (lanes.iter().filter(|(is_large, _)| !is_large).count() * LANE).to_string();
+    let partition_y = (lanes.iter().filter(|(is_large, _)| !is_large).count() * LANE).to_string();
     html! {
         <svg height={(lanes.len() * LANE).to_string()} aria-hidden="true">
             <pattern id="unserved" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M2 0v4" /></pattern>
-            <line class="wall" x1={percent(timeline.cut.as_micros())} x2={percent(timeline.healed.as_micros())} y1={wall.clone()} y2={wall} />
+            <line class="wall" x1={percent(timeline.cut.as_micros())} x2={percent(timeline.healed.as_micros())} y1={partition_y.clone()} y2={partition_y} />
             { for timeline.requests.iter().map(mark) }
         </svg>
     }

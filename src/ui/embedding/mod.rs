@@ -1,94 +1,93 @@
-//! The frame's side of an embed: the page around it sends orders and hears how the run goes. `docs/embedding.md` is the
-//! reference of both. The frame obeys only the page that frames it, by the shape of what it sends, and answers only that
-//! page, once it has said hello.
+//! The iframe's side of the embedding API (`docs/embedding.md`): commands from the host page, and events sent to it.
+//!
+//! Only well-formed messages from the parent window are accepted. Events go only to that window, after its `hello`.
 
-pub mod glide;
+mod controls;
 mod order;
 mod report;
-mod row;
+pub mod seek_animation;
 
-use super::context::Laboratory;
+use super::context::AppContext;
 use super::environment::{is_framed, window};
+pub use controls::{full_page_link, restore_button, section};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Range;
 use faultline::state::embedding::{Order, has_played};
 use faultline::state::{Action, State, address, moving, verdict};
-use glide::Glide;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use report::Report;
-pub use row::{restore_button, section, way_out};
+use seek_animation::SeekAnimation;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
-/// A frame's ties to the page around it.
+/// The iframe's connection to its host.
 pub struct Embedding {
-    /// Who said hello last.
+    /// The sender of the latest `hello`.
     host: Rc<RefCell<Option<Host>>>,
-    glide: Glide,
-    /// Runs out when a run that repeats begins again.
-    again: Option<Timeout>,
+    seek_animation: SeekAnimation,
+    /// Restarts a looping run.
+    restart: Option<Timeout>,
     _listener: EventListener,
 }
 
-/// The page around the frame, and what it has been told.
+/// The host page, and the state last reported to it.
 struct Host {
     origin: String,
-    told: Told,
+    reported: Reported,
 }
 
-/// What a host knows of the run.
 #[derive(Default)]
-struct Told {
+struct Reported {
     scenario: Option<Scenario>,
     cursor: Option<u32>,
     playing: bool,
 }
 
-/// Called after every drawing of a frame: obeys its host from the first one on, and reports what has changed.
-pub fn attend(embedding: &RefCell<Option<Embedding>>, laboratory: &Laboratory) {
+/// Called after every render of an embed. Starts listening on the first call, and reports changes to the host.
+pub fn sync(embedding: &RefCell<Option<Embedding>>, app: &AppContext) {
     let mut embedding = embedding.borrow_mut();
-    let embedding = embedding.get_or_insert_with(|| Embedding::begin(laboratory));
+    let embedding = embedding.get_or_insert_with(|| Embedding::begin(app));
     if let Some(host) = &mut *embedding.host.borrow_mut() {
-        host.hear(&laboratory.state);
+        host.report_changes(&app.state);
     }
-    embedding.glide.follow(&laboratory.state.bench, &laboratory.pen);
-    if !(laboratory.state.frame.repeats && has_played(&laboratory.state)) || laboratory.state.still {
-        embedding.again = None;
-    } else if embedding.again.is_none() {
-        let act = laboratory.act.clone();
-        let play = move || act.emit(Action::Obey(Rc::new(Order::Play(Range::default()))));
-        embedding.again = Some(Timeout::new(AGAIN_MS, play));
+    embedding.seek_animation.follow(&app.state.bench, &app.playhead);
+    if !(app.state.frame.repeats && has_played(&app.state)) || app.state.still {
+        embedding.restart = None;
+    } else if embedding.restart.is_none() {
+        let dispatcher = app.dispatcher.clone();
+        let play = move || dispatcher.emit(Action::Obey(Rc::new(Order::Play(Range::default()))));
+        embedding.restart = Some(Timeout::new(LOOP_PAUSE_MS, play));
     }
 }
 
-/// How long a run that repeats stands at its end, in milliseconds: as long as the element has it.
-const AGAIN_MS: u32 = 1_500;
+/// The pause before a looping run restarts. It matches the `<fault-line>` element's.
+const LOOP_PAUSE_MS: u32 = 1_500;
 
 impl Embedding {
-    fn begin(laboratory: &Laboratory) -> Embedding {
+    fn begin(app: &AppContext) -> Embedding {
         let host = Rc::new(RefCell::new(None));
-        let (act, greeted) = (laboratory.act.clone(), host.clone());
+        let (dispatcher, host_handle) = (app.dispatcher.clone(), host.clone());
         let listener = EventListener::new(&window(), "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| is_from_host(event)) else { return };
             match order::read(&event.data()) {
                 Some(Order::Hello) => {
-                    let mut host = Host { origin: event.origin(), told: Told::default() };
-                    host.hear(&act.state());
-                    greeted.replace(Some(host));
+                    let mut host = Host { origin: event.origin(), reported: Reported::default() };
+                    host.report_changes(&dispatcher.state());
+                    host_handle.replace(Some(host));
                 }
-                Some(order) => act.emit(Action::Obey(Rc::new(order))),
-                // Whatever it is, it is not for a run.
+                Some(order) => dispatcher.emit(Action::Obey(Rc::new(order))),
+                // Not one of our messages.
                 None => {}
             }
         });
-        Embedding { host, glide: Glide::default(), again: None, _listener: listener }
+        Embedding { host, seek_animation: SeekAnimation::default(), restart: None, _listener: listener }
     }
 }
 
-/// Whether a message comes from the page that frames this one: from nobody else, and not from the page itself.
+/// Whether the message comes from the parent window of an iframe.
 fn is_from_host(event: &MessageEvent) -> bool {
     let parent = window().parent().ok().flatten();
     let source = event.source();
@@ -96,25 +95,25 @@ fn is_from_host(event: &MessageEvent) -> bool {
 }
 
 impl Host {
-    /// Reports what has changed since the last time, once all of it can be told.
-    fn hear(&mut self, state: &State) {
+    /// Reports changes since the last call, once the scene is up to date.
+    fn report_changes(&mut self, state: &State) {
         let bench = &state.bench;
         if bench.behind {
             return;
         }
         let link = address::here(state);
         let scenario = &bench.run.scenario;
-        if self.told.scenario.as_ref() != Some(scenario) {
-            let name = if self.told.scenario.is_none() { "ready" } else { "edit" };
-            self.told = Told { scenario: Some(scenario.clone()), ..Told::default() };
+        if self.reported.scenario.as_ref() != Some(scenario) {
+            let name = if self.reported.scenario.is_none() { "ready" } else { "edit" };
+            self.reported = Reported { scenario: Some(scenario.clone()), ..Reported::default() };
             self.post(Report::new(name).text("link", &link).number("of", bench.run.len()));
         }
-        let before = self.told.cursor.replace(bench.cursor);
+        let before = self.reported.cursor.replace(bench.cursor);
         let moved = before != Some(bench.cursor);
-        if !moved && self.told.playing == bench.playing {
+        if !moved && self.reported.playing == bench.playing {
             return;
         }
-        self.told.playing = bench.playing;
+        self.reported.playing = bench.playing;
         let step = |name| {
             Report::new(name)
                 .number("number", bench.cursor + 1)
@@ -128,7 +127,7 @@ impl Host {
         if moved && bench.run.story().is_step(bench.cursor) {
             self.post(step("beat").text("words", bench.scene.narration.in_language(state.language)));
         }
-        // Going back takes nothing back: what was decided stays known.
+        // Seeking backwards does not retract a verdict.
         let passed = |event: u32| before.is_none_or(|before| before < event) && event <= bench.cursor;
         // Playback ends on the decisive event, so the verdicts that are still open are reported there.
         let rest = moving::resting_place(&bench.run);
@@ -142,9 +141,9 @@ impl Host {
 
     fn post(&self, report: Report) {
         let Some(parent) = window().parent().ok().flatten() else { return };
-        // A host without an origin of its own, a file say, can only be reached as anybody.
+        // A host with an opaque origin, such as a local file, can only be addressed as `*`.
         let target = if self.origin.is_empty() || self.origin == "null" { "*" } else { &self.origin };
-        // The host may have gone to another page in the meantime: then nobody hears it.
+        // The host may have navigated away.
         drop(parent.post_message(&report.into(), target));
     }
 }

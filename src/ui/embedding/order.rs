@@ -1,5 +1,5 @@
-//! What the page around a frame can ask of it. Anybody can frame the page: what has not exactly one of these shapes is
-//! nothing, and none of them can make anything large.
+//! The parser for commands from the host page. Any site can embed the app, so malformed messages are ignored and all
+//! sizes are bounded.
 
 use faultline::scenario::link::{BYTES_MAX, Range};
 use faultline::sim::time::Instant;
@@ -9,13 +9,12 @@ use faultline::state::embedding::Order;
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 
-/// The version of the conversation; every message carries it as `faultline`.
+/// The protocol version, which every message carries as `faultline`.
 pub const VERSION: f64 = 1.0;
 
-/// The longest time that is read, in letters: `1000000s` and a little.
-const TIME_LETTERS_MAX: u32 = 24;
+/// The maximum length of a time string: `1000000s` and some slack.
+const TIME_LENGTH_MAX: u32 = 24;
 
-/// The order that a message is; none if it is anything else.
 pub fn read(data: &JsValue) -> Option<Order> {
     if !data.is_object() || field(data, "faultline")?.as_f64()? != VERSION {
         return None;
@@ -38,34 +37,34 @@ pub fn read(data: &JsValue) -> Option<Order> {
     })
 }
 
-/// From one instant to another that is not before it; either may be left out.
+/// A time range. Either end may be omitted; the end must not precede the start.
 fn range(data: &JsValue) -> Option<Range> {
     let range = Range { from: instant(data, "from")?, to: instant(data, "to")? };
     let backwards = range.from.zip(range.to).is_some_and(|(from, to)| from > to);
     (!backwards).then_some(range)
 }
 
-/// The event of a step's number, which counts from 1.
+/// The event index for a one-based step number.
 fn event(data: &JsValue) -> Option<EventIndex> {
     let number = field(data, "number")?.as_f64().filter(|number| number.fract() == 0.0)?;
     (number as EventIndex).checked_sub(1)
 }
 
-/// A field of a message. What has come from another page is plain data: reading it runs nothing.
+/// Messages are structured clones, so reading a field runs no foreign code.
 fn field(data: &JsValue, name: &str) -> Option<JsValue> {
     Reflect::get(data, &name.into()).ok()
 }
 
-/// A text of at most so many letters; longer ones are not even copied.
-fn text(data: &JsValue, name: &str, letters_max: u32) -> Option<String> {
+/// A string field. One that exceeds the limit is rejected without being copied.
+fn text(data: &JsValue, name: &str, length_max: u32) -> Option<String> {
     let text: js_sys::JsString = wasm_bindgen::JsCast::dyn_into(field(data, name)?).ok()?;
-    (text.length() <= letters_max).then(|| text.into())
+    (text.length() <= length_max).then(|| text.into())
 }
 
-/// An instant as links write it; none if it is left out. The outer none: it is there and is none.
+/// A time in link notation: `Some(None)` if the field is omitted, `None` if it is invalid.
 fn instant(data: &JsValue, name: &str) -> Option<Option<Instant>> {
     if field(data, name)?.is_undefined() {
         return Some(None);
     }
-    text(data, name, TIME_LETTERS_MAX)?.parse().ok().map(Some)
+    text(data, name, TIME_LENGTH_MAX)?.parse().ok().map(Some)
 }

@@ -1,10 +1,10 @@
-//! What a frame tells the page around it.
+//! Events sent to the host page.
 
 use super::order::VERSION;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::JsValue;
 
-/// One message: a name and a few plain values.
+/// An event name with its primitive fields.
 pub struct Report(Object);
 
 impl Report {
@@ -25,7 +25,7 @@ impl Report {
     }
 
     fn with(self, name: &str, value: JsValue) -> Report {
-        // Setting a property of an object that was made here cannot fail.
+        // Setting a property on a fresh object cannot fail.
         let _ = Reflect::set(&self.0, &name.into(), &value);
         self
     }

@@ -1,13 +1,13 @@
 //! Buttons that start a search.
 
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::Asked;
 use faultline::state::{Action, Bench};
 use yew::prelude::*;
 
 /// A click handler that starts a task about the run on the screen.
-pub fn starts(laboratory: &Laboratory, asked: fn(&Bench) -> Asked) -> Callback<MouseEvent> {
-    let act = laboratory.act.clone();
-    laboratory.act.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked(&act.state().bench)))))
+pub fn start_search(app: &AppContext, asked: fn(&Bench) -> Asked) -> Callback<MouseEvent> {
+    let dispatcher = app.dispatcher.clone();
+    app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked(&dispatcher.state().bench)))))
 }

@@ -1,8 +1,8 @@
-//! The question as a form: how to search, which property, which kinds of faults, how many of them, from where, how far.
+//! The advanced search form: mode, property, fault types, fault budget, start time and limits.
 
 use super::fields;
-use super::strip::asked_for_strip;
-use crate::ui::context::{Laboratory, LaboratoryProps};
+use super::strip::strip_request;
+use crate::ui::context::{AppContext, AppProps};
 use faultline::check::worlds::TimerRule;
 use faultline::scenario::fault_search::{BY_ORDER, Kind, Question};
 use faultline::scenario::link::Link;
@@ -16,24 +16,22 @@ use faultline::state::{Action, Bench};
 use faultline::text::Text;
 use yew::prelude::*;
 
-/// How to search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
-    /// For faults in time.
+pub enum Mode {
+    /// Timed fault injection.
     Faults,
-    /// Through every order, without time.
+    /// Model checking: all interleavings, without time.
     Orders,
-    /// Many seeds of the scenario.
+    /// A seed sweep.
     Seeds,
-    /// The scenario under very many requests.
+    /// A load test.
     Load,
 }
 
-/// What is chosen in the form.
 #[derive(Clone, PartialEq)]
-pub struct Wanted {
-    pub way: Way,
-    /// Every safety property, if none; see [`Wanted::property`].
+pub struct FormState {
+    pub mode: Mode,
+    /// `None` for all safety properties; see [`FormState::property`].
     pub property: Option<&'static str>,
     pub kinds: Vec<Kind>,
     pub at_most: u8,
@@ -44,7 +42,7 @@ pub struct Wanted {
     pub requests: u32,
 }
 
-/// How many seeds are tried where nothing else is chosen.
+/// The default size of a seed sweep.
 const SEEDS: u32 = 1_000;
 
 /// The exhaustive search of the run on the screen: any safety property, crashes and dropped messages, and only after the
@@ -56,14 +54,14 @@ pub fn asked(bench: &Bench, from_here: bool) -> Asked {
     Asked { from, ..Asked::about(bench, |_| Task::SearchFaults(question)) }
 }
 
-impl Wanted {
-    /// The defaults: what the scenario was about is tried too, if it is edited out of the run.
-    pub fn of(bench: &Bench) -> Wanted {
+impl FormState {
+    /// The defaults. They include the original scenario's fault types, even if the user has removed those faults.
+    pub fn of(bench: &Bench) -> FormState {
         let began = bench.entry.and_then(|entry| CATALOGUE.scenario_of(entry.0));
         let began = began.iter().flat_map(|scenario| &scenario.faults);
         let (kinds, at_most) = Kind::usual(began.chain(&bench.run.scenario.faults));
-        Wanted {
-            way: Way::Faults,
+        FormState {
+            mode: Mode::Faults,
             property: None,
             kinds,
             at_most,
@@ -75,126 +73,126 @@ impl Wanted {
         }
     }
 
-    /// The property that is chosen, unless this scenario's parameters have been changed so that it is not judged.
+    /// The selected property, unless the current parameters no longer check it.
     pub fn property(&self, scenario: &Scenario) -> Option<&'static str> {
         self.property.filter(|id| scenario.property(id).is_ok())
     }
 
-    /// The kinds of faults that are chosen and that this way of searching can place.
-    pub fn placed(&self) -> impl Iterator<Item = Kind> {
+    /// The selected fault types that this mode can inject.
+    pub fn injected_kinds(&self) -> impl Iterator<Item = Kind> {
         self.kinds.iter().copied().filter(|kind| self.places(*kind))
     }
 
-    /// Without time there is nothing to delay and no clock.
+    /// Model checking has no time, so it has no delays or clock faults.
     pub fn places(&self, kind: Kind) -> bool {
-        self.way == Way::Faults || order_search::places(kind)
+        self.mode == Mode::Faults || order_search::places(kind)
     }
 
-    /// Why a search cannot begin: one for faults needs some to try, and times to place them at.
-    fn missing(&self, scenario: &Scenario) -> Option<Text> {
-        match self.way {
-            Way::Faults if scenario.schedule.is_some() => Some(BY_ORDER),
-            Way::Orders => order_search::timer_conflict(scenario, self.timers),
-            Way::Load if !LoadTest::is_possible(scenario) => {
-                Some(Text::new("this run has no load that could be any size", "这次运行没有可任意放大的负载"))
+    /// The reason why the search cannot start, if any.
+    fn obstacle(&self, scenario: &Scenario) -> Option<Text> {
+        match self.mode {
+            Mode::Faults if scenario.schedule.is_some() => Some(BY_ORDER),
+            Mode::Orders => order_search::timer_conflict(scenario, self.timers),
+            Mode::Load if !LoadTest::is_possible(scenario) => {
+                Some(Text::new("this run has no scalable workload", "本次运行没有可放大的负载"))
             }
-            Way::Faults if self.kinds.is_empty() => {
-                Some(Text::new("choose at least one kind of fault", "请至少选择一种故障"))
+            Mode::Faults if self.kinds.is_empty() => {
+                Some(Text::new("select at least one fault type", "请至少选择一种故障"))
             }
             _ => None,
         }
     }
 
-    /// The question that is chosen, about the run on the screen.
+    /// The request that this form describes, for the current run.
     pub fn asked(&self, bench: &Bench) -> Asked {
-        let asked = asked(bench, self.from_here && self.way == Way::Faults);
+        let asked = asked(bench, self.from_here && self.mode == Mode::Faults);
         let chosen = self.property(&asked.scenario);
         let properties = || chosen.iter().map(|id| (*id).to_owned()).collect();
         let link = Link::of(asked.scenario.clone());
-        let task = match (self.way, asked.task) {
-            (Way::Faults, Task::SearchFaults(question)) => {
-                let mut question = question.with_kinds(self.placed(), self.at_most);
+        let task = match (self.mode, asked.task) {
+            (Mode::Faults, Task::SearchFaults(question)) => {
+                let mut question = question.with_kinds(self.injected_kinds(), self.at_most);
                 question.properties = properties();
                 Task::SearchFaults(question)
             }
-            (Way::Orders, _) => Task::SearchOrders(order_search::Question {
+            (Mode::Orders, _) => Task::SearchOrders(order_search::Question {
                 properties: properties(),
-                faults: self.placed().map(Kind::key).collect::<Vec<_>>().join(","),
+                faults: self.injected_kinds().map(Kind::key).collect::<Vec<_>>().join(","),
                 at_most: Some(self.at_most),
                 timers: self.timers,
                 bounds: self.bounds,
                 ..order_search::Question::of(&link)
             }),
-            (Way::Seeds, _) => Task::RunSeeds(link.to_string(), self.seeds),
-            (Way::Load, _) => Task::LoadTest(link.to_string(), self.requests),
-            (Way::Faults, other) => other,
+            (Mode::Seeds, _) => Task::RunSeeds(link.to_string(), self.seeds),
+            (Mode::Load, _) => Task::LoadTest(link.to_string(), self.requests),
+            (Mode::Faults, other) => other,
         };
         Asked { task, ..asked }
     }
 }
 
-pub type Choosing = UseStateHandle<Wanted>;
+pub type FormHandle = UseStateHandle<FormState>;
 
 #[component]
-pub fn Form(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let choosing = use_state_eq(|| Wanted::of(&laboratory.state.bench));
-    let missing = choosing.missing(&laboratory.state.bench.run.scenario);
+pub fn Form(AppProps { app }: &AppProps) -> Html {
+    let form_state = use_state_eq(|| FormState::of(&app.state.bench));
+    let obstacle = form_state.obstacle(&app.state.bench.run.scenario);
     let onsubmit = {
-        let (laboratory, choosing) = (laboratory.clone(), choosing.clone());
+        let (app, form_state) = (app.clone(), form_state.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            laboratory.act.emit(Action::Explore(Command::Ask(Box::new(choosing.asked(&laboratory.now().state.bench)))));
+            app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(form_state.asked(&app.now().state.bench)))));
         })
     };
-    let word = |en, zh| laboratory.words(&Text::new(en, zh));
+    let translate = |en, zh| app.text(&Text::new(en, zh));
     html! {
         <form class="asks" {onsubmit}>
-            { fields::ways(laboratory, &choosing) }
-            { match choosing.way {
-                Way::Faults => html! {
+            { fields::modes(app, &form_state) }
+            { match form_state.mode {
+                Mode::Faults => html! {
                     <>
-                        { fields::properties(laboratory, &choosing) }
-                        { fields::kinds(laboratory, &choosing) }
-                        { fields::how_many(laboratory, &choosing) }
-                        { fields::from_where(laboratory, &choosing) }
+                        { fields::properties(app, &form_state) }
+                        { fields::kinds(app, &form_state) }
+                        { fields::fault_budget(app, &form_state) }
+                        { fields::start_time(app, &form_state) }
                     </>
                 },
-                Way::Orders => html! {
+                Mode::Orders => html! {
                     <>
-                        { fields::properties(laboratory, &choosing) }
-                        { fields::kinds(laboratory, &choosing) }
-                        { fields::how_many(laboratory, &choosing) }
-                        { fields::timers(laboratory, &choosing) }
-                        { fields::bounds(laboratory, &choosing) }
+                        { fields::properties(app, &form_state) }
+                        { fields::kinds(app, &form_state) }
+                        { fields::fault_budget(app, &form_state) }
+                        { fields::timers(app, &form_state) }
+                        { fields::bounds(app, &form_state) }
                     </>
                 },
-                Way::Seeds => fields::seeds(laboratory, &choosing),
-                Way::Load => fields::requests(laboratory, &choosing),
+                Mode::Seeds => fields::seeds(app, &form_state),
+                Mode::Load => fields::requests(app, &form_state),
             } }
             <p class="go">
-                <button class="button" id="explore-start" disabled={missing.is_some()}>{ word("Start", "开始") }</button>
-                if let Some(missing) = missing { <span class="muted" role="status">{ laboratory.words(&missing) }</span> }
-                { strip_switch(laboratory) }
+                <button class="button" id="explore-start" disabled={obstacle.is_some()}>{ translate("Start", "开始") }</button>
+                if let Some(obstacle) = obstacle { <span class="muted" role="status">{ app.text(&obstacle) }</span> }
+                { strip_switch(app) }
             </p>
         </form>
     }
 }
 
-/// Opens the strip under the scrubber, or closes it.
-fn strip_switch(laboratory: &Laboratory) -> Html {
-    let open = laboratory.state.strip.is_some();
-    if !open && laboratory.state.bench.run.scenario.schedule.is_some() {
+/// Toggles the fault strip under the scrubber.
+fn strip_switch(app: &AppContext) -> Html {
+    let open = app.state.strip.is_some();
+    if !open && app.state.bench.run.scenario.schedule.is_some() {
         return Html::default();
     }
-    let act = laboratory.act.clone();
-    let press = laboratory.act.on(move |_: MouseEvent| {
-        let state = act.state();
-        let asked = asked_for_strip(&state.bench).filter(|_| state.strip.is_none());
+    let dispatcher = app.dispatcher.clone();
+    let on_press = app.dispatcher.on(move |_: MouseEvent| {
+        let state = dispatcher.state();
+        let asked = strip_request(&state.bench).filter(|_| state.strip.is_none());
         Action::Explore(asked.map_or(Command::CloseStrip, |asked| Command::Ask(Box::new(asked))))
     });
     html! {
-        <button type="button" class="button" id="explore-strip" aria-pressed={open.to_string()} onclick={press}>
-            { laboratory.words(&Text::new("Mark every beat under the scrubber", "在进度条下标出每个关键步")) }
+        <button type="button" class="button" id="explore-strip" aria-pressed={open.to_string()} onclick={on_press}>
+            { app.text(&Text::new("Show where faults would break it", "在时间轴上标出易出错的位置")) }
         </button>
     }
 }

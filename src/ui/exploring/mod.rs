@@ -1,14 +1,14 @@
-//! Asking whether a run can still go wrong: the question as a form, how the search stands, what it found.
+//! The search UI: the form, progress and results.
 
-mod answer;
 mod button;
+pub mod counterexample;
+mod default_search;
 mod fields;
 mod form;
-mod gallery;
-mod load;
+mod load_test;
+mod mistakes;
 pub mod panel;
-mod report;
+mod parameter_sweep;
+mod result;
+mod seed_sweep;
 pub mod strip;
-mod survey;
-mod sweep;
-pub mod trial;

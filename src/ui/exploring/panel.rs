@@ -1,11 +1,11 @@
 //! The section "Can it still go wrong?": the searches, their result, and the protocol's deliberate mistakes.
 
-use super::answer::answer;
-use super::button::starts;
+use super::button::start_search;
 use super::form::Form;
-use super::gallery::gallery;
-use super::sweep;
-use crate::ui::context::{Laboratory, LaboratoryProps};
+use super::mistakes::gallery;
+use super::parameter_sweep;
+use super::result::answer;
+use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline::say;
 use faultline::scenario::words::instant;
@@ -18,12 +18,12 @@ use yew::prelude::*;
 
 const PANEL_ID: &str = "explore";
 
-/// Where the answer appears; it takes the focus when the search was begun outside of the section.
+/// The result container. It takes focus when a search is started from outside the section.
 const ANSWER_ID: &str = "explore-answer";
 
 #[component]
-pub fn Explore(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let inquiry = laboratory.state.inquiry.as_ref();
+pub fn Explore(AppProps { app }: &AppProps) -> Html {
+    let inquiry = app.state.inquiry.as_ref();
     let begun = inquiry.filter(|inquiry| inquiry.is_under_way()).map(|inquiry| inquiry.number);
     use_effect_with(begun, |begun| {
         if begun.is_some() && !environment::has_focus_in(PANEL_ID) {
@@ -35,40 +35,40 @@ pub fn Explore(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
     let shows_form = inquiry.is_none_or(|inquiry| is_advanced(&inquiry.asked.task));
     html! {
         <div class="explore" id={PANEL_ID}>
-            { actions(laboratory) }
+            { actions(app) }
             <details class="advanced" open={shows_form}>
-                <summary>{ laboratory.words(&Text::new("Advanced search", "高级搜索")) }</summary>
-                <Form laboratory={laboratory.clone()} />
+                <summary>{ app.text(&Text::new("Advanced search", "高级搜索")) }</summary>
+                <Form app={app.clone()} />
             </details>
             <div id={ANSWER_ID} class="found" tabindex="-1">
-                if let Some(inquiry) = inquiry.filter(|_| !of_mistake) { { answer(laboratory, inquiry) } }
+                if let Some(inquiry) = inquiry.filter(|_| !of_mistake) { { answer(app, inquiry) } }
             </div>
-            { gallery(laboratory) }
+            { gallery(app) }
         </div>
     }
 }
 
-/// The searches that need no choices.
-fn actions(laboratory: &Laboratory) -> Html {
-    let bench = &laboratory.state.bench;
-    let whole = starts(laboratory, |bench| Asked::default_search(bench, None));
-    let from_playhead = starts(laboratory, |bench| Asked::default_search(bench, Some(bench.at())));
-    let stop = laboratory.act.on(|_: MouseEvent| Action::Explore(Command::Stop));
+/// The searches that need no options.
+fn actions(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    let whole = start_search(app, |bench| Asked::default_search(bench, None));
+    let from_playhead = start_search(app, |bench| Asked::default_search(bench, Some(bench.at())));
+    let stop = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Stop));
     let (at, is_untimed) = (instant(bench.at()), bench.run.scenario.schedule.is_some());
-    let word = |en, zh| laboratory.words(&Text::new(en, zh));
+    let translate = |en, zh| app.text(&Text::new(en, zh));
     html! {
         <p class="go">
             <button class="button first" id="search-whole-run" onclick={whole} disabled={is_untimed}>
-                { word("Search the whole run", "搜索整个运行") }
+                { translate("Search the whole run", "搜索整个运行") }
             </button>
             <button class="button" id="search-from-playhead" onclick={from_playhead} disabled={is_untimed || bench.cursor == 0}>
-                { laboratory.words(&say!("Only after the playhead ({at})", "只搜索当前时刻（{at}）之后")) }
+                { app.text(&say!("Only after the playhead ({at})", "只搜索当前时刻（{at}）之后")) }
             </button>
-            <button class="button" id="sweep" onclick={starts(laboratory, sweep::asked)} disabled={is_untimed}>
-                { laboratory.words(&sweep::TITLE) }
+            <button class="button" id="sweep" onclick={start_search(app, parameter_sweep::asked)} disabled={is_untimed}>
+                { app.text(&parameter_sweep::TITLE) }
             </button>
-            <button class="button" id="explore-stop" onclick={stop} disabled={under_way(&laboratory.state).is_none()}>
-                { word("Cancel", "取消") }
+            <button class="button" id="explore-stop" onclick={stop} disabled={under_way(&app.state).is_none()}>
+                { translate("Cancel", "取消") }
             </button>
         </p>
     }

@@ -1,8 +1,9 @@
-//! The strip under the scrubber: from each key step on, how few faults suffice to break a property. The later the step the
-//! more it takes, so neighbouring steps that take the same share a piece, and there are few pieces.
+//! The fault strip under the scrubber: the minimum number of faults that violates a property from each key step on.
+//!
+//! The number only grows over time, so adjacent steps with the same number merge into a few segments.
 
 use super::form::asked;
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use faultline::say;
 use faultline::scenario::fault_search::{IN_ALL_DEFAULT, Reached};
 use faultline::scenario::words::instant;
@@ -15,11 +16,11 @@ use faultline::text::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// More instants than this are not asked for: of the key steps that many, spread evenly.
+/// With more key steps than this, an evenly spaced sample is searched.
 const INSTANTS_MAX: usize = 120;
 
-/// From the start and from each key step of the run on the screen: any safety property, crashes and lost messages.
-pub fn asked_for_strip(bench: &Bench) -> Option<Asked> {
+/// The search from the start and from each key step: any safety property, with crashes and dropped messages.
+pub fn strip_request(bench: &Bench) -> Option<Asked> {
     let asked = asked(bench, false);
     let Task::SearchFaults(question) = asked.task else { return None };
     let steps = bench.run.story().steps.iter().map(|step| bench.run.trace.event(*step).at);
@@ -30,128 +31,128 @@ pub fn asked_for_strip(bench: &Bench) -> Option<Asked> {
     Some(Asked { task: Task::Reach(question, instants), ..asked })
 }
 
-/// What key steps next to each other have in common.
-struct Piece {
+/// Adjacent key steps with the same result.
+struct Segment {
     reached: Reached,
     from: Instant,
-    /// The last of its instants.
+    /// The time of its last key step.
     last: Instant,
-    /// Where the next piece begins.
+    /// The start of the next segment.
     to: Option<Instant>,
 }
 
-fn pieces(reached: &[(Instant, Reached)]) -> Vec<Piece> {
-    let mut pieces: Vec<Piece> = Vec::new();
+fn segments(reached: &[(Instant, Reached)]) -> Vec<Segment> {
+    let mut segments: Vec<Segment> = Vec::new();
     for (at, reached) in reached.iter().copied() {
-        match pieces.last_mut() {
-            Some(piece) if piece.reached == reached => piece.last = at,
+        match segments.last_mut() {
+            Some(segment) if segment.reached == reached => segment.last = at,
             before => {
-                if let Some(piece) = before {
-                    piece.to = Some(at);
+                if let Some(segment) = before {
+                    segment.to = Some(at);
                 }
-                pieces.push(Piece { reached, from: at, last: at, to: None });
+                segments.push(Segment { reached, from: at, last: at, to: None });
             }
         }
     }
-    pieces
+    segments
 }
 
-/// The strip; nothing while nobody asked for it.
-pub fn strip(laboratory: &Laboratory) -> Html {
-    let Some(inquiry) = &laboratory.state.strip else { return Html::default() };
-    let word = |en, zh| laboratory.words(&Text::new(en, zh));
-    let bench = &laboratory.state.bench;
-    let close = laboratory.act.on(|_: MouseEvent| Action::Explore(Command::CloseStrip));
-    // An edit makes another run: what was known of the last one is not true of it.
+/// Empty unless the strip is open.
+pub fn strip(app: &AppContext) -> Html {
+    let Some(inquiry) = &app.state.strip else { return Html::default() };
+    let translate = |en, zh| app.text(&Text::new(en, zh));
+    let bench = &app.state.bench;
+    let close = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::CloseStrip));
+    // An edit invalidates the result.
     let again =
         inquiry.asked.scenario != bench.run.scenario || matches!(inquiry.course, Course::Stopped | Course::Lost);
-    let ask = asked_for_strip(bench)
+    let ask = strip_request(bench)
         .filter(|_| again)
-        .map(|asked| laboratory.act.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone())))));
+        .map(|asked| app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone())))));
     let reached = match &inquiry.answer {
         Some(Answer::Reached(reached)) if inquiry.asked.scenario == bench.run.scenario => &reached[..],
         _ => &[],
     };
     html! {
-        <div class="reach" role="group" aria-label={word("How few faults suffice, from each key step on", "从每个关键步开始，最少几个故障就够")}
+        <div class="reach" role="group" aria-label={translate("Minimum faults for a violation, from each key step", "从各关键步起，触发反例所需的最少故障数")}
             aria-busy={inquiry.is_under_way().to_string()}>
             <div class="rail">
-                { for pieces(reached).iter().map(|piece| draw(laboratory, piece)) }
+                { for segments(reached).iter().map(|segment| draw(app, segment)) }
             </div>
             <p class="muted small">
-                { word("How few crashes or lost messages suffice from there", "从该处起最少几次宕机或消息丢失就会出错") }
-                if inquiry.is_under_way() { { word(" · searching", " · 搜索中") } }
+                { translate("Minimum crashes or dropped messages for a violation", "从该处起，最少几次宕机或消息丢失就会出错") }
+                if inquiry.is_under_way() { { translate(" · searching", " · 搜索中") } }
                 <span class="spring"></span>
                 if let Some(ask) = ask {
-                    <button type="button" class="quiet" onclick={ask}>{ word("Search again", "重新搜索") }</button>
+                    <button type="button" class="quiet" onclick={ask}>{ translate("Search again", "重新搜索") }</button>
                 }
-                <button type="button" class="quiet" id="close-strip" onclick={close}>{ word("Close", "关闭") }</button>
+                <button type="button" class="quiet" id="close-strip" onclick={close}>{ translate("Close", "关闭") }</button>
             </p>
         </div>
     }
 }
 
-/// A piece: as many crosses as it takes faults; it leads to its last beat, the last chance to break the run so easily.
-fn draw(laboratory: &Laboratory, piece: &Piece) -> Html {
-    let bench = &laboratory.state.bench;
+/// A segment, with one cross per fault. A click seeks to its last key step, the last point at which that many suffice.
+fn draw(app: &AppContext, segment: &Segment) -> Html {
+    let bench = &app.state.bench;
     let percent = |at: Instant| 100.0 * bench.axis.px(at) / bench.axis.length().max(1.0);
-    let (left, right) = (percent(piece.from), piece.to.map_or(100.0, percent));
-    let (sign, kind, words) = match piece.reached {
+    let (left, right) = (percent(segment.from), segment.to.map_or(100.0, percent));
+    let (sign, kind, result) = match segment.reached {
         Reached::NotYet => ("…".to_owned(), "waits", Text::new("not searched yet", "尚未搜索")),
         Reached::Breaks(0) => {
-            ("!".to_owned(), "breaks", Text::new("this run breaks a property by itself", "这次运行本身就违反性质"))
+            ("!".to_owned(), "breaks", Text::new("this run already violates a property", "本次运行已违反性质"))
         }
-        Reached::Breaks(1) => ("×".to_owned(), "breaks", Text::new("one fault suffices", "一个故障就够")),
+        Reached::Breaks(1) => ("×".to_owned(), "breaks", Text::new("one fault suffices", "1 个故障即可触发")),
         Reached::Breaks(count) => {
-            ("×".repeat(count.into()), "breaks", say!("{count} faults suffice", "{count} 个故障就够"))
+            ("×".repeat(count.into()), "breaks", say!("{count} faults suffice", "{count} 个故障即可触发"))
         }
         Reached::Stands => {
             let most = IN_ALL_DEFAULT;
-            ("–".to_owned(), "stands", say!("nothing breaks with at most {most} faults", "最多 {most} 个故障不会出错"))
+            ("–".to_owned(), "stands", say!("no violation with up to {most} faults", "{most} 个故障以内未发现反例"))
         }
         Reached::NotJudged => {
-            ("?".to_owned(), "waits", Text::new("not judged: the search used up its bounds", "未判定：搜索用完了上限"))
+            ("?".to_owned(), "waits", Text::new("inconclusive: search limit reached", "无结论：已达搜索上限"))
         }
     };
-    let (from, last) = (instant(piece.from), instant(piece.last));
-    let label = match piece.from == piece.last {
-        true => say!("From {from}: {words}", "从 {from} 起：{}", words.zh),
-        false => say!("From {from} to {last}: {words}", "从 {from} 到 {last}：{}", words.zh),
+    let (from, last) = (instant(segment.from), instant(segment.last));
+    let label = match segment.from == segment.last {
+        true => say!("From {from}: {result}", "从 {from} 起：{result:#}"),
+        false => say!("From {from} to {last}: {result}", "从 {from} 到 {last}：{result:#}"),
     };
-    let label = laboratory.words(&label);
-    let event = bench.run.trace.event_at(piece.last);
-    let press = laboratory.act.on(move |_: MouseEvent| Action::Go(event));
-    html! { <Drawn key={piece.from.as_micros()} {left} width={right - left} {kind} {sign} {label} {press} /> }
+    let label = app.text(&label);
+    let event = bench.run.trace.event_at(segment.last);
+    let on_press = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
+    html! { <SegmentButton key={segment.from.as_micros()} {left} width={right - left} {kind} {sign} {label} {on_press} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct DrawnProps {
-    /// In percent of the row.
+struct SegmentButtonProps {
+    /// In percent of the strip's width.
     left: f64,
     width: f64,
     kind: &'static str,
     sign: String,
     label: String,
-    press: Callback<MouseEvent>,
+    on_press: Callback<MouseEvent>,
 }
 
 #[component]
-fn Drawn(props: &DrawnProps) -> Html {
-    let place = use_node_ref();
+fn SegmentButton(props: &SegmentButtonProps) -> Html {
+    let node = use_node_ref();
     {
-        let place = place.clone();
-        // The page's own policy forbids styles that stand in attributes.
+        let node = node.clone();
+        // The CSP forbids style attributes.
         use_effect_with((props.left, props.width), move |(left, width)| {
-            if let Some(piece) = place.cast::<HtmlElement>() {
+            if let Some(segment) = node.cast::<HtmlElement>() {
                 for (property, percent) in [("left", left), ("width", width)] {
-                    drop(piece.style().set_property(property, &format!("{percent:.2}%")));
+                    drop(segment.style().set_property(property, &format!("{percent:.2}%")));
                 }
             }
         });
     }
     html! {
-        <button ref={place} type="button" class={classes!("piece", props.kind)} aria-label={props.label.clone()}
-            title={props.label.clone()} onclick={props.press.clone()}>
+        <button ref={node} type="button" class={classes!("piece", props.kind)} aria-label={props.label.clone()}
+            title={props.label.clone()} onclick={props.on_press.clone()}>
             <span aria-hidden="true">{ props.sign.clone() }</span>
         </button>
     }

@@ -1,7 +1,7 @@
-//! What only whoever recorded a history can know: the options of `faultline linearizable`.
+//! The checker's options, as in `faultline linearizable`. They cannot be inferred reliably from a history.
 
-use super::judging::Judge;
-use crate::ui::context::Laboratory;
+use super::check::Check;
+use crate::ui::context::AppContext;
 use faultline::check::jepsen::{self, Nil, Reading, Specification};
 use faultline::export::history::Opened;
 use faultline::say;
@@ -10,19 +10,17 @@ use faultline::text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The form, once there is a reading.
-pub fn options(laboratory: &Laboratory, judge: &Judge) -> Html {
-    let Some(reading) = &judge.reading else { return Html::default() };
-    let words = |text: Text| laboratory.words(&text);
+/// Empty until the options are known.
+pub fn options(app: &AppContext, check: &Check) -> Html {
+    let Some(reading) = &check.reading else { return Html::default() };
+    let translate = |text: Text| app.text(&text);
     let on = |change: fn(&mut Reading, Event) -> Result<(), Text>| {
-        let (reading, read_as, act) = (reading.clone(), judge.read_as.clone(), laboratory.act.clone());
+        let (reading, recheck, dispatcher) = (reading.clone(), check.recheck.clone(), app.dispatcher.clone());
         Callback::from(move |event| {
             let mut reading = reading.clone();
             match change(&mut reading, event) {
-                Ok(()) => read_as.emit(Some(reading)),
-                Err(why) => {
-                    act.emit(Action::Say(say!("The value stays as it was: {why}.", "取值未改动：{}。", why.zh)))
-                }
+                Ok(()) => recheck.emit(Some(reading)),
+                Err(why) => dispatcher.emit(Action::Say(say!("Value not changed: {why}.", "取值未改动：{why:#}。"))),
             }
         })
     };
@@ -44,26 +42,26 @@ pub fn options(laboratory: &Laboratory, judge: &Judge) -> Html {
     let option = |it: Specification| html! { <option selected={it == reading.specification}>{ it.word() }</option> };
     html! {
         <fieldset class="controls">
-            <legend>{ words(Text::new("How it is read", "如何解读")) }</legend>
+            <legend>{ translate(Text::new("Options", "检查选项")) }</legend>
             <label>
-                { words(Text::new("Model (--spec)", "模型（--spec）")) }
+                { translate(Text::new("Model (--spec)", "模型（--spec）")) }
                 <select class="field" onchange={specification}>{ for Specification::ALL.map(option) }</select>
             </label>
             <label>
-                { words(Text::new("Initial value", "初始值")) }
+                { translate(Text::new("Initial value", "初始值")) }
                 <input class="field" size="8" placeholder="nil" onchange={initial} disabled={reading.keys().versioned}
                     value={reading.keys().initial.map(|value| jepsen::quoted(Some(&value))).unwrap_or_default()} />
             </label>
             <label>
                 <input type="checkbox" checked={reading.nil == Nil::Unknown} onchange={nil} />
-                { words(Text::new("A read of nil means “unknown”, as in Knossos", "读到 nil 表示“未知”（同 Knossos）")) }
+                { translate(Text::new("A read of nil means “unknown”, as in Knossos", "读到 nil 表示“未知”（同 Knossos）")) }
             </label>
         </fieldset>
     }
 }
 
-/// Says by which other reading the history would be linearizable, and offers that.
-pub fn otherwise(laboratory: &Laboratory, opened: &Opened, judge: &Judge) -> Option<Html> {
+/// Offers other options under which the history would be linearizable.
+pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Html> {
     let other = opened.otherwise.clone()?;
     let value = jepsen::quoted(other.initial.as_deref());
     let condition = match (other.initial != opened.reading.initial, other.nil != opened.reading.nil) {
@@ -73,11 +71,11 @@ pub fn otherwise(laboratory: &Laboratory, opened: &Opened, judge: &Judge) -> Opt
         (true, false) => say!("the initial value was {value}", "初始值是 {value}"),
         (false, _) => Text::new("a read of nil means “unknown”", "读到 nil 表示“未知”"),
     };
-    let onclick = judge.read_as.reform(move |_| Some(other.clone()));
+    let onclick = check.recheck.reform(move |_| Some(other.clone()));
     Some(html! {
         <p class="controls">
-            { laboratory.words(&say!("It is linearizable if {condition}.", "如果{}，就满足线性一致。", condition.zh)) }
-            <button class="button" {onclick}>{ laboratory.words(&Text::new("Read it that way", "按此重新检查")) }</button>
+            { app.text(&say!("It is linearizable if {condition}.", "如果{condition:#}，就满足线性一致。")) }
+            <button class="button" {onclick}>{ app.text(&Text::new("Check with that assumption", "按此重新检查")) }</button>
         </p>
     })
 }

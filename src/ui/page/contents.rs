@@ -1,11 +1,11 @@
-//! The table of contents: a field to search in, the subjects, and every scenario there is.
+//! The table of contents: the search field, the subjects and all scenarios.
 
+use super::catalogue::scenario_list::all;
+use super::catalogue::search_results::SearchResults;
 use super::drop_zone::drop_zone;
-use super::opened::Opened;
-use super::results::SearchResults;
-use super::runs::all;
 use super::subjects::{families, jump_links};
-use crate::ui::context::Act;
+use super::visited::Visited;
+use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use faultline::scenario::front::{SOUGHT, TOPICS};
 use faultline::state::{Unfolded, words};
@@ -17,29 +17,29 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct ContentsProps {
     pub language: Language,
-    pub act: Act,
+    pub dispatcher: Dispatcher,
     pub unfolded: Unfolded,
-    /// Whether all of the page is there: scenarios are listed only then.
-    pub has_all: bool,
+    /// Whether all chunks have loaded. Scenarios are listed only then.
+    pub has_all_chunks: bool,
 }
 
-/// The table; it is drawn again only when something in it changes, not at every step of the live run.
+/// A component, so that it does not re-render at every step of the front page's run.
 #[component]
 pub fn Contents(contents: &ContentsProps) -> Html {
-    let words = |text: &Text| text.in_language(contents.language).to_owned();
-    let sought = use_state_eq(String::new);
-    let opened = use_memo((), |()| Opened::stored());
+    let translate = |text: &Text| text.in_language(contents.language).to_owned();
+    let query = use_state_eq(String::new);
+    let visited = use_memo((), |()| Visited::stored());
     let field = use_node_ref();
-    let seek = {
-        let (sought, field) = (sought.clone(), field.clone());
+    let update_query = {
+        let (query, field) = (query.clone(), field.clone());
         move || {
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                sought.set(field.value().trim().to_owned());
+                query.set(field.value().trim().to_owned());
             }
         }
     };
-    // Pinyin on its way to becoming characters is not yet what is sought.
-    let typed = seek.clone();
+    // Don't search during IME composition.
+    let typed = update_query.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if !event.is_composing() {
             typed()
@@ -48,34 +48,34 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     let composed = field.clone();
     use_effect_with((), move |()| {
         let field = composed.cast::<HtmlInputElement>();
-        let listening = field.map(|field| {
+        let subscription = field.map(|field| {
             let focus = EventListener::new(&field, "focus", |_| make_room_for_results());
-            [focus, EventListener::new(&field, "compositionend", move |_| seek())]
+            [focus, EventListener::new(&field, "compositionend", move |_| update_query())]
         });
-        move || drop(listening)
+        move || drop(subscription)
     });
     html! {
         <>
-            <nav class="contents" id="topics" tabindex="-1" aria-label={words(&TOPICS)}>
+            <nav class="contents" id="topics" tabindex="-1" aria-label={translate(&TOPICS)}>
                 <header>
-                    <h2>{ words(&TOPICS) }</h2>
+                    <h2>{ translate(&TOPICS) }</h2>
                     { jump_links(contents.language) }
                     <label class="find">
-                        <input id="search" type="search" ref={field} {oninput} autocomplete="off" placeholder={words(&SOUGHT)}
-                            aria-label={words(&words::SEARCH_SCENARIOS)} />
+                        <input id="search" type="search" ref={field} {oninput} autocomplete="off" placeholder={translate(&SOUGHT)}
+                            aria-label={translate(&words::SEARCH_SCENARIOS)} />
                     </label>
                 </header>
-                // One element, whatever is found: the field above stays the same one, with what is being typed.
+                // A stable wrapper, so that the search field is not recreated when the results change.
                 <div>
-                    if contents.has_all && !sought.is_empty() {
-                        <SearchResults language={contents.language} query={(*sought).clone()} />
+                    if contents.has_all_chunks && !query.is_empty() {
+                        <SearchResults language={contents.language} query={(*query).clone()} />
                     } else {
-                        { families(contents, &opened) }
+                        { families(contents, &visited) }
                     }
                 </div>
             </nav>
             { drop_zone(contents.language) }
-            if contents.has_all { { all(contents) } }
+            if contents.has_all_chunks { { all(contents) } }
         </>
     }
 }

@@ -1,5 +1,5 @@
-//! Bringing a history: the front page's drop zone and the file chooser. Drops are handled anywhere on the page, by
-//! `sharing/reopening.rs`.
+//! The front page's drop zone and the file chooser for histories. `sharing/import.rs` handles drops anywhere on the
+//! page.
 
 use crate::ui::history;
 use faultline::scenario::front::{CHECK_HISTORY, CHOOSE_FILE, HISTORY_INVITATION};
@@ -22,7 +22,7 @@ pub fn file_chooser(language: Language, class: &'static str) -> Html {
     let onchange = |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = field.files().and_then(|files| files.get(0)) {
-            history::bring(file);
+            history::open_file(file);
         }
         // So that the same file can be chosen again once it is fixed.
         field.set_value("");

@@ -2,12 +2,12 @@
 //! the same layout as static HTML.
 
 use super::contents::Contents;
-use super::opened::{CHAPTER, Opened};
 use super::subjects::{beginning, chapter};
-use crate::ui::breaking::popover::Popover;
-use crate::ui::breaking::targets::FLOW_ID;
-use crate::ui::context::Laboratory;
-use crate::ui::following::{Draw, Part};
+use super::visited::{CHAPTER, Visited};
+use crate::ui::context::AppContext;
+use crate::ui::deferred::{Content, Deferred};
+use crate::ui::faults::popover::Popover;
+use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
@@ -20,63 +20,63 @@ use faultline::text::{Language, Text};
 use yew::prelude::*;
 
 /// The front page. It lists scenarios once all chunks have loaded.
-pub fn front(laboratory: &Laboratory, has_all: bool) -> Html {
+pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
     html! {
         <main class="page front">
             <div class="hero">
-                <Part draw={Draw::Still(laboratory.clone(), pitch)} />
-                { live(laboratory) }
+                <Deferred content={Content::Static(app.clone(), pitch)} />
+                { live(app) }
             </div>
-            <Part draw={Draw::Still(laboratory.clone(), tiles)} />
-            <Contents language={laboratory.language()} act={laboratory.act.clone()} unfolded={laboratory.state.unfolded}
-                {has_all} />
+            <Deferred content={Content::Static(app.clone(), tiles)} />
+            <Contents language={app.language()} dispatcher={app.dispatcher.clone()} unfolded={app.state.unfolded}
+                {has_all_chunks} />
         </main>
     }
 }
 
-fn pitch(laboratory: &Laboratory) -> Html {
+fn pitch(app: &AppContext) -> Html {
     html! {
         <div class="pitch">
             <h1 class="question">
-                { for texts::HEADLINE.iter().map(|part| html! { <span>{ laboratory.words(part) }</span> }) }
+                { for texts::HEADLINE.iter().map(|part| html! { <span>{ app.text(part) }</span> }) }
             </h1>
-            <p>{ laboratory.words(&texts::PITCH) }</p>
-            <a class="button first" id="try" href={address::of_entry(VARIANTS[0].id)}>{ laboratory.words(&texts::CALL_TO_ACTION) }</a>
-            <small>{ laboratory.words(&texts::FINE_PRINT) }</small>
+            <p>{ app.text(&texts::PITCH) }</p>
+            <a class="button first" id="try" href={address::of_entry(VARIANTS[0].id)}>{ app.text(&texts::CALL_TO_ACTION) }</a>
+            <small>{ app.text(&texts::FINE_PRINT) }</small>
         </div>
     }
 }
 
 /// The run. Injecting a fault opens it on its own page.
-fn live(laboratory: &Laboratory) -> Html {
-    let bench = &laboratory.state.bench;
+fn live(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
     let is_shown = |variant: &Variant| bench.entry.is_some_and(|entry| entry.0.id == variant.id);
-    let title = VARIANTS.iter().find(|variant| is_shown(variant)).map(|variant| laboratory.words(&variant.title));
+    let title = VARIANTS.iter().find(|variant| is_shown(variant)).map(|variant| app.text(&variant.title));
     let button = |variant: &Variant| {
         let id = variant.id;
-        let onclick = laboratory.act.on(move |_: MouseEvent| Action::FrontScenario(id));
-        html! { <button {id} aria-pressed={is_shown(variant).to_string()} {onclick}>{ laboratory.words(&variant.name) }</button> }
+        let onclick = app.dispatcher.on(move |_: MouseEvent| Action::FrontScenario(id));
+        html! { <button {id} aria-pressed={is_shown(variant).to_string()} {onclick}>{ app.text(&variant.name) }</button> }
     };
     html! {
         <section class="live">
             <header>
                 <h2>{ title }</h2>
-                <small>{ laboratory.words(&texts::CLICK_HINT) }</small>
+                <small>{ app.text(&texts::CLICK_HINT) }</small>
                 <div class="variants">{ for VARIANTS.iter().map(button) }</div>
             </header>
-            <div id={FLOW_ID} class="flow" tabindex="0" role="group" aria-label={laboratory.words(&words::FLOW)}
-                aria-describedby="flow-keys" onkeydown={keys::on_flow(laboratory)}>
-                <Flow stage={laboratory.stage()} breaking={false} />
+            <div id={FLOW_ID} class="flow" tabindex="0" role="group" aria-label={app.text(&words::FLOW)}
+                aria-describedby="flow-keys" onkeydown={keys::on_flow(app)}>
+                <Flow ctx={app.view_context()} touch_draws={false} />
             </div>
-            <p id="flow-keys" class="unseen">{ laboratory.words(&words::FLOW_HINT) }</p>
-            <div class="go">{ play_button(laboratory) }{ caption(laboratory) }</div>
-            if bench.popover.is_some() { <Popover laboratory={laboratory.clone()} /> }
+            <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
+            <div class="go">{ play_button(app) }{ caption(app) }</div>
+            if bench.popover.is_some() { <Popover app={app.clone()} /> }
         </section>
     }
 }
 
-fn play_button(laboratory: &Laboratory) -> Html {
-    let bench = &laboratory.state.bench;
+fn play_button(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
     let (name, sign, action) = if bench.playing {
         (words::PAUSE, icon::PAUSE, Action::Pause)
     } else if bench.is_played() {
@@ -84,14 +84,14 @@ fn play_button(laboratory: &Laboratory) -> Html {
     } else {
         (words::PLAY, icon::PLAY, Action::Play)
     };
-    let onclick = laboratory.act.on(move |_: MouseEvent| action.clone());
-    html! { <button class="button" id="play" {onclick}>{ icon(sign) }<span>{ laboratory.words(&name) }</span></button> }
+    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
+    html! { <button class="button" id="play" {onclick}>{ icon(sign) }<span>{ app.text(&name) }</span></button> }
 }
 
-/// The URL and the label of what the visitor opened last, or of the first subject.
+/// The URL and the label of what the user opened last, or of the first subject.
 fn reading_position(language: Language) -> Option<(String, Text)> {
-    let opened = Opened::stored();
-    let Some((last, (_, subject))) = opened.last().zip(opened.last_subject()) else {
+    let visited = Visited::stored();
+    let Some((last, (_, subject))) = visited.last().zip(visited.last_subject()) else {
         return numbered().next().map(|(_, subject)| (beginning(subject, language), texts::start(subject)));
     };
     let href = match last.starts_with(CHAPTER) {
@@ -99,16 +99,16 @@ fn reading_position(language: Language) -> Option<(String, Text)> {
         false => address::of_entry(last),
     };
     let name = &subject.name;
-    Some((href, say!("Continue: {name}", "接着读：{}", name.zh)))
+    Some((href, say!("Continue: {name}", "接着读：{name:#}")))
 }
 
-fn tiles(laboratory: &Laboratory) -> Html {
+fn tiles(app: &AppContext) -> Html {
     let label = |title: &Text, detail: &Text| {
-        html! { <><b>{ laboratory.words(title) }</b><small>{ laboratory.words(detail) }</small></> }
+        html! { <><b>{ app.text(title) }</b><small>{ app.text(detail) }</small></> }
     };
     html! {
         <div class="tiles">
-            if let Some((href, detail)) = reading_position(laboratory.language()) {
+            if let Some((href, detail)) = reading_position(app.language()) {
                 <a class="learn" id="go-on" {href}>{ label(&texts::LEARN, &detail) }</a>
             }
             <a class="browse" href={format!("#{}", address::FRONT)} data-jump="scenarios">

@@ -1,15 +1,14 @@
-//! The pages: the front page with its table of contents, a scenario's page, and what is said of a bad link.
+//! The pages: the front page with its table of contents, the scenario page, and the error page for invalid links.
 
+pub mod bad_link;
 pub mod bar;
+pub mod catalogue;
 pub mod contents;
 pub mod drop_zone;
 pub mod front;
 pub mod help;
 pub mod notice;
-pub mod opened;
-mod results;
-pub mod runs;
 pub mod scenario;
 mod subjects;
 pub mod thumbnail;
-pub mod trouble;
+pub mod visited;

@@ -1,20 +1,19 @@
-//! The one polite live region, and the line that shows for a moment what an edit did.
+//! The polite ARIA live region, and the toast that confirms an edit.
 
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use faultline::state::Place;
 use faultline::text::Text;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-/// How long a notice stands, in milliseconds.
+/// How long a toast is shown.
 const NOTICE_MS: u32 = 5_000;
 
-/// The region, and the line while it stands.
 #[hook]
-pub fn use_notice(laboratory: &Laboratory) -> Html {
-    let saying = &laboratory.state.saying;
+pub fn use_notice(app: &AppContext) -> Html {
+    let saying = &app.state.saying;
     let shown = use_state_eq(|| None::<u32>);
-    // What is said of the run while it plays on does not take the notice away.
+    // Narration during playback must not dismiss the toast.
     let latest = use_mut_ref(|| None::<(u32, Text)>);
     if saying.notice {
         latest.replace(Some((saying.number, saying.text.clone())));
@@ -32,13 +31,13 @@ pub fn use_notice(laboratory: &Laboratory) -> Html {
     }
     let notice = latest.filter(|(number, _)| *shown == Some(*number));
     // A run's narration must not linger on a page without a run.
-    let is_current = saying.notice || matches!(laboratory.state.place, Place::Front | Place::Scenario);
+    let is_current = saying.notice || matches!(app.state.place, Place::Front | Place::Scenario);
     html! {
         <>
             <div class="unseen" role="status" aria-live="polite" id="speech">
-                if is_current { <span key={saying.number}>{ laboratory.words(&saying.text) }</span> }
+                if is_current { <span key={saying.number}>{ app.text(&saying.text) }</span> }
             </div>
-            if let Some((_, text)) = notice { <p class="notice" aria-hidden="true">{ laboratory.words(&text) }</p> }
+            if let Some((_, text)) = notice { <p class="notice" aria-hidden="true">{ app.text(&text) }</p> }
         </>
     }
 }

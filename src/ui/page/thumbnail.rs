@@ -1,11 +1,11 @@
-//! A whole run in 144 × 32 pixels.
+//! The thumbnail of a run, 144 × 32 pixels.
 
 use faultline::picture::path::written;
 use faultline::picture::thumbnail::{HEIGHT_PX, Thumbnail, WIDTH_PX};
 use yew::prelude::*;
 
-/// The picture; what it shows is said beside it.
-pub fn thumb(picture: &Thumbnail) -> Html {
+/// Decorative: the text next to it describes the run.
+pub fn thumbnail(picture: &Thumbnail) -> Html {
     html! {
         <svg class="thumbnail" width={written(WIDTH_PX)} height={written(HEIGHT_PX)} aria-hidden="true"
             viewBox={format!("0 0 {} {}", written(WIDTH_PX), written(HEIGHT_PX))} fill="none">

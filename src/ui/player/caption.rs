@@ -1,20 +1,20 @@
-//! What happened and why it matters: the sentence of the step at the pen, at a fixed height so that nothing moves.
+//! The caption: the narration at the playhead, in a box of fixed height to avoid layout shifts.
 
-use crate::ui::context::{Laboratory, LaboratoryProps};
+use crate::ui::context::{AppContext, AppProps};
 use faultline::picture::letters::is_long;
 use faultline::scenario::words::instant;
 use faultline::state::words;
 use yew::prelude::*;
 
-/// The instant and the sentence at the pen. Where only the order of things is known, instants mean nothing.
-pub fn caption(laboratory: &Laboratory) -> Html {
-    html! { <Caption laboratory={laboratory.clone()} /> }
+/// The time and the narration. An untimed run has no times to show.
+pub fn caption(app: &AppContext) -> Html {
+    html! { <Caption app={app.clone()} /> }
 }
 
-/// While the pen passes what is not news, the sentence of before stands: nobody can read ten a second.
+/// Keeps the previous sentence while playback passes minor events, which go by too fast to read.
 #[component]
-fn Caption(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let bench = &laboratory.state.bench;
+fn Caption(AppProps { app }: &AppProps) -> Html {
+    let bench = &app.state.bench;
     let read = use_mut_ref(|| None);
     let mut read = read.borrow_mut();
     let scene = match read.take() {
@@ -22,13 +22,13 @@ fn Caption(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
         _ => bench.scene.clone(),
     };
     *read = Some((bench.run.clone(), scene.clone()));
-    let sentence = laboratory.words(&scene.narration);
+    let sentence = app.text(&scene.narration);
     let long = is_long(&sentence).then_some("long");
     html! {
         <div class="caption">
             <div>
                 if bench.run.scenario.schedule.is_some() {
-                    <span class="order-only">{ laboratory.words(&words::ORDER_ONLY) }</span>
+                    <span class="order-only">{ app.text(&words::ORDER_ONLY) }</span>
                 } else {
                     <time>{ instant(scene.at) }</time>
                 }

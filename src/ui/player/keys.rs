@@ -1,33 +1,33 @@
-//! Keys of the flow and of the scrubber. They work only while these have the focus.
+//! Keyboard shortcuts of the flow and the scrubber. They apply only while these have focus.
 
-use crate::ui::breaking::targets;
-use crate::ui::context::{Act, Laboratory};
+use crate::ui::context::{AppContext, Dispatcher};
+use crate::ui::faults::targets;
 use crate::ui::presenting::present;
 use faultline::state::{Action, Move};
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The keys of the flow: events, key steps, nodes, play, faults.
-pub fn on_flow(laboratory: &Laboratory) -> Callback<KeyboardEvent> {
-    let laboratory = laboratory.clone();
+pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
+    let app = app.clone();
     Callback::from(move |event: KeyboardEvent| {
-        // What stands in the picture may have controls with keys of their own.
+        // Controls inside the picture handle their own keys.
         let is_own = event.target_dyn_into::<Element>().is_some_and(|element| element.id() == targets::FLOW_ID);
         if !is_own || event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let bench = &laboratory.state.bench;
+        let bench = &app.state.bench;
         let action = match (event.key().as_str(), event.shift_key()) {
             ("ArrowUp", _) => Action::Move(Move::NodeAbove),
             ("ArrowDown", _) => Action::Move(Move::NodeBelow),
             (" ", _) if bench.playing => Action::Pause,
             (" ", _) => Action::Play,
             ("Enter", _) => Action::Point(targets::at_selection(bench)),
-            // With nothing open here, the key is for what is around.
+            // With nothing to close here, let Escape propagate.
             ("Escape", _) if bench.popover.is_some() || bench.preview.is_some() => Action::Leave,
-            ("f", false) if !laboratory.state.frame.embedded => {
+            ("f", false) if !app.state.frame.embedded => {
                 event.prevent_default();
-                return present(&laboratory.act, false);
+                return present(&app.dispatcher, false);
             }
             ("u", false) => Action::Undo,
             ("r", false) => Action::Redo,
@@ -37,13 +37,13 @@ pub fn on_flow(laboratory: &Laboratory) -> Callback<KeyboardEvent> {
             },
         };
         event.prevent_default();
-        laboratory.act.emit(action);
+        app.dispatcher.emit(action);
     })
 }
 
 /// The keys of the scrubber: events and key steps instead of pixels.
-pub fn on_scrubber(act: &Act) -> Callback<KeyboardEvent> {
-    let act = act.clone();
+pub fn on_scrubber(dispatcher: &Dispatcher) -> Callback<KeyboardEvent> {
+    let dispatcher = dispatcher.clone();
     Callback::from(move |event: KeyboardEvent| {
         let by = match event.key().as_str() {
             "ArrowUp" => Some(Move::Next),
@@ -54,12 +54,12 @@ pub fn on_scrubber(act: &Act) -> Callback<KeyboardEvent> {
         };
         if let Some(by) = by {
             event.prevent_default();
-            act.emit(Action::Move(by));
+            dispatcher.emit(Action::Move(by));
         }
     })
 }
 
-/// Along time.
+/// The keys that move along the time axis.
 fn along(key: &str, shift: bool) -> Option<Move> {
     match (key, shift) {
         ("ArrowRight", false) => Some(Move::Next),

@@ -1,4 +1,4 @@
-//! The player: moves the pen every frame while playing, and tells the state only when it gets to an event.
+//! The player. It moves the playhead every frame during playback, and updates the state only on reaching an event.
 
 pub mod caption;
 pub mod keys;
@@ -6,9 +6,9 @@ pub mod scrubber;
 pub mod step_bar;
 pub mod transport;
 
-use super::context::{Act, Laboratory};
+use super::context::{AppContext, Dispatcher};
 use super::environment;
-use super::pen::Pen;
+use super::playhead::Playhead;
 use faultline::picture::axis::Axis;
 use faultline::picture::pace::{px_per_second, rest_ms};
 use faultline::scenario::run::{Run, Scene};
@@ -21,146 +21,153 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A frame that took longer than this counts as this long: a page in the background does not leap.
+/// Longer frames are clamped, so that a background tab does not jump ahead.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// What the loop needs to know of the state; written at every drawing, read at every frame.
-struct Known {
+/// The state that the playback loop needs: written on every render, read on every frame.
+struct PlayerInput {
     run: Shared<Run>,
     axis: Shared<Axis>,
     scene: Shared<Scene>,
-    /// Whether the scene at the pen, and with it its sentence, is still to come.
+    /// Whether the scene at the playhead, and so its narration, is still being computed.
     behind: bool,
     cursor: EventIndex,
     /// The event at which playback ends.
     last: EventIndex,
-    /// How fast time goes, 1 being normal.
+    /// The playback rate; 1 is normal.
     speed: f64,
     language: Language,
 }
 
-/// Whether the pen rests, so that one can read.
+/// A pause at a key step, for reading its narration.
 enum Rest {
     No,
-    /// At this event, as soon as its sentence is known.
+    /// Starts at this event, once its narration is known.
     Due(EventIndex),
-    /// For so many milliseconds at normal speed.
+    /// The remaining milliseconds at normal speed.
     For(f64),
 }
 
 struct Loop {
-    known: Rc<RefCell<Known>>,
-    pen: Pen,
-    act: Act,
+    input: Rc<RefCell<PlayerInput>>,
+    playhead: Playhead,
+    dispatcher: Dispatcher,
     rest: Rest,
     before_ms: Option<f64>,
-    /// Where the pen rests next, and how many pixels a second it goes until there.
-    way: Option<(EventIndex, f64)>,
+    /// The next stop, and the speed towards it in pixels per second.
+    next_stop: Option<(EventIndex, f64)>,
     /// Reduced motion: the playhead jumps from key step to key step.
-    still: bool,
+    reduced_motion: bool,
 }
 
 impl Loop {
-    /// One frame. False when playing is over.
     fn frame(&mut self, now_ms: f64) {
         let passed_ms = self.before_ms.map_or(0.0, |before| (now_ms - before).min(FRAME_MS_MAX));
         self.before_ms = Some(now_ms);
-        let known = self.known.clone();
-        let known = known.borrow();
-        let passed_ms = passed_ms * known.speed;
+        let input = self.input.clone();
+        let input = input.borrow();
+        let passed_ms = passed_ms * input.speed;
         match self.rest {
-            Rest::Due(step) if known.cursor != step || known.behind => {}
+            Rest::Due(step) if input.cursor != step || input.behind => {}
             Rest::Due(event) => {
-                let sentence = known.scene.narration.in_language(known.language);
-                self.rest = Rest::For(rest_ms(&known.run, event, sentence));
+                let sentence = input.scene.narration.in_language(input.language);
+                self.rest = Rest::For(rest_ms(&input.run, event, sentence));
             }
             Rest::For(left) if left > passed_ms => self.rest = Rest::For(left - passed_ms),
             Rest::For(_) => self.rest = Rest::No,
-            Rest::No => self.advance(&known, passed_ms),
+            Rest::No => self.advance(&input, passed_ms),
         }
     }
 
-    fn advance(&mut self, known: &Known, passed_ms: f64) {
-        let px_of = |event: EventIndex| known.axis.px(known.run.trace.event(event).at);
-        let step = known.run.story().next_step(known.cursor);
-        let stop = step.unwrap_or(known.last).min(known.last);
-        let (position, reached) = if self.still {
+    fn advance(&mut self, input: &PlayerInput, passed_ms: f64) {
+        let px_of = |event: EventIndex| input.axis.px(input.run.trace.event(event).at);
+        let step = input.run.story().next_step(input.cursor);
+        let stop = step.unwrap_or(input.last).min(input.last);
+        let (position, reached) = if self.reduced_motion {
             (px_of(stop), stop)
         } else {
-            let way = self.way.filter(|(to, _)| *to == stop);
-            let (_, pace) =
-                *self.way.insert(way.unwrap_or_else(|| (stop, px_per_second(px_of(stop) - self.pen.position()))));
-            let position = (self.pen.position() + pace * passed_ms / 1_000.0).max(px_of(known.cursor));
-            let mut reached = known.cursor;
+            let next_stop = self.next_stop.filter(|(to, _)| *to == stop);
+            let (_, pace) = *self
+                .next_stop
+                .insert(next_stop.unwrap_or_else(|| (stop, px_per_second(px_of(stop) - self.playhead.position()))));
+            let position = (self.playhead.position() + pace * passed_ms / 1_000.0).max(px_of(input.cursor));
+            let mut reached = input.cursor;
             while reached < stop && px_of(reached + 1) <= position {
                 reached += 1;
             }
             (if reached == stop { px_of(stop) } else { position }, reached)
         };
-        self.pen.set(position);
-        if reached != known.cursor {
+        self.playhead.set(position);
+        if reached != input.cursor {
             let rests = step == Some(reached);
             if rests {
                 self.rest = Rest::Due(reached);
             }
-            self.act.emit(Action::Reach { event: reached, rests });
+            self.dispatcher.emit(Action::Reach { event: reached, rests });
         }
     }
 }
 
-/// Keeps asking for frames until it is dropped.
-fn keep_going(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>) {
+/// Requests animation frames until `frame` is dropped.
+fn run_loop(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>) {
     let next = frame.clone();
-    let asked = request_animation_frame(move |now_ms| {
+    let request = request_animation_frame(move |now_ms| {
         state.borrow_mut().frame(now_ms);
-        // Dropped in the meantime: nobody holds the other handle any more.
+        // Playback has stopped if this is the only handle left.
         if Rc::strong_count(&next) > 1 {
-            keep_going(state, next);
+            run_loop(state, next);
         }
     });
-    *frame.borrow_mut() = Some(asked);
+    *frame.borrow_mut() = Some(request);
 }
 
-/// Moves the pen.
 #[hook]
-pub fn use_player(laboratory: &Laboratory) {
-    let bench = &laboratory.state.bench;
-    let known = {
+pub fn use_player(app: &AppContext) {
+    let bench = &app.state.bench;
+    let input = {
         let (run, axis, scene) = (bench.run.clone(), bench.axis.clone(), bench.scene.clone());
-        let (cursor, speed, language) = (bench.cursor, f64::from(bench.speed.0) / 100.0, laboratory.language());
+        let (cursor, speed, language) = (bench.cursor, f64::from(bench.speed.0) / 100.0, app.language());
         let behind = bench.behind;
-        let fresh = Known { run, axis, scene, behind, cursor, last: bench.stops_at(), speed, language };
-        let slot = use_mut_ref(|| None::<Rc<RefCell<Known>>>);
+        let fresh = PlayerInput { run, axis, scene, behind, cursor, last: bench.stops_at(), speed, language };
+        let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);
         let mut slot = slot.borrow_mut();
         match &*slot {
-            Some(known) => {
-                *known.borrow_mut() = fresh;
-                known.clone()
+            Some(input) => {
+                *input.borrow_mut() = fresh;
+                input.clone()
             }
             None => slot.insert(Rc::new(RefCell::new(fresh))).clone(),
         }
     };
     {
-        // The pen follows whoever moves the cursor; while playing only where it is not already between two events.
-        let (pen, playing) = (laboratory.pen.clone(), bench.playing);
+        // Sync the playhead with the cursor, unless playback has it between this event and the next.
+        let (playhead, playing) = (app.playhead.clone(), bench.playing);
         let deps = (bench.run.clone(), bench.axis.clone(), bench.cursor, bench.playing, bench.glides);
         use_effect_with(deps, move |(run, axis, cursor, _, glides)| {
             let px = axis.px(run.trace.event(*cursor).at);
             let next = (*cursor + 1).min(run.len().saturating_sub(1));
-            let on_its_way = playing && (px..=axis.px(run.trace.event(next).at)).contains(&pen.position());
-            if !on_its_way && !glides && pen.position() != px {
-                pen.set(px);
+            let is_between_events = playing && (px..=axis.px(run.trace.event(next).at)).contains(&playhead.position());
+            if !is_between_events && !glides && playhead.position() != px {
+                playhead.set(px);
             }
         });
     }
     {
-        let (pen, act) = (laboratory.pen.clone(), laboratory.act.clone());
+        let (playhead, dispatcher) = (app.playhead.clone(), app.dispatcher.clone());
         use_effect_with(bench.playing, move |playing| {
             let frame = Rc::new(RefCell::new(None));
             if *playing {
-                let still = environment::wants_less_motion();
-                let state = Loop { known, pen, act, rest: Rest::No, before_ms: None, way: None, still };
-                keep_going(Rc::new(RefCell::new(state)), frame.clone());
+                let reduced_motion = environment::prefers_reduced_motion();
+                let state = Loop {
+                    input,
+                    playhead,
+                    dispatcher,
+                    rest: Rest::No,
+                    before_ms: None,
+                    next_stop: None,
+                    reduced_motion,
+                };
+                run_loop(Rc::new(RefCell::new(state)), frame.clone());
             }
             move || drop(frame.take())
         });

@@ -1,6 +1,6 @@
 //! The step bar: which key step the playhead is at, and a button for each.
 
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
 use faultline::check::Verdict;
 use faultline::say;
@@ -11,16 +11,16 @@ use yew::prelude::*;
 /// With more key steps than this, only the scrubber marks them.
 const BUTTONS_MAX: usize = 20;
 
-pub fn step_bar(laboratory: &Laboratory) -> Html {
-    let bench = &laboratory.state.bench;
+pub fn step_bar(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
     let steps = &bench.run.story().steps;
     let (reached, count) = (steps.partition_point(|step| *step <= bench.cursor), steps.len());
-    let name = |number: usize| laboratory.words(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
+    let name = |number: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
     let button = |(index, &event): (usize, &EventIndex)| {
         let mut verdicts = bench.run.verdicts.iter();
         let violates = verdicts.any(|judged| matches!(judged.verdict, Verdict::Violated { at, .. } if at == event));
         let class = classes!((index < reached).then_some("reached"), violates.then_some("violates"));
-        let onclick = laboratory.act.on(move |_: MouseEvent| Action::Go(event));
+        let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
         html! {
             <button {class} aria-label={name(index + 1)} aria-current={(index + 1 == reached).then_some("step")} {onclick}>
                 if violates { { icon(icon::CLOSE) } }

@@ -1,10 +1,10 @@
 //! The playback controls: previous, play and next, and the timeline with the scrubber. An embed has its few tools there too.
 
 use super::scrubber::use_scrubber;
-use crate::ui::context::{Laboratory, LaboratoryProps};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
 use crate::ui::exploring::strip::strip;
-use crate::ui::following::{Draw, Part};
 use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
 use faultline::picture::axis::Scale;
@@ -17,18 +17,18 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// A button with a sign; its name is its tooltip too.
-fn button(laboratory: &Laboratory, name: &Text, sign: &'static str, enabled: bool, action: Action) -> Html {
-    let name = laboratory.words(name);
-    let onclick = laboratory.act.on(move |_: MouseEvent| action.clone());
+/// An icon button whose name is also its tooltip.
+fn button(app: &AppContext, name: &Text, sign: &'static str, enabled: bool, action: Action) -> Html {
+    let name = app.text(name);
+    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
     html! {
         <button class="quiet" aria-label={name.clone()} title={name} disabled={!enabled} {onclick}>{ icon(sign) }</button>
     }
 }
 
-/// What the play button is where the pen stands so: its name, its sign and what it does. At the end its name is `again`.
-pub fn play(standing: Standing, again: Text) -> (Text, &'static str, Action) {
-    match (standing.playing, standing.at_end) {
+/// The play button's label, icon and action. `again` is its label at the end of the run.
+pub fn play(playback: Standing, again: Text) -> (Text, &'static str, Action) {
+    match (playback.playing, playback.at_end) {
         (true, _) => (words::PAUSE, icon::PAUSE, Action::Pause),
         (false, true) => (again, icon::REPLAY, Action::Play),
         (false, false) => (words::PLAY, icon::PLAY, Action::Play),
@@ -36,30 +36,30 @@ pub fn play(standing: Standing, again: Text) -> (Text, &'static str, Action) {
 }
 
 /// Previous key step, play, next key step.
-pub fn transport(laboratory: &Laboratory) -> Html {
-    let standing = laboratory.state.bench.standing();
-    let Standing { at_start, at_end, .. } = standing;
-    let (name, sign, action) = play(standing, words::AGAIN);
-    let name = laboratory.words(&name);
-    let onclick = laboratory.act.on(move |_: MouseEvent| action.clone());
+pub fn transport(app: &AppContext) -> Html {
+    let playback = app.state.bench.standing();
+    let Standing { at_start, at_end, .. } = playback;
+    let (name, sign, action) = play(playback, words::AGAIN);
+    let name = app.text(&name);
+    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
     html! {
-        <div class="transport" role="group" aria-label={laboratory.words(&words::TRANSPORT)}>
-            { button(laboratory, &words::PREVIOUS_BEAT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
+        <div class="transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
+            { button(app, &words::PREVIOUS_BEAT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
             <button class="button first" id="play" aria-label={name.clone()} {onclick}>{ icon(sign) }<span>{ name }</span></button>
-            { button(laboratory, &words::NEXT_BEAT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
+            { button(app, &words::NEXT_BEAT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
         </div>
     }
 }
 
-/// The position and the scrubber. They follow a drag at once; the rest of the page is told later.
+/// The position and the scrubber. They follow a drag at once; the rest of the page updates later.
 #[component]
-pub fn Timeline(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let state = &laboratory.state;
+pub fn Timeline(AppProps { app }: &AppProps) -> Html {
+    let state = &app.state;
     let run = &state.bench.run;
-    let event = laboratory.pen.led().unwrap_or(state.bench.cursor);
-    let scrubber = use_scrubber(laboratory, event);
+    let event = app.playhead.dragged_to().unwrap_or(state.bench.cursor);
+    let scrubber = use_scrubber(app, event);
     let (number, count) = (event + 1, run.len());
-    let mut position = laboratory.words(&say!("Event {number} of {count}", "事件 {number} / {count}"));
+    let mut position = app.text(&say!("Event {number} of {count}", "事件 {number} / {count}"));
     // An interleaving has an order but no times.
     if run.scenario.schedule.is_none() {
         position += &format!(" · {}", instant(run.trace.event(event).at));
@@ -69,63 +69,63 @@ pub fn Timeline(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             <span class="now"><span>{ position }</span></span>
             <div class="rails">
                 { scrubber }
-                if state.strip.is_some() { { strip(laboratory) } }
+                if state.strip.is_some() { { strip(app) } }
             </div>
             // A phone presents from the Share dialog.
-            if !state.frame.embedded && !laboratory.breadth.is_phone() { { full_screen(laboratory) } }
+            if !state.frame.embedded && !app.breakpoint.is_phone() { { full_screen(app) } }
         </div>
     }
 }
 
 /// What an embed has in place of the page's actions.
-pub fn embed_tools(laboratory: &Laboratory) -> Html {
+pub fn embed_tools(app: &AppContext) -> Html {
     html! {
         <div class="embed-tools">
-            <Part draw={Draw::Still(laboratory.clone(), switches)} />
-            { embedding::way_out(laboratory) }
+            <Deferred content={Content::Static(app.clone(), switches)} />
+            { embedding::full_page_link(app) }
         </div>
     }
 }
 
-/// How fast the run plays, and on which scale it is drawn.
-pub fn pace(laboratory: &Laboratory) -> Html {
+/// The playback speed and the time scale.
+pub fn pace(app: &AppContext) -> Html {
     html! {
         <p class="pace">
-            <label>{ laboratory.words(&words::SPEED) }{ " " }{ speeds(laboratory) }</label>
-            { scale_switch(laboratory) }
+            <label>{ app.text(&words::SPEED) }{ " " }{ speeds(app) }</label>
+            { scale_switch(app) }
         </p>
     }
 }
 
-/// What is chosen in a frame, and what is done to the run.
-fn switches(laboratory: &Laboratory) -> Html {
+/// An embed's speed and editing controls.
+fn switches(app: &AppContext) -> Html {
     html! {
         <>
-            { speeds(laboratory) }
-            { embedding::restore_button(laboratory) }
-            if !laboratory.state.frame.read_only { { editing(laboratory) } }
+            { speeds(app) }
+            { embedding::restore_button(app) }
+            if !app.state.frame.read_only { { editing(app) } }
         </>
     }
 }
 
-/// Puts the run on the stage.
-fn full_screen(laboratory: &Laboratory) -> Html {
-    let act = laboratory.act.clone();
-    let onclick = Callback::from(move |_: MouseEvent| present(&act, false));
-    let name = laboratory.words(&words::FULL_SCREEN);
+/// Starts presentation mode.
+fn full_screen(app: &AppContext) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| present(&dispatcher, false));
+    let name = app.text(&words::FULL_SCREEN);
     html! {
         <button class="quiet" id="full-screen" aria-label={name.clone()} title={name} {onclick}>{ icon(icon::FULL_SCREEN) }</button>
     }
 }
 
-fn speeds(laboratory: &Laboratory) -> Html {
-    let now = laboratory.state.bench.speed;
-    let onchange = laboratory.act.on(|event: Event| {
+fn speeds(app: &AppContext) -> Html {
+    let now = app.state.bench.speed;
+    let onchange = app.dispatcher.on(|event: Event| {
         let value = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
         Action::Speed(value.and_then(|select| select.value().parse().ok()).map_or(Speed::NORMAL, Speed))
     });
     html! {
-        <select class="field wide" aria-label={laboratory.words(&words::SPEED)} {onchange}>
+        <select class="field wide" aria-label={app.text(&words::SPEED)} {onchange}>
             { for Speed::ALL.iter().map(|speed| html! {
                 <option value={speed.0.to_string()} selected={*speed == now}>
                     { times(*speed) }
@@ -135,45 +135,45 @@ fn speeds(laboratory: &Laboratory) -> Html {
     }
 }
 
-/// How many times as fast: 0.25×, 0.5×, 1×.
+/// Formats a speed: 0.25×, 0.5×, 1×.
 fn times(speed: Speed) -> String {
     let number = format!("{}.{:02}", speed.0 / 100, speed.0 % 100);
     format!("{}×", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-fn scale_switch(laboratory: &Laboratory) -> Html {
-    let is_true = laboratory.state.bench.axis.scale() == Scale::True;
+fn scale_switch(app: &AppContext) -> Html {
+    let is_true = app.state.bench.axis.scale() == Scale::True;
     let onclick =
-        laboratory.act.on(move |_: MouseEvent| Action::Scale(if is_true { Scale::Folded } else { Scale::True }));
+        app.dispatcher.on(move |_: MouseEvent| Action::Scale(if is_true { Scale::Folded } else { Scale::True }));
     html! {
         <button class="button" aria-pressed={is_true.to_string()} {onclick}
-            title={laboratory.words(&words::TRUE_SCALE_HINT)}>
-            { laboratory.words(&words::TRUE_SCALE) }
+            title={app.text(&words::TRUE_SCALE_HINT)}>
+            { app.text(&words::TRUE_SCALE) }
         </button>
     }
 }
 
-/// Undo, redo, and the switch that lets touch draw.
-fn editing(laboratory: &Laboratory) -> Html {
-    let bench = &laboratory.state.bench;
+/// Undo, redo, and the toggle for drawing faults by touch.
+fn editing(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
     let named = |word: &Text, edit: Option<&Text>| match edit {
         Some(edit) => {
             let (en, zh) = (&word.en, &word.zh);
-            say!("{en}: {edit}", "{zh}：{}", edit.zh)
+            say!("{en}: {edit}", "{zh}：{edit:#}")
         }
         None => word.clone(),
     };
     let (undo, redo) = (bench.history.next_undo(), bench.history.next_redo());
     let breaking = bench.breaking;
-    let onclick = laboratory.act.on(move |_: MouseEvent| Action::Break(!breaking));
+    let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Break(!breaking));
     html! {
         <>
-            { button(laboratory, &named(&words::UNDO, undo), icon::UNDO, undo.is_some(), Action::Undo) }
+            { button(app, &named(&words::UNDO, undo), icon::UNDO, undo.is_some(), Action::Undo) }
             <span class="redo">
-                { button(laboratory, &named(&words::REDO, redo), icon::REDO, redo.is_some(), Action::Redo) }
+                { button(app, &named(&words::REDO, redo), icon::REDO, redo.is_some(), Action::Redo) }
             </span>
             <button class="quiet touch" id="break" aria-pressed={breaking.to_string()} {onclick}
-                aria-label={laboratory.words(&words::BREAK)} title={laboratory.words(&words::BREAK_HINT)}>
+                aria-label={app.text(&words::BREAK)} title={app.text(&words::BREAK_HINT)}>
                 { icon(icon::BREAK) }
             </button>
         </>

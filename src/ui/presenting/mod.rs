@@ -1,13 +1,13 @@
-//! The run on a stage: its question, then a sentence a press, large enough for the last row. It is the page's own run, in
-//! the page's own view of it; only what is around it leaves.
+//! Presentation mode: the run's question, then one sentence per click, in large type. It reuses the page's run and
+//! flow, and hides everything else.
 
-mod screen;
+mod fullscreen;
 
-use super::context::{Act, Laboratory, LaboratoryProps};
-use super::embedding::glide::Glide;
+use super::context::{AppContext, AppProps, Dispatcher};
+use super::embedding::seek_animation::SeekAnimation;
 use super::environment::{self, window};
 use super::icon::{self, icon};
-use super::views::Stage;
+use super::views::ViewContext;
 use super::views::companion::Companion;
 use super::views::flow::Flow;
 use crate::ui::style_sheet::style_sheet;
@@ -21,137 +21,136 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Puts the run on the stage, or the talk that was collected. To be called while something is being pressed: only then does a
-/// browser give all of the screen.
-pub fn present(act: &Act, talk: bool) {
-    let before = screen::page_now();
-    screen::fill();
-    act.emit(Action::Present(if talk { Command::Talk(before) } else { Command::Begin(before) }));
+/// Presents the run, or the collected talk. Call it from an input handler: browsers allow full screen only after a user
+/// gesture.
+pub fn present(dispatcher: &Dispatcher, talk: bool) {
+    let before = fullscreen::page_state();
+    fullscreen::enter();
+    dispatcher.emit(Action::Present(if talk { Command::Talk(before) } else { Command::Begin(before) }));
 }
 
-/// The stage, for as long as something is on it.
 #[component]
-pub fn Presenting(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let state = &laboratory.state;
+pub fn Presenting(AppProps { app }: &AppProps) -> Html {
+    let state = &app.state;
     let blank = use_state_eq(|| false);
-    let holder = use_node_ref();
-    let glide = use_mut_ref(Glide::default);
+    let container = use_node_ref();
+    let seek_animation = use_mut_ref(SeekAnimation::default);
     let last = use_mut_ref(String::new);
     {
-        let laboratory = laboratory.clone();
-        use_effect(move || glide.borrow_mut().follow(&laboratory.state.bench, &laboratory.pen));
+        let app = app.clone();
+        use_effect(move || seek_animation.borrow_mut().follow(&app.state.bench, &app.playhead));
     }
     {
-        let (act, blank, holder) = (laboratory.act.clone(), blank.clone(), holder.clone());
-        let before = state.stage.as_ref().map(|stage| stage.before.clone());
+        let (dispatcher, blank, container) = (app.dispatcher.clone(), blank.clone(), container.clone());
+        let before = state.stage.as_ref().map(|presented| presented.before.clone());
         use_effect_with(*blank, move |is_blank| {
-            let listening = keys(act, blank, *is_blank);
-            if let Some(holder) = holder.cast::<HtmlElement>() {
-                drop(holder.focus());
+            let subscription = keys(dispatcher, blank, *is_blank);
+            if let Some(container) = container.cast::<HtmlElement>() {
+                drop(container.focus());
             }
-            move || drop(listening)
+            move || drop(subscription)
         });
-        use_effect_with((), move |()| move || before.into_iter().for_each(screen::restore));
+        use_effect_with((), move |()| move || before.into_iter().for_each(fullscreen::restore));
     }
     {
-        let act = laboratory.act.clone();
+        let dispatcher = app.dispatcher.clone();
         use_effect_with((), move |()| {
-            // The browser's own way out of it.
-            let listening = EventListener::new(&gloo::utils::document(), "fullscreenchange", move |_| {
-                if !screen::is_full() {
-                    act.emit(Action::Present(Command::Leave));
+            // The user may leave full screen through the browser.
+            let subscription = EventListener::new(&gloo::utils::document(), "fullscreenchange", move |_| {
+                if !fullscreen::is_active() {
+                    dispatcher.emit(Action::Present(Command::Leave));
                 }
             });
-            move || drop(listening)
+            move || drop(subscription)
         });
     }
     use_effect_with(state.bench.run.topology.nodes.len(), |lanes| {
-        // The style sheet makes words smaller where many lanes need the room.
+        // The style sheet shrinks the text when there are many lanes.
         environment::set_lanes(Some(*lanes));
         || environment::set_lanes(None)
     });
     let Some(presented) = &state.stage else { return Html::default() };
-    let turn = {
-        let act = laboratory.act.clone();
+    let on_click = {
+        let dispatcher = app.dispatcher.clone();
         Callback::from(move |event: MouseEvent| {
             let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default();
-            // The left third leads back.
+            // A click in the left third goes back.
             let goes_back = f64::from(event.client_x()) * 3.0 < width;
-            act.emit(Action::Present(if goes_back { Command::Back } else { Command::Onward }));
+            dispatcher.emit(Action::Present(if goes_back { Command::Back } else { Command::Onward }));
         })
     };
     // Nothing can be edited while presenting.
-    let stage = Stage { read_only: true, ghost: None, ..laboratory.stage() };
-    // Until it is known what happens there, what was said before stands.
-    if let Some(sentence) = sentence(laboratory, presented) {
+    let ctx = ViewContext { read_only: true, ghost: None, ..app.view_context() };
+    // Keep the previous sentence until the new scene is ready.
+    if let Some(sentence) = sentence(app, presented) {
         last.replace(sentence);
     }
     let sentence = last.borrow().clone();
     html! {
-        <main ref={holder} class={classes!("presenting", blank.then_some("blank"))} tabindex="-1" onclick={turn}
-            aria-label={laboratory.words(&Text::new("Stage", "讲台"))}>
+        <main ref={container} class={classes!("presenting", blank.then_some("blank"))} tabindex="-1" onclick={on_click}
+            aria-label={app.text(&Text::new("Presentation", "全屏讲解"))}>
             { style_sheet("presenting") }
             <h1 class={classes!(is_long(&sentence).then_some("long"))} aria-live="polite">{ sentence }</h1>
             <div class="shown">
-                if is_shown(state, presented) { <Flow {stage} /><Companion laboratory={laboratory.clone()} /> }
+                if is_shown(state, presented) { <Flow {ctx} /><Companion app={app.clone()} /> }
             </div>
-            { foot(laboratory, presented) }
+            { footer(app, presented) }
         </main>
     }
 }
 
-/// What stands on top; none if that is not known yet.
-fn sentence(laboratory: &Laboratory, presented: &Presented) -> Option<String> {
-    let state = &laboratory.state;
-    let scene = presented.scene.and_then(|place| Some((place + 1, state.talk.scenes.get(place)?)));
+/// The heading; `None` while the scene is being computed.
+fn sentence(app: &AppContext, presented: &Presented) -> Option<String> {
+    let state = &app.state;
+    let scene = presented.scene.and_then(|index| Some((index + 1, state.talk.scenes.get(index)?)));
     if let Some((number, Err(why))) = scene.map(|(number, scene)| (number, &scene.link)) {
-        let why = say!("Scene {number} cannot be shown: {why}.", "第 {number} 场无法显示：{}。", why.zh);
-        return Some(laboratory.words(&why));
+        let why = say!("Scene {number} cannot be shown: {why}.", "第 {number} 场无法显示：{why:#}。");
+        return Some(app.text(&why));
     }
     if presented.asks {
-        return Some(laboratory.words(&state.bench.title()));
+        return Some(app.text(&state.bench.title()));
     }
-    (!state.bench.behind).then(|| laboratory.words(&state.bench.scene.narration))
+    (!state.bench.behind).then(|| app.text(&state.bench.scene.narration))
 }
 
-/// Where a talk is, what comes next once this is over, and the ways that a hand without keys needs.
-fn foot(laboratory: &Laboratory, presented: &Presented) -> Html {
-    let state = &laboratory.state;
+/// The position in the talk, the next scene's name at the end of this one, and buttons for touch devices.
+fn footer(app: &AppContext, presented: &Presented) -> Html {
+    let state = &app.state;
     let count = state.talk.scenes.len();
     let is_over = !is_shown(state, presented) || next(state, presented).is_none();
-    let coming = presented.scene.filter(|_| is_over).and_then(|scene| state.talk.scenes.get(scene + 1));
-    let coming = coming.map(|scene| {
+    let upcoming = presented.scene.filter(|_| is_over).and_then(|scene| state.talk.scenes.get(scene + 1));
+    let upcoming = upcoming.map(|scene| {
         let name = scene.name(address::CATALOGUE);
-        say!("Next: {name}", "下一场：{}", name.zh)
+        say!("Next: {name}", "下一场：{name:#}")
     });
-    let button = |id: &'static str, name: Text, sign, press: fn(&Act)| {
-        let act = laboratory.act.clone();
+    let button = |id: &'static str, name: Text, sign, press: fn(&Dispatcher)| {
+        let dispatcher = app.dispatcher.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
             event.stop_propagation();
-            press(&act);
+            press(&dispatcher);
         });
-        let name = laboratory.words(&name);
+        let name = app.text(&name);
         html! { <button class="quiet" {id} aria-label={name.clone()} title={name} {onclick}>{ icon(sign) }</button> }
     };
     html! {
         <footer>
             if let Some(scene) = presented.scene { <span>{ format!("{} / {count}", scene + 1) }</span> }
-            <span class="coming">{ coming.map(|coming| laboratory.words(&coming)) }</span>
-            if screen::can_fill() {
-                { button("fill-screen", words::FULL_SCREEN, icon::FULL_SCREEN, |_| screen::fill()) }
+            <span class="coming">{ upcoming.map(|upcoming| app.text(&upcoming)) }</span>
+            if fullscreen::is_supported() {
+                { button("fill-screen", words::FULL_SCREEN, icon::FULL_SCREEN, |_| fullscreen::enter()) }
             }
             { button("leave-stage", words::CLOSE, icon::CLOSE, leave) }
         </footer>
     }
 }
 
-fn leave(act: &Act) {
-    screen::shrink();
-    act.emit(Action::Present(Command::Leave));
+fn leave(dispatcher: &Dispatcher) {
+    fullscreen::exit();
+    dispatcher.emit(Action::Present(Command::Leave));
 }
 
-/// The keys that speakers press and clickers send. They go before all others of the page.
-fn keys(act: Act, blank: UseStateHandle<bool>, is_blank: bool) -> EventListener {
+/// Presenter keys, including those that remotes send. They are captured before the page's other shortcuts.
+fn keys(dispatcher: Dispatcher, blank: UseStateHandle<bool>, is_blank: bool) -> EventListener {
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&window(), "keydown", first, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
@@ -171,13 +170,13 @@ fn keys(act: Act, blank: UseStateHandle<bool>, is_blank: bool) -> EventListener 
         event.prevent_default();
         event.stop_propagation();
         match (key.as_str(), command) {
-            ("Escape", _) => leave(&act),
-            ("f" | "F", _) if screen::is_full() => leave(&act),
-            ("f" | "F", _) => screen::fill(),
-            // Whatever is pressed brings the picture back.
+            ("Escape", _) => leave(&dispatcher),
+            ("f" | "F", _) if fullscreen::is_active() => leave(&dispatcher),
+            ("f" | "F", _) => fullscreen::enter(),
+            // Any of these keys ends a blank screen.
             (_, None) => blank.set(!is_blank),
             _ if is_blank => blank.set(false),
-            (_, Some(command)) => act.emit(Action::Present(command)),
+            (_, Some(command)) => dispatcher.emit(Action::Present(command)),
         }
     })
 }

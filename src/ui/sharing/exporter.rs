@@ -12,73 +12,78 @@ use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
 thread_local! {
-    static EXPORTER: RefCell<Exporter> = const { RefCell::new(Exporter { worker: None, number: 0, asked: None }) };
+    static EXPORTER: RefCell<Exporter> = const { RefCell::new(Exporter { worker: None, number: 0, pending: None }) };
 }
 
-/// What the exporter gives back.
-pub enum Given {
-    /// What was made: text or a file.
+/// The export worker's reply.
+pub enum Reply {
+    /// The exported text or file.
     Made(Uint8Array),
-    /// The link that a file carries.
+    /// The link embedded in a file.
     Carried(String),
     /// The file is a history.
     History,
-    /// It cannot be done.
+    /// The request is invalid.
     Refused(Text),
-    /// It did not come about; another time it may.
+    /// The request failed and can be retried.
     Failed(Text),
 }
 
-/// How much of an order is done, and how much there is at most.
+/// The work done, and its upper bound.
 pub type Progress = (u32, u32);
 
 struct Exporter {
     worker: Option<Worker>,
-    /// The number of the latest order: reports on earlier ones are dropped.
+    /// The number of the latest request. Responses to earlier ones are dropped.
     number: u32,
-    asked: Option<Asked>,
+    pending: Option<PendingRequest>,
 }
 
-/// Who waits for what.
-struct Asked {
-    given: Rc<RefCell<Option<Given>>>,
-    going: Callback<Progress>,
+/// A request that awaits its reply.
+struct PendingRequest {
+    reply: Rc<RefCell<Option<Reply>>>,
+    on_progress: Callback<Progress>,
     wake: Function,
-    /// Whether the exporter hears nothing until it is done.
+    /// Whether the worker cannot be interrupted during this request.
     blocks: bool,
 }
 
-impl Asked {
-    fn give(self, given: Given) {
-        *self.given.borrow_mut() = Some(given);
-        // A promise's own function does not throw.
+impl PendingRequest {
+    fn resolve(self, reply: Reply) {
+        *self.reply.borrow_mut() = Some(reply);
+        // A promise's resolve function does not throw.
         drop(self.wake.call0(&JsValue::NULL));
     }
 }
 
-/// Asks for something instead of what was asked before, whose asker gets nothing. Pixels or a file go beside it.
-pub async fn ask(work: Work, beside: Option<&Uint8Array>, going: Callback<Progress>) -> Option<Given> {
-    let given = Rc::new(RefCell::new(None));
+/// Sends a request, with pixels or a file as its attachment. It supersedes the previous request, which resolves to
+/// `None`.
+pub async fn submit(work: Work, attachment: Option<&Uint8Array>, on_progress: Callback<Progress>) -> Option<Reply> {
+    let reply = Rc::new(RefCell::new(None));
     let mut work = Some(work);
     let promise = Promise::new(&mut |wake, _| {
         if let Some(work) = work.take() {
-            let asked =
-                Asked { given: given.clone(), going: going.clone(), wake, blocks: matches!(work, Work::Judge { .. }) };
-            EXPORTER.with(|exporter| exporter.borrow_mut().order(work, beside, asked));
+            let pending = PendingRequest {
+                reply: reply.clone(),
+                on_progress: on_progress.clone(),
+                wake,
+                blocks: matches!(work, Work::Judge { .. }),
+            };
+            EXPORTER.with(|exporter| exporter.borrow_mut().send(work, attachment, pending));
         }
     });
     // It is never rejected.
     drop(JsFuture::from(promise).await);
-    given.take()
+    reply.take()
 }
 
-/// Forgets what was asked, whose asker gets nothing.
+/// Cancels the pending request, which resolves to `None`.
 pub fn stop() {
     EXPORTER.with(|exporter| {
         let mut exporter = exporter.borrow_mut();
-        if let Some(asked) = exporter.asked.take() {
+        if let Some(pending) = exporter.pending.take() {
             exporter.number += 1;
-            exporter.abandon(asked);
+            exporter.abandon(pending);
             let number = exporter.number;
             exporter.post(Order { number, work: Work::Stop }, None);
         }
@@ -86,8 +91,8 @@ pub fn stop() {
 }
 
 impl Exporter {
-    fn order(&mut self, work: Work, beside: Option<&Uint8Array>, asked: Asked) {
-        if let Some(before) = self.asked.take() {
+    fn send(&mut self, work: Work, attachment: Option<&Uint8Array>, pending: PendingRequest) {
+        if let Some(before) = self.pending.take() {
             self.abandon(before);
         }
         self.number += 1;
@@ -95,73 +100,79 @@ impl Exporter {
             self.worker = Worker::start(Box::new(receive), Box::new(fail));
         }
         if self.worker.is_none() {
-            return asked.give(Given::Failed(NO_WORKER));
+            return pending.resolve(Reply::Failed(NO_WORKER));
         }
-        self.asked = Some(asked);
+        self.pending = Some(pending);
         let number = self.number;
-        self.post(Order { number, work }, beside);
+        self.post(Order { number, work }, attachment);
     }
 
-    fn abandon(&mut self, asked: Asked) {
-        if asked.blocks {
+    fn abandon(&mut self, pending: PendingRequest) {
+        if pending.blocks {
             self.terminate();
         }
-        drop(asked.wake.call0(&JsValue::NULL));
+        drop(pending.wake.call0(&JsValue::NULL));
     }
 
-    /// Ends the worker: the next order gets a new one.
+    /// The next request starts a new worker.
     fn terminate(&mut self) {
         if let Some(worker) = self.worker.take() {
             worker.terminate();
         }
     }
 
-    /// Hears a report; gives back whom to tell how far it is.
-    fn hear(&mut self, Report { number, news }: Report, made: Uint8Array) -> Option<(Callback<Progress>, Progress)> {
+    /// Handles a report. Returns the progress callback and its argument, for the caller to invoke.
+    fn on_report(
+        &mut self,
+        Report { number, news }: Report,
+        output: Uint8Array,
+    ) -> Option<(Callback<Progress>, Progress)> {
         if number != self.number {
             return None;
         }
-        let given = match news {
-            News::Progress { done, of } => return self.asked.as_ref().map(|asked| (asked.going.clone(), (done, of))),
-            News::Made => Given::Made(made),
-            News::Carried(link) => Given::Carried(link),
-            News::History => Given::History,
-            News::Refused(sentence) => Given::Refused(sentence),
+        let reply = match news {
+            News::Progress { done, of } => {
+                return self.pending.as_ref().map(|pending| (pending.on_progress.clone(), (done, of)));
+            }
+            News::Made => Reply::Made(output),
+            News::Carried(link) => Reply::Carried(link),
+            News::History => Reply::History,
+            News::Refused(message) => Reply::Refused(message),
         };
-        self.asked.take()?.give(given);
+        self.pending.take()?.resolve(reply);
         None
     }
 
-    fn post(&self, order: Order, beside: Option<&Uint8Array>) {
+    fn post(&self, send: Order, attachment: Option<&Uint8Array>) {
         if let Some(worker) = &self.worker {
-            // Each order replaces the previous one.
+            // Each request supersedes the previous one.
             worker.clear_queue();
-            worker.send(&Request::Export(order), beside);
+            worker.send(&Request::Export(send), attachment);
         }
     }
 }
 
 fn receive(response: Response, attachment: Uint8Array) {
     let Response::Export(report) = response else { return };
-    let progress = EXPORTER.with(|exporter| exporter.borrow_mut().hear(report, attachment));
-    // Whoever hears of it may ask for something else at once.
-    if let Some((going, progress)) = progress {
-        going.emit(progress);
+    let progress = EXPORTER.with(|exporter| exporter.borrow_mut().on_report(report, attachment));
+    // Called outside the borrow, because the callback may send another request.
+    if let Some((on_progress, progress)) = progress {
+        on_progress.emit(progress);
     }
 }
 
-/// It could not be loaded, or died.
+/// The worker failed to load or died.
 fn fail() {
     EXPORTER.with(|exporter| {
         let mut exporter = exporter.borrow_mut();
         exporter.terminate();
-        if let Some(asked) = exporter.asked.take() {
-            asked.give(Given::Failed(NO_WORKER));
+        if let Some(pending) = exporter.pending.take() {
+            pending.resolve(Reply::Failed(NO_WORKER));
         }
     });
 }
 
 const NO_WORKER: Text = Text::new(
-    "Pictures and other forms need the page on its own site, a connection, and a browser that allows workers",
-    "生成图片和其他形式，需要在网站上打开本页面、保持联网，并且浏览器允许 worker",
+    "Exporting needs the hosted site, a network connection and a browser that allows web workers",
+    "导出需要在网站上打开本页、保持联网，并且浏览器允许 Web Worker",
 );

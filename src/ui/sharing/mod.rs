@@ -1,52 +1,52 @@
-//! Handing a run to others: its link with a picture of what is sent; folded under them, a line for every other form.
+//! The share dialog: the run's link with a preview image, and a collapsed list of other formats.
 
-mod choices;
-pub mod copying;
+pub mod clipboard;
+pub mod export;
 pub mod exporter;
-mod form;
-mod lines;
-mod maker;
-pub mod making;
+mod format;
+mod format_list;
+pub mod import;
+mod job;
 mod options;
-pub mod paint;
 mod preview;
-pub mod reopening;
-mod sending;
+pub mod raster;
+mod settings;
 pub mod snippet;
 mod talk;
+mod web_share;
 
-use super::context::{Laboratory, LaboratoryProps};
+use super::context::{AppContext, AppProps};
 use super::environment;
 use super::icon::{self, icon};
 use crate::ui::style_sheet::style_sheet;
-use choices::{Choices, Wanted};
+use export::ExportStatus;
 use faultline::say;
 use faultline::scenario::words::instant;
 use faultline::state::{Action, words};
 use faultline::text::Text;
-use lines::{Folded, use_lines};
-use maker::{Maker, use_maker};
-use making::Making;
+use format_list::{FormatList, use_format_list};
+use job::{ExportJob, use_export};
+use settings::{ExportRequest, Settings};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 const COPY_ID: &str = "copy";
 
-type Choosing = UseStateHandle<Choices>;
+type SettingsHandle = UseStateHandle<Settings>;
 
-/// What is asked for; the error is a sentence.
-type Asked = Result<Wanted, Text>;
+/// An export request, or the error in its settings.
+type RequestOrError = Result<ExportRequest, Text>;
 
-/// What came of copying, once it was tried.
+/// Whether copying succeeded, once it has been tried.
 type Copied = UseStateHandle<Option<bool>>;
 
-/// The panel, open for as long as it is there.
+/// The dialog is open while it is mounted.
 #[component]
-pub fn Sharing(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
-    let choosing = use_state_eq(|| Choices::new(&laboratory.state));
+pub fn Sharing(AppProps { app }: &AppProps) -> Html {
+    let handle = use_state_eq(|| Settings::new(&app.state));
     let dialog = use_node_ref();
     {
-        let (dialog, act) = (dialog.clone(), laboratory.act.clone());
+        let (dialog, dispatcher) = (dialog.clone(), app.dispatcher.clone());
         use_effect_with((), move |()| {
             if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
                 // Fails only if the dialog is open already or out of the document.
@@ -54,22 +54,22 @@ pub fn Sharing(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             }
             // Enter copies the link.
             environment::focus(COPY_ID);
-            // The run waits; whether it played has been asked by now.
-            act.emit(Action::Pause);
+            // The default settings have already read whether the run was playing.
+            dispatcher.emit(Action::Pause);
         });
     }
-    let plain = Choices { from_here: choosing.from_here, ..Choices::new(&laboratory.state) };
-    let link = plain.wanted(&laboratory.state);
-    let picture = use_maker(Some(link.clone()), laboratory.language());
+    let plain = Settings { from_here: handle.from_here, ..Settings::new(&app.state) };
+    let link = plain.request(&app.state);
+    let picture = use_export(Some(link.clone()), app.language());
     let copied = use_state_eq(|| None);
     {
         let copied = copied.clone();
-        use_effect_with(choosing.from_here, move |_| copied.set(None));
+        use_effect_with(handle.from_here, move |_| copied.set(None));
     }
-    // The exporter does one thing at a time, and this picture comes first.
-    let folded = use_lines(laboratory, &choosing, picture.rests());
-    let talk = talk::use_talk(laboratory);
-    let onclose = laboratory.act.on(|_: Event| Action::Share(false));
+    // The export worker runs one job at a time, and the preview image goes first.
+    let format_list = use_format_list(app, &handle, picture.is_idle());
+    let talk = talk::use_talk(app);
+    let onclose = app.dispatcher.on(|_: Event| Action::Share(false));
     let close = Callback::from({
         let dialog = dialog.clone();
         move |_: MouseEvent| {
@@ -78,47 +78,48 @@ pub fn Sharing(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
             }
         }
     });
-    let name = laboratory.words(&words::CLOSE);
+    let name = app.text(&words::CLOSE);
     html! {
         <dialog ref={dialog} class="sharing" aria-labelledby="sharing-title" {onclose}>
             { style_sheet("sharing") }
             <div class="dialog-head">
-                <h2 id="sharing-title">{ laboratory.words(&words::SHARE) }</h2>
+                <h2 id="sharing-title">{ app.text(&words::SHARE) }</h2>
                 <button class="quiet" id="close-sharing" aria-label={name.clone()} title={name} onclick={close}>{ icon(icon::CLOSE) }</button>
             </div>
-            if let Ok(link) = &link { { sent(laboratory, link, &picture, &copied) } }
-            { from_here(laboratory, &choosing) }
-            { others(laboratory, &folded, talk) }
+            if let Ok(link) = &link { { sent(app, link, &picture, &copied) } }
+            { from_here(app, &handle) }
+            { others(app, &format_list, talk) }
         </dialog>
     }
 }
 
-/// The picture of what is sent, and the ways to send it.
-fn sent(laboratory: &Laboratory, link: &Wanted, picture: &Maker, copied: &Copied) -> Html {
-    let word = |en, zh| laboratory.words(&Text::new(en, zh));
-    let (title, address) = (link.words(laboratory.language()).to_owned(), link.shown_address());
-    let copy = copies(address.clone(), copied);
-    // On a phone its own sheet is how one hands things on.
-    let sends_first = sending::can_send() && environment::matches("(pointer: coarse)");
+/// The preview image, and the buttons to copy, save and send.
+fn sent(app: &AppContext, link: &ExportRequest, picture: &ExportJob, copied: &Copied) -> Html {
+    let translate = |en, zh| app.text(&Text::new(en, zh));
+    let (title, address) = (link.title_in(app.language()).to_owned(), link.share_url());
+    let copy = copy_handler(address.clone(), copied);
+    // On a phone, the native share sheet is the primary action.
+    let sends_first = web_share::can_send() && environment::matches("(pointer: coarse)");
     let rank = |is_first: bool| classes!("button", is_first.then_some("first"));
     let send = {
         let (title, address) = (title.clone(), address.clone());
-        Callback::from(move |_: MouseEvent| sending::send(&title, &address))
+        Callback::from(move |_: MouseEvent| web_share::send(&title, &address))
     };
-    let send = html! { <button class={rank(sends_first)} id="send" onclick={send}>{ word("Send…", "发给…") }</button> };
+    let send =
+        html! { <button class={rank(sends_first)} id="send" onclick={send}>{ translate("Send…", "发给…") }</button> };
     let now = picture.now();
     let file = match &now {
-        Some(Making::Made(product)) => product.file.as_ref(),
+        Some(ExportStatus::Made(export)) => export.file.as_ref(),
         _ => None,
     };
     let why_not = match &now {
-        Some(Making::Refused(sentence) | Making::Failed(sentence)) => laboratory.words(sentence),
-        Some(Making::Made(product)) => product.note.as_ref().map_or_else(String::new, |note| laboratory.words(note)),
+        Some(ExportStatus::Refused(message) | ExportStatus::Failed(message)) => app.text(message),
+        Some(ExportStatus::Made(export)) => export.note.as_ref().map_or_else(String::new, |note| app.text(note)),
         _ => String::new(),
     };
     html! {
         <>
-            <div class="sent" aria-busy={(!picture.rests()).to_string()}>
+            <div class="sent" aria-busy={(!picture.is_idle()).to_string()}>
                 if let Some(file) = file {
                     <img src={file.address.clone()} alt={title} />
                 } else {
@@ -127,34 +128,33 @@ fn sent(laboratory: &Laboratory, link: &Wanted, picture: &Maker, copied: &Copied
             </div>
             <p class="acts">
                 if sends_first { { send.clone() } }
-                <button class={rank(!sends_first)} id={COPY_ID} onclick={copy}>{ word("Copy link", "复制链接") }</button>
+                <button class={rank(!sends_first)} id={COPY_ID} onclick={copy}>{ translate("Copy link", "复制链接") }</button>
                 if let Some(file) = file {
                     <a class="button" id="save" href={file.address.clone()} download={file.name.clone()}>
-                        { word("Save picture", "保存图片") }
+                        { translate("Save image", "保存图片") }
                     </a>
                 } else {
-                    <button class="button" disabled=true>{ word("Save picture", "保存图片") }</button>
+                    <button class="button" disabled=true>{ translate("Save image", "保存图片") }</button>
                 }
-                if sending::can_send() && !sends_first { { send } }
+                if web_share::can_send() && !sends_first { { send } }
             </p>
-            <p class="small muted" role="status">{ told(laboratory, **copied) }</p>
+            <p class="small muted" role="status">{ copy_status(app, **copied) }</p>
             if **copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
         </>
     }
 }
 
-/// A press copies the text, and what came of it is kept.
-fn copies(text: String, copied: &Copied) -> Callback<MouseEvent> {
+/// A click handler that copies the text and records the result.
+fn copy_handler(text: String, copied: &Copied) -> Callback<MouseEvent> {
     let copied = copied.clone();
     Callback::from(move |_: MouseEvent| {
         let copied = copied.clone();
-        copying::copy(text.clone(), Callback::from(move |done| copied.set(Some(done))));
+        clipboard::copy(text.clone(), Callback::from(move |done| copied.set(Some(done))));
     })
 }
 
-/// What came of copying.
-fn told(laboratory: &Laboratory, copied: Option<bool>) -> String {
-    copied.map_or_else(String::new, |copied| laboratory.words(&if copied { COPIED } else { NOT_COPIED }))
+fn copy_status(app: &AppContext, copied: Option<bool>) -> String {
+    copied.map_or_else(String::new, |copied| app.text(&if copied { COPIED } else { NOT_COPIED }))
 }
 
 const COPIED: Text = Text::new("Copied", "已复制");
@@ -163,23 +163,23 @@ const NOT_COPIED: Text = Text::new(
     "浏览器不允许复制。请选中文本后复制：",
 );
 
-/// Whether what is handed on opens paused where the run stands now.
-fn from_here(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let at = instant(laboratory.state.bench.at());
-    let onchange = options::choose(choosing, |choices, _: Event| choices.from_here ^= true);
+/// The checkbox that makes the link open paused at the playhead.
+fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let at = instant(app.state.bench.at());
+    let onchange = options::choose(handle, |settings, _: Event| settings.from_here ^= true);
     html! {
         <label class="check">
-            <input type="checkbox" id="from-here" checked={choosing.from_here} {onchange} />
-            <span>{ laboratory.words(&say!("Opens paused at {at}, as here", "打开时停在 {at} 这一刻")) }</span>
+            <input type="checkbox" id="from-here" checked={handle.from_here} {onchange} />
+            <span>{ app.text(&say!("Open paused at {at}", "打开时停在 {at} 这一刻")) }</span>
         </label>
     }
 }
 
-fn others(laboratory: &Laboratory, folded: &Folded, talk: Html) -> Html {
+fn others(app: &AppContext, format_list: &FormatList, talk: Html) -> Html {
     html! {
         <details class="others">
-            <summary>{ laboratory.words(&Text::new("Other forms", "其他形式")) }</summary>
-            <ul>{ folded.draw(laboratory) }{ talk }</ul>
+            <summary>{ app.text(&Text::new("More formats", "更多格式")) }</summary>
+            <ul>{ format_list.draw(app) }{ talk }</ul>
         </details>
     }
 }

@@ -1,150 +1,145 @@
-//! The choices that matter to a form, as controls.
+//! The controls for a format's settings.
 
-use super::Choosing;
-use super::choices::{Choice, Choices, HEIGHT_PX_MAX, HEIGHT_PX_MIN};
-use crate::ui::context::Laboratory;
+use super::SettingsHandle;
+use super::settings::{HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings};
+use crate::ui::context::AppContext;
 use faultline::scenario::link::Theme;
 use faultline::state::Section;
 use faultline::text::{Language, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// A callback that changes what is chosen.
-pub fn choose<Event: 'static>(choosing: &Choosing, change: impl Fn(&mut Choices, Event) + 'static) -> Callback<Event> {
-    let choosing = choosing.clone();
+/// A callback that updates the settings.
+pub fn choose<Event: 'static>(
+    handle: &SettingsHandle,
+    change: impl Fn(&mut Settings, Event) + 'static,
+) -> Callback<Event> {
+    let handle = handle.clone();
     Callback::from(move |event| {
-        let mut choices = (*choosing).clone();
-        change(&mut choices, event);
-        choosing.set(choices);
+        let mut settings = (*handle).clone();
+        change(&mut settings, event);
+        handle.set(settings);
     })
 }
 
-/// All that matter to the form that is chosen.
-pub fn options(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let has = |choice| choosing.form.has(choice);
-    let check = |id: &'static str, name: Text, on: bool, turn: fn(&mut Choices)| {
-        let onchange = choose(choosing, move |choices, _: Event| turn(choices));
+/// The settings that apply to the selected format.
+pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let has = |setting| handle.format.has(setting);
+    let check = |id: &'static str, name: Text, on: bool, turn: fn(&mut Settings)| {
+        let onchange = choose(handle, move |settings, _: Event| turn(settings));
         html! {
-            <label><input type="checkbox" id={id} checked={on} {onchange} /><span>{ laboratory.words(&name) }</span></label>
+            <label><input type="checkbox" id={id} checked={on} {onchange} /><span>{ app.text(&name) }</span></label>
         }
     };
     html! {
         <div class="options">
-            if has(Choice::Part) { { part(laboratory, choosing) } }
-            if has(Choice::Whole) {
-                { check("whole", Text::new("Whole run", "整次运行"), choosing.whole, |choices| choices.whole ^= true) }
+            if has(Setting::Range) { { time_range(app, handle) } }
+            if has(Setting::WholeRun) {
+                { check("whole", Text::new("Whole run", "整次运行"), handle.whole, |settings| settings.whole ^= true) }
             }
-            if has(Choice::Language) { { language(laboratory, choosing) } }
-            if has(Choice::Theme) { { theme(laboratory, choosing) } }
-            if has(Choice::View) { { view(laboratory, choosing) } }
-            if has(Choice::Height) { { height(laboratory, choosing) } }
-            if has(Choice::ReadOnly) {
-                { check("read-only", Text::new("Readers may not break it", "读者不能破坏"), choosing.read_only, |choices| choices.read_only ^= true) }
+            if has(Setting::Language) { { language(app, handle) } }
+            if has(Setting::Theme) { { theme(app, handle) } }
+            if has(Setting::View) { { view(app, handle) } }
+            if has(Setting::Height) { { height(app, handle) } }
+            if has(Setting::ReadOnly) {
+                { check("read-only", Text::new("Read-only", "只读"), handle.read_only, |settings| settings.read_only ^= true) }
             }
-            if has(Choice::Autoplay) {
-                { check("autoplay", Text::new("Plays when seen", "进入视野时播放"), choosing.autoplay, |choices| choices.autoplay ^= true) }
+            if has(Setting::Autoplay) {
+                { check("autoplay", Text::new("Autoplay when visible", "进入视野时播放"), handle.autoplay, |settings| settings.autoplay ^= true) }
             }
-            if has(Choice::Repeats) {
-                { check("repeats", Text::new("Repeats", "循环播放"), choosing.repeats, |choices| choices.repeats ^= true) }
+            if has(Setting::Repeats) {
+                { check("repeats", Text::new("Loop", "循环播放"), handle.repeats, |settings| settings.repeats ^= true) }
             }
         </div>
     }
 }
 
-/// What stands in a field.
 fn typed(event: &InputEvent) -> String {
     event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |field| field.value())
 }
 
-/// From when to when: instants as links write them.
-fn part(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let invalid = choosing.range().is_err().to_string();
-    let field = |id: &'static str, value: &str, name: Text, none: Text, put: fn(&mut Choices, String)| {
-        let oninput = choose(choosing, move |choices, event: InputEvent| put(choices, typed(&event)));
+/// The time range, in link notation.
+fn time_range(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let invalid = handle.range().is_err().to_string();
+    let field = |id: &'static str, value: &str, name: Text, none: Text, put: fn(&mut Settings, String)| {
+        let oninput = choose(handle, move |settings, event: InputEvent| put(settings, typed(&event)));
         html! {
             <label>
-                <span>{ laboratory.words(&name) }</span>
+                <span>{ app.text(&name) }</span>
                 <input class="field" id={id} size="7" maxlength="24" autocomplete="off" spellcheck="false" value={value.to_owned()}
-                    placeholder={laboratory.words(&none)} aria-invalid={invalid.clone()} {oninput} />
+                    placeholder={app.text(&none)} aria-invalid={invalid.clone()} {oninput} />
             </label>
         }
     };
     html! {
         <>
-            { field("from", &choosing.from, Text::new("From", "从"), Text::new("start", "开头"), |choices, typed| choices.from = typed) }
-            { field("to", &choosing.to, Text::new("To", "到"), Text::new("end", "结尾"), |choices, typed| choices.to = typed) }
+            { field("from", &handle.from, Text::new("From", "从"), Text::new("start", "开头"), |settings, typed| settings.from = typed) }
+            { field("to", &handle.to, Text::new("To", "到"), Text::new("end", "结尾"), |settings, typed| settings.to = typed) }
         </>
     }
 }
 
-/// One of several; the first is none of them.
+/// The first option is the default.
 fn select(
-    laboratory: &Laboratory,
-    choosing: &Choosing,
+    app: &AppContext,
+    handle: &SettingsHandle,
     (id, name): (&'static str, Text),
     options: &[(&'static str, Text)],
     chosen: &str,
-    put: fn(&mut Choices, &str),
+    put: fn(&mut Settings, &str),
 ) -> Html {
-    let onchange = choose(choosing, move |choices, event: Event| {
+    let onchange = choose(handle, move |settings, event: Event| {
         if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            put(choices, &select.value());
+            put(settings, &select.value());
         }
     });
     html! {
         <label>
-            <span>{ laboratory.words(&name) }</span>
+            <span>{ app.text(&name) }</span>
             <select class="field" id={id} {onchange}>
                 { for options.iter().map(|(value, name)| html! {
-                    <option value={*value} selected={*value == chosen}>{ laboratory.words(name) }</option>
+                    <option value={*value} selected={*value == chosen}>{ app.text(name) }</option>
                 }) }
             </select>
         </label>
     }
 }
 
-fn language(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let as_read = if choosing.form.is_linked() {
+fn language(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let as_read = if handle.format.is_linked() {
         Text::new("the reader’s", "随读者")
     } else {
         Text::new("this page’s", "与本页一致")
     };
     let options = [("", as_read), ("en", Text::same("English")), ("zh", Text::same("简体中文"))];
-    let chosen = match choosing.language {
+    let chosen = match handle.language {
         None => "",
         Some(Language::English) => "en",
         Some(Language::SimplifiedChinese) => "zh",
     };
-    select(
-        laboratory,
-        choosing,
-        ("export-language", Text::new("Language", "语言")),
-        &options,
-        chosen,
-        |choices, value| {
-            choices.language = match value {
-                "en" => Some(Language::English),
-                "zh" => Some(Language::SimplifiedChinese),
-                _ => None,
-            }
-        },
-    )
+    select(app, handle, ("export-language", Text::new("Language", "语言")), &options, chosen, |settings, value| {
+        settings.language = match value {
+            "en" => Some(Language::English),
+            "zh" => Some(Language::SimplifiedChinese),
+            _ => None,
+        }
+    })
 }
 
-fn theme(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let as_read = if choosing.form.is_text() || choosing.form.is_linked() {
+fn theme(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let as_read = if handle.format.is_text() || handle.format.is_linked() {
         Text::new("the reader’s", "随读者")
     } else {
         Text::new("this page’s", "与本页一致")
     };
     let options = [("", as_read), ("light", Text::new("light", "浅色")), ("dark", Text::new("dark", "深色"))];
-    let chosen = match choosing.theme {
+    let chosen = match handle.theme {
         None => "",
         Some(Theme::Light) => "light",
         Some(Theme::Dark) => "dark",
     };
-    select(laboratory, choosing, ("export-theme", Text::new("Theme", "主题")), &options, chosen, |choices, value| {
-        choices.theme = match value {
+    select(app, handle, ("export-theme", Text::new("Theme", "主题")), &options, chosen, |settings, value| {
+        settings.theme = match value {
             "light" => Some(Theme::Light),
             "dark" => Some(Theme::Dark),
             _ => None,
@@ -152,31 +147,31 @@ fn theme(laboratory: &Laboratory, choosing: &Choosing) -> Html {
     })
 }
 
-fn view(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let none = ("", Text::new("nothing", "无"));
-    let sections = Section::of(&laboratory.state.bench.run).map(|section| (section.key(), section.title()));
+fn view(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let none = ("", Text::new("none", "无"));
+    let sections = Section::of(&app.state.bench.run).map(|section| (section.key(), section.title()));
     let options: Vec<_> = std::iter::once(none).chain(sections).collect();
-    let chosen = choosing.view.map_or("", Section::key);
+    let chosen = handle.view.map_or("", Section::key);
     select(
-        laboratory,
-        choosing,
-        ("export-view", Text::new("Beneath it", "下方显示")),
+        app,
+        handle,
+        ("export-view", Text::new("Show below", "下方显示")),
         &options,
         chosen,
-        |choices, value| {
-            choices.view = Section::ALL.into_iter().find(|section| section.key() == value);
+        |settings, value| {
+            settings.view = Section::ALL.into_iter().find(|section| section.key() == value);
         },
     )
 }
 
-fn height(laboratory: &Laboratory, choosing: &Choosing) -> Html {
-    let oninput = choose(choosing, |choices, event: InputEvent| choices.height = typed(&event));
-    let invalid = choosing.height_px().is_err().to_string();
+fn height(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let oninput = choose(handle, |settings, event: InputEvent| settings.height = typed(&event));
+    let invalid = handle.height_px().is_err().to_string();
     html! {
         <label>
-            <span>{ laboratory.words(&Text::new("Height in pixels", "高度（像素）")) }</span>
+            <span>{ app.text(&Text::new("Height in pixels", "高度（像素）")) }</span>
             <input class="field" id="export-height" type="number" min={HEIGHT_PX_MIN.to_string()} max={HEIGHT_PX_MAX.to_string()}
-                step="20" value={choosing.height.clone()} aria-invalid={invalid} {oninput} />
+                step="20" value={handle.height.clone()} aria-invalid={invalid} {oninput} />
         </label>
     }
 }

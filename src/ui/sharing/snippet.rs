@@ -1,67 +1,65 @@
-//! What is pasted into a post: `docs/embedding.md` says what each attribute means.
+//! HTML and Markdown snippets for posts. `docs/embedding.md` describes the attributes.
 
-use super::choices::{HEIGHT_PX, Wanted};
+use super::settings::{ExportRequest, HEIGHT_PX};
 use crate::ui::environment;
 use faultline::scenario::link::{Link, Theme};
 use faultline::text::Language;
 use std::fmt::Write;
 
-/// The picture of a run with the way to it, as Markdown.
-pub fn markdown(wanted: &Wanted, language: Language) -> String {
-    let words = wanted.words(language).replace('[', "\\[").replace(']', "\\]");
-    // Else it lies beside the text, under the name that it is saved by.
-    let picture = wanted.hosted_picture().unwrap_or_else(|| format!("{}.svg", wanted.name));
-    format!("[![{words}]({picture})]({})\n", wanted.shown_address())
+/// A linked image of the run.
+pub fn markdown(request: &ExportRequest, language: Language) -> String {
+    let text = request.title_in(language).replace('[', "\\[").replace(']', "\\]");
+    // An image that is not hosted is expected next to the document, under its download name.
+    let picture = request.hosted_image().unwrap_or_else(|| format!("{}.svg", request.name));
+    format!("[![{text}]({picture})]({})\n", request.share_url())
 }
 
-/// The element with its picture, whose size is given in pixels, and its script.
-pub fn element(wanted: &Wanted, language: Language, (width, height): (u32, u32)) -> String {
-    let choices = &wanted.choices;
-    // What the element says itself need not stand in the link.
-    let bare = Link { play: None, theme: None, language: None, view: Vec::new(), ..wanted.link.clone() };
-    let base = environment::base_address();
+/// The `<fault-line>` element with its script, and a fallback image of the given size.
+pub fn element(request: &ExportRequest, language: Language, (width, height): (u32, u32)) -> String {
+    let settings = &request.settings;
+    // The element's attributes carry these settings, so the link omits them.
+    let bare = Link { play: None, theme: None, language: None, view: Vec::new(), ..request.link.clone() };
+    let base = environment::base_url();
     let address = escaped(&format!("{base}{}", bare.fragment()));
     let mut attributes = String::new();
-    let mut say = |name: &str, value: &str| {
+    let mut attribute = |name: &str, value: &str| {
         let written = match value {
             "" => write!(attributes, " {name}"),
             value => write!(attributes, " {name}=\"{}\"", escaped(value)),
         };
-        written.expect("a string takes whatever is written");
+        written.expect("writing to a String cannot fail");
     };
-    if wanted.height_px != HEIGHT_PX {
-        say("height", &wanted.height_px.to_string());
+    if request.height_px != HEIGHT_PX {
+        attribute("height", &request.height_px.to_string());
     }
-    if let Some(range) = wanted.link.play {
+    if let Some(range) = request.link.play {
         let instant =
             |instant: Option<_>| instant.map_or_else(String::new, |at: faultline::sim::time::Instant| at.to_string());
-        say("play", &format!("{}-{}", instant(range.from), instant(range.to)));
+        attribute("play", &format!("{}-{}", instant(range.from), instant(range.to)));
     }
-    let flags = [("autoplay", choices.autoplay), ("loop", choices.repeats), ("readonly", choices.read_only)];
-    flags.iter().filter(|(_, on)| *on).for_each(|(name, _)| say(name, ""));
-    if let Some(theme) = wanted.link.theme {
-        say("theme", if theme == Theme::Dark { "dark" } else { "light" });
+    let flags = [("autoplay", settings.autoplay), ("loop", settings.repeats), ("readonly", settings.read_only)];
+    flags.iter().filter(|(_, on)| *on).for_each(|(name, _)| attribute(name, ""));
+    if let Some(theme) = request.link.theme {
+        attribute("theme", if theme == Theme::Dark { "dark" } else { "light" });
     }
-    if let Some(language) = wanted.link.language {
-        say("lang", if language == Language::English { "en" } else { "zh" });
+    if let Some(language) = request.link.language {
+        attribute("lang", if language == Language::English { "en" } else { "zh" });
     }
-    if let Some(section) = choices.view {
-        say("view", section.key());
+    if let Some(section) = settings.view {
+        attribute("view", section.key());
     }
     let script = escaped(&environment::file("fault-line.js"));
-    let (words, picture) = (escaped(wanted.words(language)), escaped(&wanted.name));
+    let (text, picture) = (escaped(request.title_in(language)), escaped(&request.name));
     format!(
         "<script src=\"{script}\" defer></script>\n<fault-line src=\"{address}\"{attributes}><a href=\"{address}\"><img \
-         src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{words}\"></a></fault-line>\n"
+         src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\"></a></fault-line>\n"
     )
 }
 
-/// A plain frame of a run.
-pub fn frame(wanted: &Wanted, language: Language) -> String {
-    plain_frame(&frame_address(wanted), wanted.words(language), wanted.height_px)
+pub fn frame(request: &ExportRequest, language: Language) -> String {
+    plain_frame(&frame_address(request), request.title_in(language), request.height_px)
 }
 
-/// A plain frame.
 pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
     let (address, title) = (escaped(address), escaped(title));
     format!(
@@ -69,18 +67,18 @@ pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
     )
 }
 
-/// The address of the page as a frame.
-pub fn frame_address(wanted: &Wanted) -> String {
+/// The app's URL in embed mode.
+pub fn frame_address(request: &ExportRequest) -> String {
     let framed = Link {
         embed: true,
-        readonly: wanted.choices.read_only,
-        repeats: wanted.choices.repeats,
-        ..wanted.link.clone()
+        readonly: request.settings.read_only,
+        repeats: request.settings.repeats,
+        ..request.link.clone()
     };
-    environment::base_address() + &framed.fragment()
+    environment::base_url() + &framed.fragment()
 }
 
-/// Words that may stand between quotes in HTML.
-pub fn escaped(words: &str) -> String {
-    words.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
+/// Escapes text for a quoted HTML attribute.
+pub fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }

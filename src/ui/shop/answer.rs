@@ -1,10 +1,10 @@
-//! What the design has bought and at what price, the answer to the question, and its link.
+//! The design's trade-offs, the thirty-second answer, and the link to the design.
 
 use super::Shop;
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use crate::ui::environment;
-use crate::ui::page::runs::RunPicture;
-use crate::ui::sharing::copying::copy;
+use crate::ui::page::catalogue::scenario_list::ScenarioThumbnail;
+use crate::ui::sharing::clipboard::copy;
 use faultline::scenario::shop::{Design, Load, Technique};
 use faultline::state::{address, words};
 use faultline::text::Text;
@@ -15,26 +15,27 @@ pub fn short_answer(shop: Shop) -> Html {
     let complete = Design { techniques: Technique::ALL.to_vec(), ..Design::default() };
     html! {
         <details class="short-answer">
-            <summary>{ shop.say("The answer in thirty seconds", "三十秒讲清楚") }</summary>
-            <p class="prose">{ shop.words(&complete.answer()) }</p>
+            <summary>{ shop.translate("The answer in thirty seconds", "三十秒讲清楚") }</summary>
+            <p class="prose">{ shop.text(&complete.answer()) }</p>
         </details>
     }
 }
 
 pub fn answer(shop: Shop) -> Html {
-    let heads = [("Buys", "收益"), ("Costs", "代价"), ("Breaks", "出事时")].map(|(en, zh)| shop.say(en, zh));
-    let link = format!("{}#{}", environment::base_address(), **shop.design);
+    let heads =
+        [("Benefit", "收益"), ("Cost", "代价"), ("Failure mode", "故障场景")].map(|(en, zh)| shop.translate(en, zh));
+    let link = format!("{}#{}", environment::base_url(), **shop.design);
     let is_last = shop.design.load == Load::Sale && shop.needs_scaling() == Some(false);
     html! {
         <section class="bought">
             <table>
-                <caption>{ shop.say("Press a price to see it happen", "每个代价都能点开，看它怎么发生") }</caption>
+                <caption>{ shop.translate("Click a cost or failure mode to see it happen", "点击代价或故障场景，查看对应的运行") }</caption>
                 <thead><tr><td></td>{ for heads.iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                 <tbody>
                     { for shop.design.techniques.iter().enumerate().map(|(place, technique)| row(shop, place, *technique, &heads)) }
                 </tbody>
             </table>
-            <CopyLink laboratory={shop.laboratory.clone()} {link} {is_last} />
+            <CopyLink app={shop.app.clone()} {link} {is_last} />
         </section>
     }
 }
@@ -46,17 +47,17 @@ fn row(shop: Shop, place: usize, technique: Technique, [buys, costs, breaks]: &[
     let price = |head: &String, text: &Text, id: &'static str| {
         html! {
             <td data-name={head.clone()}>
-                <a href={address::of_entry(id)}><span>{ shop.words(text) }</span><RunPicture {id} /></a>
+                <a href={address::of_entry(id)}><span>{ shop.text(text) }</span><ScenarioThumbnail {id} /></a>
             </td>
         }
     };
     html! {
         <tr key={technique.key()}>
-            <th scope="row">{ shop.words(&about.name) }{ " " }<span class="muted">{ shop.words(&about.known_as) }</span></th>
+            <th scope="row">{ shop.text(&about.name) }{ " " }<span class="muted">{ shop.text(&about.known_as) }</span></th>
             <td data-name={buys.clone()}>
                 <span>
-                    if let Some(gain) = gain { <b>{ shop.words(&gain) }</b>{ shop.words(&words::COLON) } }
-                    { shop.words(&about.buys) }
+                    if let Some(gain) = gain { <b>{ shop.text(&gain) }</b>{ shop.text(&words::COLON) } }
+                    { shop.text(&about.buys) }
                 </span>
             </td>
             { price(costs, &about.costs.words, about.costs.scenario) }
@@ -67,34 +68,34 @@ fn row(shop: Shop, place: usize, technique: Technique, [buys, costs, breaks]: &[
 
 #[derive(Clone, PartialEq, Properties)]
 struct CopyLinkProps {
-    laboratory: Laboratory,
+    app: AppContext,
     link: String,
-    /// Whether nothing else is left to do.
+    /// Whether the design is complete.
     is_last: bool,
 }
 
 #[component]
-fn CopyLink(CopyLinkProps { laboratory, link, is_last }: &CopyLinkProps) -> Html {
-    // The link that was tried last, and whether the browser copied it.
-    let tried = use_state_eq(|| None::<(String, bool)>);
+fn CopyLink(CopyLinkProps { app, link, is_last }: &CopyLinkProps) -> Html {
+    // The last link copied, and whether that succeeded.
+    let last_copy = use_state_eq(|| None::<(String, bool)>);
     let onclick = {
-        let (tell, link) = (tried.setter(), link.clone());
+        let (setter, link) = (last_copy.setter(), link.clone());
         move |_: MouseEvent| {
-            let (tell, copied) = (tell.clone(), link.clone());
-            copy(link.clone(), Callback::from(move |worked| tell.set(Some((copied.clone(), worked)))));
+            let (setter, copied) = (setter.clone(), link.clone());
+            copy(link.clone(), Callback::from(move |worked| setter.set(Some((copied.clone(), worked)))));
         }
     };
-    let said = match tried.as_ref().filter(|(tried, _)| tried == link) {
-        Some((_, true)) => laboratory.words(&Text::new("Link copied", "链接已复制")),
+    let status = match last_copy.as_ref().filter(|(last_copy, _)| last_copy == link) {
+        Some((_, true)) => app.text(&Text::new("Link copied", "链接已复制")),
         Some((_, false)) => link.clone(),
         None => String::new(),
     };
     html! {
         <p class="send small">
             <button class={classes!("button", is_last.then_some("first"))} {onclick}>
-                { laboratory.words(&Text::new("Copy a link to this design", "复制这个设计的链接")) }
+                { app.text(&Text::new("Copy a link to this design", "复制这个设计的链接")) }
             </button>
-            <span role="status">{ said }</span>
+            <span role="status">{ status }</span>
         </p>
     }
 }

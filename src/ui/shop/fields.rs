@@ -1,7 +1,7 @@
 //! The fields in which a design's numbers are edited, and the explanation of the model.
 
 use super::Shop;
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use crate::ui::draft::{self, Draft};
 use faultline::say;
 use faultline::scenario::fault_search::grouped;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NumberFieldProps {
-    pub laboratory: Laboratory,
+    pub app: AppContext,
     pub design: Shared<Design>,
     pub link_key: &'static str,
     pub name: Text,
@@ -21,29 +21,30 @@ pub struct NumberFieldProps {
 }
 
 #[component]
-pub fn NumberField(NumberFieldProps { laboratory, design, link_key, name, value }: &NumberFieldProps) -> Html {
-    let drafting = use_state_eq(Draft::default);
+pub fn NumberField(NumberFieldProps { app, design, link_key, name, value }: &NumberFieldProps) -> Html {
+    let draft_state = use_state_eq(Draft::default);
     {
         // A rejected text must not hide a value that a button has set since.
-        let drafting = drafting.setter();
-        use_effect_with(*value, move |_| drafting.set(Draft::default()));
+        let draft_state = draft_state.setter();
+        use_effect_with(*value, move |_| draft_state.set(Draft::default()));
     }
-    let (key, act, design) = (*link_key, laboratory.act.clone(), design.clone());
+    let (key, dispatcher, design) = (*link_key, app.dispatcher.clone(), design.clone());
     let apply = Callback::from(move |typed: String| match design.with_typed(key, &typed) {
         Ok(changed) => {
-            act.emit(Action::Design(Shared::new(changed)));
+            dispatcher.emit(Action::Design(Shared::new(changed)));
             None
         }
         Err(bad) => Some(bad.mend),
     });
-    let draft::Field { text, wrong, oninput, onchange } = draft::field(&drafting, key, grouped((*value).into()), apply);
-    let (id, wrong_id) = (format!("shop-{key}"), format!("shop-{key}-wrong"));
+    let draft::Field { text, error, oninput, onchange } =
+        draft::field(&draft_state, key, grouped((*value).into()), apply);
+    let (id, error_id) = (format!("shop-{key}"), format!("shop-{key}-wrong"));
     html! {
         <div class="number-field">
-            <label for={id.clone()}>{ laboratory.words(name) }</label>
+            <label for={id.clone()}>{ app.text(name) }</label>
             <input class="field" {id} type="text" inputmode="numeric" autocomplete="off" value={text} {oninput} {onchange}
-                aria-invalid={wrong.is_some().to_string()} aria-describedby={wrong.is_some().then(|| wrong_id.clone())} />
-            if let Some(wrong) = wrong { <p class="wrong" id={wrong_id} role="alert">{ laboratory.words(&wrong) }</p> }
+                aria-invalid={error.is_some().to_string()} aria-describedby={error.is_some().then(|| error_id.clone())} />
+            if let Some(error) = error { <p class="wrong" id={error_id} role="alert">{ app.text(&error) }</p> }
         </div>
     }
 }
@@ -57,22 +58,23 @@ pub fn assumptions(shop: Shop) -> Html {
     let defaults = Design { assumptions: Assumptions::default(), ..Design::clone(shop.design) };
     let is_changed = defaults != **shop.design;
     let pages = shop.design.assumptions.pages().unwrap_or(0);
-    let rest = say!("The other {pages}% of the requests open a product’s page.", "其余 {pages}% 的请求是打开商品页。");
+    let rest = say!("The other {pages}% of requests are product page views.", "其余 {pages}% 的请求是打开商品页。");
     let summary = match is_changed {
-        true => shop.say("Where do the numbers come from? Some are changed.", "这些数字怎么来的？有些参数已改过。"),
-        false => shop.say("Where do the numbers come from? Put in your own.", "这些数字怎么来的？换成你自己的。"),
+        true => shop
+            .translate("Where do the numbers come from? Some have been changed.", "这些数字怎么来的？有些参数已改过。"),
+        false => shop.translate("Where do the numbers come from? Enter your own.", "这些数字怎么来的？换成你自己的。"),
     };
     html! {
         <details class="assumptions small">
             <summary>{ summary }</summary>
             <div class="fields">{ for FIELDS.iter().filter(|each| !each.counts_machines()).map(|each| field(shop, each)) }</div>
-            <p>{ shop.words(&rest) }</p>
+            <p>{ shop.text(&rest) }</p>
             <p>
-                <button class="button" disabled={!is_changed} onclick={shop.leads_to(defaults)}>
-                    { shop.say("Reset to defaults", "恢复默认值") }
+                <button class="button" disabled={!is_changed} onclick={shop.switch_to(defaults)}>
+                    { shop.translate("Reset to defaults", "恢复默认值") }
                 </button>
             </p>
-            { for EXPLANATION.iter().map(|paragraph| html! { <p class="prose">{ shop.words(paragraph) }</p> }) }
+            { for EXPLANATION.iter().map(|paragraph| html! { <p class="prose">{ shop.text(paragraph) }</p> }) }
         </details>
     }
 }

@@ -1,15 +1,15 @@
-//! The page of the shop (docs/shop.md): a load, seven techniques to switch on, and what its runs come to. What is run and said is
-//! decided in `scenario/shop`, what is drawn in `picture/shop`.
+//! The shop's page (docs/shop.md): a load, seven scaling techniques, and the simulated results. The model and its text
+//! are in `crates/scenario/src/shop`, the picture in `crates/picture/src/shop`.
 
 mod answer;
 mod controls;
 mod fields;
 mod tiers;
 
-use super::context::Laboratory;
-use super::lab::background::{Background, News};
+use super::context::AppContext;
+use super::jobs::runner::{JobEvent, JobRunner};
 use super::style_sheet::style_sheet;
-use super::views::marked::{marked, rem, use_space};
+use super::views::marks::{marked, rem, use_space};
 use faultline::picture::path::written;
 use faultline::picture::shop::{Picture, Room, told};
 use faultline::scenario::shop::{Design, Findings, PATH, QUESTION};
@@ -20,14 +20,13 @@ use faultline::text::{Language, Text};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The page.
-pub fn page(laboratory: &Laboratory, design: &Shared<Design>) -> Html {
-    html! { <Page laboratory={laboratory.clone()} design={design.clone()} /> }
+pub fn page(app: &AppContext, design: &Shared<Design>) -> Html {
+    html! { <Page app={app.clone()} design={design.clone()} /> }
 }
 
-/// Whether somebody who searches for these words may want this page.
-pub fn is_sought(words: &str) -> bool {
-    let words: String = words.to_ascii_lowercase().split_whitespace().collect();
+/// Whether a search query should suggest this page.
+pub fn matches_query(query: &str) -> bool {
+    let query: String = query.to_ascii_lowercase().split_whitespace().collect();
     [
         "concurren",
         "highload",
@@ -42,36 +41,35 @@ pub fn is_sought(words: &str) -> bool {
         "压测",
     ]
     .iter()
-    .any(|word| words.contains(word))
+    .any(|word| query.contains(word))
 }
 
-/// A link to this page.
-pub fn way_in(language: Language) -> Html {
+pub fn search_link(language: Language) -> Html {
     html! { <a class="to-chapter" href={format!("#{PATH}")}><b>{ QUESTION.in_language(language) }</b></a> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct PageProps {
-    laboratory: Laboratory,
+    app: AppContext,
     design: Shared<Design>,
 }
 
-/// What all parts of the page are drawn from.
+/// The context passed to every section of the page.
 #[derive(Clone, Copy)]
 struct Shop<'a> {
-    laboratory: &'a Laboratory,
+    app: &'a AppContext,
     design: &'a Shared<Design>,
-    /// Of this design; none for the moment before the worker's first report.
+    /// The results for this design; `None` until the worker's first report.
     findings: Option<&'a Findings>,
 }
 
 impl Shop<'_> {
-    fn words(self, text: &Text) -> String {
-        self.laboratory.words(text)
+    fn text(self, text: &Text) -> String {
+        self.app.text(text)
     }
 
-    fn say(self, en: &'static str, zh: &'static str) -> String {
-        self.words(&Text::new(en, zh))
+    fn translate(self, en: &'static str, zh: &'static str) -> String {
+        self.text(&Text::new(en, zh))
     }
 
     fn needs_scaling(self) -> Option<bool> {
@@ -79,65 +77,65 @@ impl Shop<'_> {
     }
 
     fn number_field(self, key: &'static str, name: Text, value: u32) -> Html {
-        let (laboratory, design) = (self.laboratory.clone(), self.design.clone());
-        html! { <fields::NumberField {laboratory} {design} link_key={key} {name} {value} /> }
+        let (app, design) = (self.app.clone(), self.design.clone());
+        html! { <fields::NumberField {app} {design} link_key={key} {name} {value} /> }
     }
 
-    /// What a button does that leads to another design.
-    fn leads_to(self, design: Design) -> Callback<MouseEvent> {
+    /// A click handler that switches to another design.
+    fn switch_to(self, design: Design) -> Callback<MouseEvent> {
         let design = Shared::new(design);
-        self.laboratory.act.on(move |_| Action::Design(design.clone()))
+        self.app.dispatcher.on(move |_| Action::Design(design.clone()))
     }
 }
 
-/// The latest report of the worker, and whether it was the last; none if the worker has died.
+/// The worker's latest report and whether it is final; `None` if the worker died.
 type Reported = Option<(Rc<Findings>, bool)>;
 
-/// Has the worker study the design. What was found of the one before stays until it reports, so that the picture does not blink.
+/// Simulates the design in a worker. The previous results stay until it reports, to avoid flicker.
 #[hook]
 fn use_study(design: &Shared<Design>) -> Reported {
     let reported = use_state(|| Some((Rc::new(Findings::of(design)), false)));
-    let tell = reported.setter();
-    let background = use_memo((), move |()| {
-        Background::new(Callback::from(move |news| match news {
-            News::Worked { answer, done, .. } => {
+    let setter = reported.setter();
+    let runner = use_memo((), move |()| {
+        JobRunner::new(Callback::from(move |event| match event {
+            JobEvent::TaskProgress { answer, done, .. } => {
                 if let Answer::Studied(findings) = *answer {
-                    tell.set(Some((Rc::new(findings), done)));
+                    setter.set(Some((Rc::new(findings), done)));
                 }
             }
-            News::WorkLost { .. } => tell.set(None),
-            News::Ran { .. } | News::Scene(_) => {}
+            JobEvent::TaskLost { .. } => setter.set(None),
+            JobEvent::RunFinished { .. } | JobEvent::Scene(_) => {}
         }))
     });
-    let working = background.clone();
-    use_effect_with(Design::clone(design), move |design| working.work(0, Task::StudyShop(design.clone())));
-    use_effect_with((), move |()| move || background.dismiss());
+    let active_runner = runner.clone();
+    use_effect_with(Design::clone(design), move |design| active_runner.work(0, Task::StudyShop(design.clone())));
+    use_effect_with((), move |()| move || runner.shut_down());
     (*reported).clone()
 }
 
 #[component]
-fn Page(PageProps { laboratory, design }: &PageProps) -> Html {
+fn Page(PageProps { app, design }: &PageProps) -> Html {
     let reported = use_study(design);
-    let holder = use_node_ref();
-    let space = use_space(&holder);
+    let container = use_node_ref();
+    let space = use_space(&container);
     let (shown, is_done) = reported.clone().unwrap_or_else(|| (Rc::new(Findings::of(design)), true));
-    let shop = Shop { laboratory, design, findings: Some(&*shown).filter(|shown| shown.design == **design) };
+    let shop = Shop { app, design, findings: Some(&*shown).filter(|shown| shown.design == **design) };
     let lost = Text::new(
-        "The run ended early, most likely because the browser gave it no more memory. Please choose a smaller load.",
-        "运行中途结束，多半是浏览器没有更多内存可用。请换小一些的负载。",
+        "The simulation stopped early, probably because the browser ran out of memory. Choose a smaller load.",
+        "模拟意外中断，可能是浏览器内存不足。请降低负载。",
     );
-    let language = laboratory.language();
+    let language = app.language();
     let picture = space.map(|space| drawing(&shown, Room { width: space.width, language }));
     html! {
         <main class="page shop" aria-busy={(!is_done || shop.findings.is_none()).to_string()}>
             { style_sheet("shop") }
-            <h1 class="question">{ shop.words(&QUESTION) }</h1>
+            <h1 class="question">{ shop.text(&QUESTION) }</h1>
             { answer::short_answer(shop) }
-            <p class="narration" role="status">{ shop.words(&if reported.is_some() { shown.sentence() } else { lost }) }</p>
+            <p class="narration" role="status">{ shop.text(&if reported.is_some() { shown.sentence() } else { lost }) }</p>
             <div class="desk">
                 <div>
                     { controls::loads(shop) }
-                    <figure ref={holder}>{ picture }</figure>
+                    <figure ref={container}>{ picture }</figure>
                 </div>
                 <div>
                     { controls::techniques(shop) }
@@ -151,7 +149,7 @@ fn Page(PageProps { laboratory, design }: &PageProps) -> Html {
     }
 }
 
-/// Hidden until its style sheet has come.
+/// Hidden until its style sheet has loaded.
 fn drawing(findings: &Findings, room: Room) -> Html {
     let Picture { height, groups } = Picture::of(findings, room);
     html! {

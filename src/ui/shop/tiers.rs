@@ -8,23 +8,23 @@ use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {
     let heads = [("Machines", "机器数"), ("Offered", "需求负载"), ("Admitted", "实际到达"), ("Capacity", "容量")]
-        .map(|(en, zh)| shop.say(en, zh));
+        .map(|(en, zh)| shop.translate(en, zh));
     let caption = match shop.design.load {
-        Load::Steady(_) => shop.say("Load per tier", "各层负载"),
-        Load::Sale => shop.say("Load per tier, during the second of the sale", "秒杀那一秒的各层负载"),
+        Load::Steady(_) => shop.translate("Load per tier", "各层负载"),
+        Load::Sale => shop.translate("Load per tier, during the one-second flash sale", "秒杀那一秒的各层负载"),
     };
     html! {
         <section class="tiers">
             <table>
                 <caption>{ caption }</caption>
                 <thead><tr>
-                    <th scope="col">{ shop.say("Tier", "层") }</th>
+                    <th scope="col">{ shop.translate("Tier", "层") }</th>
                     { for heads.iter().map(|head| html! { <th scope="col" class="number">{ head }</th> }) }
-                    <th scope="col" class="number">{ shop.say("Utilisation", "利用率") }</th>
+                    <th scope="col" class="number">{ shop.translate("Utilisation", "利用率") }</th>
                 </tr></thead>
                 <tbody>{ for Layout(shop.design).parts().into_iter().map(|part| row(shop, part, &heads)) }</tbody>
             </table>
-            <p class="prose muted small">{ shop.words(&LOAD_LEGEND) }</p>
+            <p class="prose muted small">{ shop.text(&LOAD_LEGEND) }</p>
         </section>
     }
 }
@@ -42,10 +42,10 @@ fn row(shop: Shop, part: Part, heads: &[String; 4]) -> Html {
     };
     html! {
         <tr key={part.name().en.to_string()}>
-            <th scope="row"><b>{ shop.words(&part.name()) }</b>{ " " }<span class="muted">{ shop.words(&part.unit()) }</span></th>
+            <th scope="row"><b>{ shop.text(&part.name()) }</b>{ " " }<span class="muted">{ shop.text(&part.unit()) }</span></th>
             { for heads.iter().zip(cells).map(|(head, cell)| html! { <td class="number" data-name={head.clone()}>{ cell }</td> }) }
             <td class={classes!("number", "utilisation", severity)}>
-                { format!("{} {}%", shop.words(&demand.saturation().warning()), grouped(demand.percent())) }
+                { format!("{} {}%", shop.text(&demand.saturation().warning()), grouped(demand.percent())) }
             </td>
         </tr>
     }
@@ -58,7 +58,7 @@ fn machines(shop: Shop, part: Part) -> Html {
     let shards = if let Part::Copies(data) = part { layout.machines(Part::Database(data)) } else { 1 };
     html! {
         <div class="count">
-            if shards > 1 { <span class="muted">{ shop.words(&say!("{shards} shards ×", "{shards} 个分库 ×")) }</span> }
+            if shards > 1 { <span class="muted">{ shop.text(&say!("{shards} shards ×", "{shards} 个分库 ×")) }</span> }
             { fields::field(shop, field) }
         </div>
     }

@@ -1,35 +1,34 @@
-//! What a run came to over its virtual time: charts on the scrubber's time axis, so that an instant is at the same place
-//! in all of them. Each is a slider of its own that moves the pen; faults stand on it as they do on the scrubber.
+//! Time-series charts of a run. They share the scrubber's time axis and fault marks, and each is a slider that moves
+//! the playhead.
 
 mod plot;
 mod ticks;
 
-pub use plot::{Drawn, TimeAxis, drawn, figure, percent, table, told_as};
+pub use plot::{Drawn, TimeAxis, drawn, figure, format_value, percent, table};
 pub use ticks::evenly;
 
-use super::Stage;
-use crate::ui::frames;
+use super::ViewContext;
 use crate::ui::player::{keys, scrubber};
+use crate::ui::scheduler;
 use faultline::check::chart::Chart;
 use faultline::picture::path::written;
 use faultline::sim::time::Instant;
 use faultline::text::Text;
-use plot::told;
+use plot::describe;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// Whether the run is made into charts.
-pub fn needed(stage: &Stage) -> bool {
-    stage.run.has_charts()
+pub fn needed(ctx: &ViewContext) -> bool {
+    ctx.run.has_charts()
 }
 
-/// What stands still: the charts of a run, and how they are drawn along its axis.
-type Still = Vec<(Chart, Drawn)>;
+/// A run's charts with their static markup.
+type StaticCharts = Vec<(Chart, Drawn)>;
 
-fn still(stage: &Stage) -> Still {
-    let (run, axis) = (&stage.run, &stage.axis);
+fn static_charts(ctx: &ViewContext) -> StaticCharts {
+    let (run, axis) = (&ctx.run, &ctx.axis);
     let length = axis.length().max(1.0);
     let place = |at: Instant| axis.px(at) / length;
     let faults = run.trace.struck.iter().filter_map(|steps| steps.first());
@@ -45,48 +44,48 @@ fn still(stage: &Stage) -> Still {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ChartsProps {
-    pub stage: Stage,
+    pub ctx: ViewContext,
     /// Without the tables of numbers.
     #[prop_or_default]
     pub is_brief: bool,
 }
 
 #[component]
-pub fn Charts(ChartsProps { stage, is_brief }: &ChartsProps) -> Html {
-    let holder = use_node_ref();
+pub fn Charts(ChartsProps { ctx, is_brief }: &ChartsProps) -> Html {
+    let container = use_node_ref();
     let tables = use_state_eq(|| false);
-    let deps = (stage.run.clone(), stage.axis.clone());
-    let still = use_memo(deps, |_| still(stage));
+    let deps = (ctx.run.clone(), ctx.axis.clone());
+    let static_charts = use_memo(deps, |_| static_charts(ctx));
     {
-        // Every frame: one property for all lines at the pen, and on a long run hardly ever.
-        let (pen, holder) = (stage.pen.clone(), holder.clone());
-        use_effect_with((stage.run.clone(), stage.axis.clone()), move |(_, axis)| {
-            let (axis, stands) = (axis.clone(), Cell::new(None));
+        // Runs every frame. One CSS property moves all playhead lines, and on a long run it rarely changes.
+        let (playhead, container) = (ctx.playhead.clone(), container.clone());
+        use_effect_with((ctx.run.clone(), ctx.axis.clone()), move |(_, axis)| {
+            let (axis, last_share) = (axis.clone(), Cell::new(None));
             let show = move |px: f64| {
                 let share = scrubber::hundredths(px, &axis);
-                if let Some(holder) =
-                    holder.cast::<HtmlElement>().filter(|_| stands.replace(Some(share)) != Some(share))
+                if let Some(container) =
+                    container.cast::<HtmlElement>().filter(|_| last_share.replace(Some(share)) != Some(share))
                 {
-                    stand(&holder, share, px);
+                    move_playhead(&container, share, px);
                 }
             };
-            show(pen.position());
-            let listening = pen.listen(show);
-            move || drop(listening)
+            show(playhead.position());
+            let subscription = playhead.subscribe(show);
+            move || drop(subscription)
         });
     }
-    let slot = *use_memo((), |()| frames::slot());
-    let oninput = scrubber::on_drag(&stage.act, slot);
-    let onkeydown = keys::on_scrubber(&stage.act);
-    let at = stage.at();
-    let hand = |chart: &Chart| {
-        let title = stage.words(&chart.title);
-        let name = stage.words(&Text::new("Position in the run", "运行位置"));
+    let slot = *use_memo((), |()| scheduler::slot());
+    let oninput = scrubber::on_drag(&ctx.dispatcher, slot);
+    let onkeydown = keys::on_scrubber(&ctx.dispatcher);
+    let at = ctx.at();
+    let slider = |chart: &Chart| {
+        let title = ctx.text(&chart.title);
+        let name = ctx.text(&Text::new("Position in the run", "运行位置"));
         html! {
             <>
                 <i class="now" aria-hidden="true"></i>
-                <input type="range" class="hand" min="0" max={written(stage.axis.length().max(1.0).round())} step="1"
-                    aria-label={format!("{title} · {name}")} aria-valuetext={told(chart, stage.language, at)}
+                <input type="range" class="hand" min="0" max={written(ctx.axis.length().max(1.0).round())} step="1"
+                    aria-label={format!("{title} · {name}")} aria-valuetext={describe(chart, ctx.language, at)}
                     oninput={oninput.clone()} onkeydown={onkeydown.clone()} />
             </>
         }
@@ -96,27 +95,27 @@ pub fn Charts(ChartsProps { stage, is_brief }: &ChartsProps) -> Html {
         Callback::from(move |_: MouseEvent| tables.set(!*tables))
     };
     html! {
-        <div class="charts-over-time" ref={holder}>
-            { for still.iter().map(|(chart, drawn)| figure(chart, drawn, stage.language, at, hand(chart))) }
-            if still.is_empty() { <p>{ stage.words(&Text::new("Charts need a longer run.", "运行再长一些才能画出图表。")) }</p> }
-            if !is_brief && !still.is_empty() { <p>
+        <div class="charts-over-time" ref={container}>
+            { for static_charts.iter().map(|(chart, drawn)| figure(chart, drawn, ctx.language, at, slider(chart))) }
+            if static_charts.is_empty() { <p>{ ctx.text(&Text::new("Charts need a longer run.", "运行再长一些才能画出图表。")) }</p> }
+            if !is_brief && !static_charts.is_empty() { <p>
                 <button type="button" class="button" id="charts-tables" aria-expanded={tables.to_string()} {onclick}>
-                    { stage.words(&Text::new("The numbers as tables", "以表格显示")) }
+                    { ctx.text(&Text::new("Show as tables", "以表格显示")) }
                 </button>
             </p> }
-            if *tables { <div class="tables">{ for still.iter().map(|(chart, _)| table(chart, stage.language)) }</div> }
+            if *tables { <div class="tables">{ for static_charts.iter().map(|(chart, _)| table(chart, ctx.language)) }</div> }
         </div>
     }
 }
 
-/// The pen stands there: the line of each chart, and the value of each slider.
-fn stand(holder: &HtmlElement, share: u32, px: f64) {
-    // A style sheet that cannot be written to leaves the lines where they are.
-    let _ = holder.style().set_property("--share", &format!("{}.{:04}", share / 10_000, share % 10_000));
-    let Ok(hands) = holder.query_selector_all(".hand") else { return };
-    for place in 0..hands.length() {
-        if let Some(hand) = hands.get(place).and_then(|hand| hand.dyn_into::<HtmlInputElement>().ok()) {
-            hand.set_value(&written(px.round()));
+/// Moves each chart's playhead line and slider.
+fn move_playhead(container: &HtmlElement, share: u32, px: f64) {
+    // On failure the lines stay where they are.
+    let _ = container.style().set_property("--share", &format!("{}.{:04}", share / 10_000, share % 10_000));
+    let Ok(sliders) = container.query_selector_all(".hand") else { return };
+    for place in 0..sliders.length() {
+        if let Some(slider) = sliders.get(place).and_then(|slider| slider.dyn_into::<HtmlInputElement>().ok()) {
+            slider.set_value(&written(px.round()));
         }
     }
 }

@@ -1,25 +1,25 @@
-//! The message flow: the space-time diagram of the run, a paper that moves under a pen.
+//! The message flow: the run's space-time diagram, a canvas that scrolls under the playhead.
 //!
-//! The component itself draws nothing but an empty holder. What is on it is kept by an [`renderer::Renderer`], which puts
-//! pieces of the paper into the document when they come near the view, takes them out when they are gone, and moves
-//! the rest: a frame costs a few attributes, whatever the length of the run.
+//! The component renders only an empty container. A [`renderer::Renderer`] mounts the canvas's tiles as they approach
+//! the viewport, unmounts them when they leave it, and translates the rest. A frame sets a few attributes, whatever the
+//! length of the run.
 
-mod frame;
+mod incremental;
+mod interaction;
+mod labels;
 mod layout;
-mod mending;
 mod outline;
 mod pointer;
-mod reach;
 mod renderer;
-mod side;
+mod skeleton;
+mod tiles;
 mod window;
-mod words;
 
-use super::Stage;
-use crate::ui::frames;
+use super::ViewContext;
+use crate::ui::scheduler;
 use faultline::picture::flow::hit::{REACH_PX, REACH_TOUCH_PX};
 use gloo::events::{EventListener, EventListenerOptions};
-use pointer::{Pointer, Touch};
+use pointer::{Pointer, PointerSample};
 use renderer::Renderer;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -31,21 +31,20 @@ use yew::prelude::*;
 /// The zoom factor of one pixel of wheel movement: 240 pixels double the size.
 const ZOOM_PER_PX: f64 = 1.0029;
 
-/// Draws what is missing in the frames that follow, piece by piece: first the marks in view, then their words, then what
-/// may come into view.
-fn finish(renderer: &Rc<RefCell<Renderer>>) {
+/// Schedules the pending work over the next frames: visible marks, then their labels, then nearby tiles.
+fn schedule_pending(renderer: &Rc<RefCell<Renderer>>) {
     let (slot, missing) = {
         let renderer = renderer.borrow();
-        (renderer.slot, renderer.next_missing())
+        (renderer.slot, renderer.next_pending())
     };
     let Some(missing) = missing else { return };
     let weak = Rc::downgrade(renderer);
     let (priority, cost) = missing.work();
-    frames::ask(priority, cost, slot, move || {
+    scheduler::schedule(priority, cost, slot, move || {
         let Some(renderer) = weak.upgrade() else { return false };
-        let more = renderer.borrow_mut().mend(missing);
+        let more = renderer.borrow_mut().render_step(missing);
         if !more {
-            finish(&renderer);
+            schedule_pending(&renderer);
         }
         more
     });
@@ -53,47 +52,47 @@ fn finish(renderer: &Rc<RefCell<Renderer>>) {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct FlowProps {
-    pub stage: Stage,
-    /// By touch, dragging draws only while this is on.
+    pub ctx: ViewContext,
+    /// Whether touch drags draw faults.
     #[prop_or_default]
-    pub breaking: bool,
+    pub touch_draws: bool,
 }
 
-/// The flow of the stage's run, as large as its parent.
+/// Fills its parent.
 #[component]
-pub fn Flow(FlowProps { stage, breaking }: &FlowProps) -> Html {
-    let holder = use_node_ref();
+pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
+    let container = use_node_ref();
     let renderer: Rc<RefCell<Renderer>> = use_mut_ref(Renderer::default);
     let pointer: Rc<RefCell<Pointer>> = use_mut_ref(Pointer::default);
     {
-        let (renderer, holder) = (renderer.clone(), holder.clone());
-        use_effect_with(stage.clone(), move |stage| {
-            if let Some(holder) = holder.cast::<Element>() {
-                renderer.borrow_mut().show(&holder, stage);
-                finish(&renderer);
+        let (renderer, container) = (renderer.clone(), container.clone());
+        use_effect_with(ctx.clone(), move |ctx| {
+            if let Some(container) = container.cast::<Element>() {
+                renderer.borrow_mut().show(&container, ctx);
+                schedule_pending(&renderer);
             }
         });
     }
     {
         let renderer = renderer.clone();
-        use_effect_with(stage.pen.clone(), move |pen| {
-            let listening = pen.listen(move |position| {
-                renderer.borrow_mut().pen_at(position);
-                finish(&renderer);
+        use_effect_with(ctx.playhead.clone(), move |playhead| {
+            let subscription = playhead.subscribe(move |position| {
+                renderer.borrow_mut().set_playhead(position);
+                schedule_pending(&renderer);
             });
-            move || drop(listening)
+            move || drop(subscription)
         });
     }
     {
-        let (renderer, holder) = (renderer.clone(), holder.clone());
+        let (renderer, container) = (renderer.clone(), container.clone());
         use_effect_with((), move |()| {
             let resized = Closure::<dyn Fn()>::new(move || {
                 renderer.borrow_mut().resize();
-                finish(&renderer);
+                schedule_pending(&renderer);
             });
             let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(holder)) = (&observer, holder.cast::<Element>()) {
-                observer.observe(&holder);
+            if let (Some(observer), Some(container)) = (&observer, container.cast::<Element>()) {
+                observer.observe(&container);
             }
             move || {
                 if let Some(observer) = observer {
@@ -103,63 +102,75 @@ pub fn Flow(FlowProps { stage, breaking }: &FlowProps) -> Html {
             }
         });
     }
-    pointer.borrow_mut().breaking = *breaking;
+    pointer.borrow_mut().touch_draws = *touch_draws;
     {
-        let (renderer, pointer, holder) = (renderer.clone(), pointer.clone(), holder.clone());
+        let (renderer, pointer, container) = (renderer.clone(), pointer.clone(), container.clone());
         use_effect_with((), move |()| {
-            let holder = holder.cast::<Element>();
-            let listeners = holder.map(|holder| {
-                (feel(&holder, &renderer, &pointer), tap(&holder, &renderer, &pointer), look_closer(&holder, renderer))
+            let container = container.cast::<Element>();
+            let listeners = container.map(|container| {
+                (
+                    listen_to_pointer(&container, &renderer, &pointer),
+                    listen_to_click(&container, &renderer, &pointer),
+                    listen_to_wheel(&container, renderer),
+                )
             });
             move || drop(listeners)
         });
     }
-    html! { <div ref={holder} class="renderer" /> }
+    html! { <div ref={container} class="renderer" /> }
 }
 
-/// Follows the pointers on the holder. Yew would hear of every pointer anywhere on the page and go through all that is under
-/// it, which takes a slow machine a millisecond or two for each move of a hand that has nothing to do with the flow.
-fn feel(holder: &Element, renderer: &Rc<RefCell<Renderer>>, pointer: &Rc<RefCell<Pointer>>) -> [EventListener; 4] {
-    type Feel = fn(&mut Pointer, &mut Renderer, &Stage, Touch);
-    let ways: [(&'static str, Feel); 4] = [
+/// Listens for pointer events directly on the container. Yew's delegated listeners would handle every pointer move on
+/// the page, at a millisecond or two each on a slow device.
+fn listen_to_pointer(
+    container: &Element,
+    renderer: &Rc<RefCell<Renderer>>,
+    pointer: &Rc<RefCell<Pointer>>,
+) -> [EventListener; 4] {
+    type Handler = fn(&mut Pointer, &mut Renderer, &ViewContext, PointerSample);
+    let handlers: [(&'static str, Handler); 4] = [
         ("pointerdown", Pointer::press),
-        ("pointermove", Pointer::roam),
+        ("pointermove", Pointer::on_move),
         ("pointerup", Pointer::release),
         ("pointercancel", Pointer::drop),
     ];
-    ways.map(|(name, feel)| {
+    handlers.map(|(name, listen_to_pointer)| {
         let (renderer, pointer) = (renderer.clone(), pointer.clone());
-        EventListener::new(holder, name, move |event| {
+        EventListener::new(container, name, move |event| {
             let (renderer, pointer) = (&mut renderer.borrow_mut(), &mut pointer.borrow_mut());
-            let Some((event, stage)) = event.dyn_ref::<PointerEvent>().zip(renderer.stage.clone()) else { return };
-            let by_finger = event.pointer_type() == "touch";
-            let touch = Touch {
+            let Some((event, ctx)) = event.dyn_ref::<PointerEvent>().zip(renderer.ctx.clone()) else { return };
+            let is_touch = event.pointer_type() == "touch";
+            let touch = PointerSample {
                 x: f64::from(event.client_x()),
                 y: f64::from(event.client_y()),
-                reach: if by_finger { REACH_TOUCH_PX } else { REACH_PX },
-                draws: !stage.read_only && (!by_finger || pointer.breaking),
+                reach: if is_touch { REACH_TOUCH_PX } else { REACH_PX },
+                draws: !ctx.read_only && (!is_touch || pointer.touch_draws),
                 pressed: event.buttons() & 1 == 1,
                 pointer: event.pointer_id(),
-                by_finger,
+                is_touch,
             };
-            feel(pointer, renderer, &stage, touch);
+            listen_to_pointer(pointer, renderer, &ctx, touch);
         })
     })
 }
 
-fn tap(holder: &Element, renderer: &Rc<RefCell<Renderer>>, pointer: &Rc<RefCell<Pointer>>) -> EventListener {
+fn listen_to_click(
+    container: &Element,
+    renderer: &Rc<RefCell<Renderer>>,
+    pointer: &Rc<RefCell<Pointer>>,
+) -> EventListener {
     let (renderer, pointer) = (renderer.clone(), pointer.clone());
-    EventListener::new(holder, "click", move |_| pointer.borrow_mut().click(&renderer.borrow()))
+    EventListener::new(container, "click", move |_| pointer.borrow_mut().click(&renderer.borrow()))
 }
 
-/// Wheeling alone scrolls the page. With Ctrl, as pinching reports itself, it looks closer; the browser must not do so too,
-/// so that this listener may not be passive.
-fn look_closer(holder: &Element, renderer: Rc<RefCell<Renderer>>) -> EventListener {
+/// Ctrl + wheel zooms, which is also how trackpads report a pinch. The listener is not passive, because it must prevent
+/// the browser's own zoom.
+fn listen_to_wheel(container: &Element, renderer: Rc<RefCell<Renderer>>) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(holder, "wheel", options, move |event| {
+    EventListener::new_with_options(container, "wheel", options, move |event| {
         let Some(event) = event.dyn_ref::<WheelEvent>().filter(|event| event.ctrl_key()) else { return };
         event.prevent_default();
         renderer.borrow_mut().zoom(ZOOM_PER_PX.powi(-event.delta_y().round() as i32));
-        finish(&renderer);
+        schedule_pending(&renderer);
     })
 }

@@ -1,7 +1,7 @@
-//! What clients asked and were told, and whether one order explains it. What is drawn is said in `picture/history`.
+//! The clients' operation history and its linearizability verdict. `crates/picture/src/history` lays it out.
 
-use super::marked::{marked, rem, use_space};
-use super::{Stage, has_panel};
+use super::marks::{marked, rem, use_space};
+use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use crate::ui::style_sheet::style_sheet;
@@ -14,18 +14,17 @@ use faultline::state::verdict::Standing;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Where the eye is led in a picture that is too wide, as a part of what is seen of it.
+/// Where the focus is scrolled to in an overflowing picture, as a fraction of the visible width.
 const FOCUS: f64 = 0.8;
 
-/// Whether the run has clients whose answers are judged.
-pub fn needed(stage: &Stage) -> bool {
-    has_panel(stage, |panel| matches!(panel, Panel::History(_)))
+/// Whether the run has a client history.
+pub fn needed(ctx: &ViewContext) -> bool {
+    has_panel(ctx, |panel| matches!(panel, Panel::History(_)))
 }
 
-/// The view.
-pub fn panels(stage: Stage) -> Html {
-    let count = histories(&stage.scene).count();
-    html! { <>{ for (0..count).map(|place| html! { <Asked key={place} stage={stage.clone()} {place} /> }) }</> }
+pub fn panels(ctx: ViewContext) -> Html {
+    let count = histories(&ctx.scene).count();
+    html! { <>{ for (0..count).map(|index| html! { <ClientHistory key={index} ctx={ctx.clone()} {index} /> }) }</> }
 }
 
 fn histories(scene: &Scene) -> impl Iterator<Item = &History> {
@@ -36,61 +35,61 @@ fn histories(scene: &Scene) -> impl Iterator<Item = &History> {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct AskedProps {
-    stage: Stage,
-    /// Which of the run's histories.
-    place: usize,
+struct ClientHistoryProps {
+    ctx: ViewContext,
+    /// The index among the run's histories.
+    index: usize,
 }
 
 #[component]
-fn Asked(AskedProps { stage, place }: &AskedProps) -> Html {
-    let holder = use_node_ref();
-    let space = use_space(&holder);
-    let steps = use_memo((stage.run.clone(), *place), |(run, place)| steps(run, *place));
-    let name = |node| stage.run.topology.name(node);
-    let history = histories(&stage.scene).nth(*place);
-    let shown = history.map(|history| Shown { history, name: &name, language: stage.language });
+fn ClientHistory(ClientHistoryProps { ctx, index }: &ClientHistoryProps) -> Html {
+    let container = use_node_ref();
+    let space = use_space(&container);
+    let steps = use_memo((ctx.run.clone(), *index), |(run, index)| steps(run, *index));
+    let name = |node| ctx.node_name(node);
+    let history = histories(&ctx.scene).nth(*index);
+    let shown = history.map(|history| Shown { history, name: &name, language: ctx.language });
     let picture = shown.as_ref().zip(space).map(|(shown, space)| {
         Picture::of(shown, &Room::new(space.width, space.height, shown.history.clients.len(), *steps))
     });
-    use_focus(&holder, picture.as_ref());
+    use_focus(&container, picture.as_ref());
     let Some(shown) = shown else { return Html::default() };
     let picture = picture.map(|picture| drawing(picture.width, picture.height, picture.marks()));
-    let standing = match shown.history.explained {
+    let status = match shown.history.explained {
         Explained::Not(_) => Standing::Violated,
-        Explained::InOrder(_) if stage.cursor + 1 >= stage.run.len() => Standing::Holds,
+        Explained::InOrder(_) if ctx.cursor + 1 >= ctx.run.len() => Standing::Holds,
         _ => Standing::Undecided,
     };
     html! {
-        <section class="told-by-clients" aria-label={stage.words(&shown.history.title)}>
+        <section class="told-by-clients" aria-label={ctx.text(&shown.history.title)}>
             { style_sheet("history") }
-            <h2>{ stage.words(&shown.history.title) }</h2>
-            <p class="told-first">{ glyph(standing) }<span>{ stage.words(&told(&shown)) }</span></p>
-            <div class="scroll" ref={holder}>{ picture }</div>
+            <h2>{ ctx.text(&shown.history.title) }</h2>
+            <p class="told-first">{ glyph(status) }<span>{ ctx.text(&told(&shown)) }</span></p>
+            <div class="scroll" ref={container}>{ picture }</div>
         </section>
     }
 }
 
-/// How many calls and answers there are when the run is over.
-fn steps(run: &Run, place: usize) -> u32 {
+/// The number of invocations and responses at the end of the run.
+fn steps(run: &Run, index: usize) -> u32 {
     let end = run.scene(run.len().saturating_sub(1));
-    histories(&end).nth(place).map_or(0, History::steps)
+    histories(&end).nth(index).map_or(0, History::steps)
 }
 
-/// Scrolls a picture that is too wide for its holder to where one looks.
+/// Scrolls an overflowing picture to its focus.
 #[hook]
-pub fn use_focus(holder: &NodeRef, picture: Option<&Picture>) {
+pub fn use_focus(container: &NodeRef, picture: Option<&Picture>) {
     let focus = picture.map(|picture| picture.focus as i32);
-    use_effect_with((holder.clone(), focus), |(holder, focus)| {
-        if let (Some(holder), Some(focus)) = (holder.cast::<Element>(), focus) {
+    use_effect_with((container.clone(), focus), |(container, focus)| {
+        if let (Some(container), Some(focus)) = (container.cast::<Element>(), focus) {
             let focus = f64::from(*focus) * environment::text_scale();
-            holder.set_scroll_left((focus - f64::from(holder.client_width()) * FOCUS).max(0.0) as i32);
+            container.set_scroll_left((focus - f64::from(container.client_width()) * FOCUS).max(0.0) as i32);
         }
     });
 }
 
-/// Marks of a history. They grow with the browser's text, and are hidden until their style sheet has come. A sentence beside
-/// them says what they show.
+/// A history's SVG. It scales with the browser's font size, and is hidden until its style sheet has loaded. The
+/// sentence next to it is its text alternative.
 pub fn drawing(width: f64, height: f64, marks: Vec<Group>) -> Html {
     html! {
         <svg class="client-history" visibility="hidden" aria-hidden="true" width={rem(width)} height={rem(height)}

@@ -1,8 +1,8 @@
-//! Copies of one log, side by side: which server has which entries, how certain each is, and who agrees. What is drawn is
-//! said in `picture/log`; a server's row is drawn again only when it has changed.
+//! Replicated logs side by side: each server's entries, their durability, and the quorums. `crates/picture/src/log`
+//! lays them out. A server's row re-renders only when it changes.
 
-use super::marked::{marked, rem, use_space};
-use super::{Stage, has_panel};
+use super::marks::{marked, rem, use_space};
+use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::log::{Picture, Room, Shown, told};
@@ -12,15 +12,13 @@ use faultline::sim::show::{Logs, Panel};
 use faultline::state::shared::Shared;
 use yew::prelude::*;
 
-/// Whether the run has logs.
-pub fn needed(stage: &Stage) -> bool {
-    has_panel(stage, |panel| matches!(panel, Panel::Logs(_)))
+pub fn needed(ctx: &ViewContext) -> bool {
+    has_panel(ctx, |panel| matches!(panel, Panel::Logs(_)))
 }
 
-/// The view.
-pub fn panels(stage: Stage) -> Html {
-    let count = logs(&stage.scene).count();
-    html! { <>{ for (0..count).map(|place| html! { <Replicas key={place} stage={stage.clone()} {place} /> }) }</> }
+pub fn panels(ctx: ViewContext) -> Html {
+    let count = logs(&ctx.scene).count();
+    html! { <>{ for (0..count).map(|index| html! { <Replicas key={index} ctx={ctx.clone()} {index} /> }) }</> }
 }
 
 fn logs(scene: &Scene) -> impl Iterator<Item = &Logs> {
@@ -32,64 +30,64 @@ fn logs(scene: &Scene) -> impl Iterator<Item = &Logs> {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ReplicasProps {
-    stage: Stage,
-    /// Which of the run's logs.
-    place: usize,
+    ctx: ViewContext,
+    /// The index among the run's logs.
+    index: usize,
 }
 
-/// What was drawn last, and before that.
-type Seen = [Option<(Shared<Run>, Shared<Scene>)>; 2];
+/// The last two scenes rendered, latest first.
+type RecentScenes = [Option<(Shared<Run>, Shared<Scene>)>; 2];
 
 #[component]
-fn Replicas(ReplicasProps { stage, place }: &ReplicasProps) -> Html {
-    let holder = use_node_ref();
-    let space = use_space(&holder);
-    let seen = use_mut_ref(Seen::default);
-    let entries = use_memo((stage.run.clone(), *place), |(run, place)| entries(run, *place));
-    let before = before(&mut seen.borrow_mut(), stage);
-    let Some(logs) = logs(&stage.scene).nth(*place) else { return Html::default() };
+fn Replicas(ReplicasProps { ctx, index }: &ReplicasProps) -> Html {
+    let container = use_node_ref();
+    let space = use_space(&container);
+    let recent = use_mut_ref(RecentScenes::default);
+    let entries = use_memo((ctx.run.clone(), *index), |(run, index)| entries(run, *index));
+    let before = before(&mut recent.borrow_mut(), ctx);
+    let Some(logs) = logs(&ctx.scene).nth(*index) else { return Html::default() };
     let shown = Shown {
         logs,
-        before: before.as_ref().and_then(|scene| self::logs(scene).nth(*place)),
-        name: &|node| stage.run.topology.name(node),
-        now: stage.at(),
-        language: stage.language,
+        before: before.as_ref().and_then(|scene| self::logs(scene).nth(*index)),
+        name: &|node| ctx.node_name(node),
+        now: ctx.at(),
+        language: ctx.language,
     };
     let picture = space.map(|space| {
         let room = Room::new(space.width, space.height, logs.servers.len(), *entries);
         let picture = Picture::of(&shown, &room);
         let (width, height) = (written(picture.width), written(picture.height));
-        // It grows with the browser's text. Until its style sheet has come it is not to be seen.
+        // It scales with the browser's font size, and is hidden until its style sheet has loaded.
         html! {
-            <svg class="replicas" visibility="hidden" role="img" aria-label={stage.words(&told(&shown))}
+            <svg class="replicas" visibility="hidden" role="img" aria-label={ctx.text(&told(&shown))}
                 width={rem(picture.width)} height={rem(picture.height)} viewBox={format!("0 0 {width} {height}")}>
                 { for picture.marks().into_iter().map(marked) }
             </svg>
         }
     });
     html! {
-        <section class="logs" aria-label={stage.words(&logs.title)}>
+        <section class="logs" aria-label={ctx.text(&logs.title)}>
             { style_sheet("logs") }
-            <h2>{ stage.words(&logs.title) }</h2>
-            <div ref={holder}>{ picture }</div>
+            <h2>{ ctx.text(&logs.title) }</h2>
+            <div ref={container}>{ picture }</div>
         </section>
     }
 }
 
-/// How many entries the longest log has when the run is over.
-fn entries(run: &Run, place: usize) -> u32 {
+/// The length of the longest log at the end of the run.
+fn entries(run: &Run, index: usize) -> u32 {
     let end = run.scene(run.len().saturating_sub(1));
-    let servers = logs(&end).nth(place).map_or(&[][..], |logs| &logs.servers);
+    let servers = logs(&end).nth(index).map_or(&[][..], |logs| &logs.servers);
     servers.iter().map(|server| server.snapshot + server.entries.len() as u32).max().unwrap_or(0)
 }
 
-/// What was to be seen of this run before: what has been decided since moves, where things may move.
-fn before(seen: &mut Seen, stage: &Stage) -> Option<Shared<Scene>> {
-    let now = Some((stage.run.clone(), stage.scene.clone()));
-    if seen[0] != now {
-        seen.swap(0, 1);
-        seen[0] = now;
+/// The previously rendered scene of this run, for animating new commits. `None` with reduced motion.
+fn before(recent: &mut RecentScenes, ctx: &ViewContext) -> Option<Shared<Scene>> {
+    let now = Some((ctx.run.clone(), ctx.scene.clone()));
+    if recent[0] != now {
+        recent.swap(0, 1);
+        recent[0] = now;
     }
-    let before = seen[1].as_ref().filter(|(run, _)| *run == stage.run && !environment::wants_less_motion());
+    let before = recent[1].as_ref().filter(|(run, _)| *run == ctx.run && !environment::prefers_reduced_motion());
     before.map(|(_, scene)| scene.clone())
 }

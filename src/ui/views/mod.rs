@@ -1,33 +1,28 @@
-//! The registry of views: one file per view; a view says what it needs and where it stands, and the page shows those
-//! whose needs a run meets. A view is drawn from its [`Stage`] alone.
+//! The registry of views. Each view declares its placement and what it needs from a run, and renders from a
+//! [`ViewContext`] alone.
 
 pub mod charts;
 pub mod companion;
-pub mod events;
+pub mod details;
 pub mod flow;
 pub mod history;
-pub mod ledger;
 pub mod loads;
 pub mod logs;
 pub mod mailboxes;
-pub mod marked;
+pub mod marks;
 pub mod measures;
-pub mod modelled;
-pub mod parameters;
 pub mod ring;
-pub mod side_by_side;
-mod sources;
-pub mod topology;
 pub mod verdicts;
 
-use super::context::Act;
-use super::pen::Pen;
+use super::context::Dispatcher;
+use super::playhead::Playhead;
+use details::{events, ledger, modelled, parameters, side_by_side, topology};
 use faultline::picture::axis::Axis;
 use faultline::scenario::replay::Replay;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::Panel;
 use faultline::sim::time::Instant;
-use faultline::sim::trace::EventIndex;
+use faultline::sim::trace::{EventIndex, NodeId};
 use faultline::state::Section;
 use faultline::state::selection::Selection;
 use faultline::state::shared::Shared;
@@ -35,74 +30,90 @@ use faultline::text::{Language, Text};
 use std::cell::RefCell;
 use yew::prelude::*;
 
-/// How wide the page is; views arrange themselves by it.
+/// The responsive layout class of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Breadth {
+pub enum Breakpoint {
     /// Under 720 px: time runs down.
     Phone,
-    /// A phone on its side: 720 to 1199 px, and at most 500 px high.
-    Side,
+    /// 720 to 1199 px wide, and at most 500 px high.
+    PhoneLandscape,
     /// 720 to 1199 px.
     Tablet,
     /// 1200 px and more.
     Wide,
 }
 
-impl Breadth {
-    /// What is pressed all the time stands at the thumbs, and the rest under the first screen.
+impl Breakpoint {
+    /// On a phone, frequent controls are within thumb reach and the rest is below the fold.
     pub fn is_phone(self) -> bool {
-        matches!(self, Breadth::Phone | Breadth::Side)
+        matches!(self, Breakpoint::Phone | Breakpoint::PhoneLandscape)
     }
 }
 
-/// All that a view is drawn from. Cheap to clone and to compare.
+/// The input of a view. Cheap to clone and to compare.
 #[derive(Clone, PartialEq)]
-pub struct Stage {
+pub struct ViewContext {
     pub run: Shared<Run>,
-    /// The run's folded axis: instants to pixels.
+    /// The run's folded axis, which maps times to pixels.
     pub axis: Shared<Axis>,
-    /// Everything visible just after the event at the pen. While that is on its way, after the one where the pen was.
+    /// The state just after the event at the playhead. While that is being computed, the previous scene.
     pub scene: Shared<Scene>,
-    /// The event at the pen.
+    /// The event at the playhead.
     pub cursor: EventIndex,
     /// The run before the last edit, until the next action.
     pub ghost: Option<Shared<Run>>,
-    /// The run that the verb under the pointer or the focus would lead to.
+    /// The run that the hovered or focused edit would produce.
     pub preview: Option<Shared<Run>>,
-    /// The run that stands beside this one in a comparison.
+    /// The other run of a side-by-side comparison.
     pub compared: Option<Shared<Run>>,
     pub selection: Selection,
     pub playing: bool,
-    /// The picture stands alone in a frame.
+    /// Whether this is an embed that shows only the picture.
     pub bare: bool,
-    /// The visitor chooses what comes next: what is under way has numbers.
+    /// Whether the user is scheduling events manually, so that in-flight messages are numbered.
     pub choosing: bool,
-    pub breadth: Breadth,
+    pub breakpoint: Breakpoint,
     pub language: Language,
-    /// Nothing may be edited: hide what edits.
+    /// Whether editing controls are hidden.
     pub read_only: bool,
-    pub act: Act,
-    pub pen: Pen,
+    pub dispatcher: Dispatcher,
+    pub playhead: Playhead,
 }
 
-impl Stage {
-    /// Words in the visitor's language.
-    pub fn words(&self, text: &Text) -> String {
+impl ViewContext {
+    /// The text in the user's language.
+    pub fn text(&self, text: &Text) -> String {
         text.in_language(self.language).to_string()
     }
 
-    /// The instant at the pen.
+    /// A node's display name in the user's language. It is interned, because the log picture needs `'static` names;
+    /// there are only a few hundred in all.
+    pub fn node_name(&self, node: NodeId) -> &'static str {
+        thread_local! {
+            static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+        }
+        let name = self.text(&self.run.topology.display_name(node));
+        NAMES.with_borrow_mut(|names| {
+            names.iter().copied().find(|known| *known == name).unwrap_or_else(|| {
+                let name = &*name.leak();
+                names.push(name);
+                name
+            })
+        })
+    }
+
+    /// The time at the playhead.
     pub fn at(&self) -> Instant {
         self.run.trace.event(self.cursor).at
     }
 
-    /// Whether only the pen has moved since.
-    pub fn only_moved(&self, before: &Stage) -> bool {
-        *self == Stage { scene: self.scene.clone(), cursor: self.cursor, ..before.clone() }
+    /// Whether only the playhead has moved since `before`.
+    pub fn only_playhead_moved(&self, before: &ViewContext) -> bool {
+        *self == ViewContext { scene: self.scene.clone(), cursor: self.cursor, ..before.clone() }
     }
 }
 
-/// What can be seen just after an event of a run that is not the one on the screen: from where it was last looked at.
+/// The scene after an event of a secondary run, replayed from its previous position.
 #[hook]
 pub fn use_scene(run: &Shared<Run>, event: EventIndex) -> Shared<Scene> {
     let replay = use_memo(run.clone(), |_| RefCell::new(Replay::default()));
@@ -113,67 +124,69 @@ pub fn use_scene(run: &Shared<Run>, event: EventIndex) -> Shared<Scene> {
     (*scene).clone()
 }
 
-/// What every view takes.
 #[derive(Clone, PartialEq, Properties)]
-pub struct StageProps {
-    pub stage: Stage,
+pub struct ViewProps {
+    pub ctx: ViewContext,
 }
 
-/// Where a view stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Spot {
-    /// With the events, below the picture; or as its [`companion`]. In pieces if what changes with the pen are parts of
-    /// the view ([`super::following`]): all of a large one would take a frame too long.
-    Beside { in_pieces: bool },
-    /// Below, one open at a time.
+pub enum Location {
+    /// With the events below the picture, or as its [`companion`]. A large view is `fragmented`: its regions are
+    /// rendered in separate frames ([`super::deferred`]).
+    Beside { fragmented: bool },
+    /// In a section below the run. One is open at a time.
     Below(Section),
 }
 
 /// A view of a run. It draws its own heading.
 pub struct View {
-    pub spot: Spot,
+    pub location: Location,
     /// Whether the run has what the view shows.
-    pub needs: fn(&Stage) -> bool,
-    pub draw: fn(Stage) -> Html,
+    pub needs: fn(&ViewContext) -> bool,
+    pub draw: fn(ViewContext) -> Html,
 }
 
-/// Whether any panel of the scene is of a kind: what most views beside the flow need.
-pub fn has_panel(stage: &Stage, is: fn(&Panel) -> bool) -> bool {
-    stage.scene.panels.iter().any(is)
+/// Whether the scene has a panel of some kind.
+pub fn has_panel(ctx: &ViewContext, is: fn(&Panel) -> bool) -> bool {
+    ctx.scene.panels.iter().any(is)
 }
 
-/// Every view, in the order in which they stand.
+/// All views, in display order.
 pub static VIEWS: &[View] = &[
-    View { spot: Spot::Beside { in_pieces: true }, needs: ledger::needed, draw: ledger::panels },
-    View { spot: Spot::Beside { in_pieces: false }, needs: logs::needed, draw: logs::panels },
+    View { location: Location::Beside { fragmented: true }, needs: ledger::needed, draw: ledger::panels },
+    View { location: Location::Beside { fragmented: false }, needs: logs::needed, draw: logs::panels },
     View {
-        spot: Spot::Beside { in_pieces: false },
-        needs: |stage| history::needed(stage) && !companion::is_history(stage),
+        location: Location::Beside { fragmented: false },
+        needs: |ctx| history::needed(ctx) && !companion::is_history(ctx),
         draw: history::panels,
     },
-    View { spot: Spot::Beside { in_pieces: false }, needs: loads::needed, draw: loads::panels },
-    View { spot: Spot::Beside { in_pieces: false }, needs: ring::needed, draw: ring::panels },
-    View { spot: Spot::Beside { in_pieces: false }, needs: mailboxes::needed, draw: mailboxes::panels },
-    View { spot: Spot::Below(Section::Events), needs: |_| true, draw: |stage| html! { <events::Events {stage} /> } },
+    View { location: Location::Beside { fragmented: false }, needs: loads::needed, draw: loads::panels },
+    View { location: Location::Beside { fragmented: false }, needs: ring::needed, draw: ring::panels },
+    View { location: Location::Beside { fragmented: false }, needs: mailboxes::needed, draw: mailboxes::panels },
     View {
-        spot: Spot::Below(Section::Parameters),
+        location: Location::Below(Section::Events),
         needs: |_| true,
-        draw: |stage| html! { <parameters::Parameters {stage} /> },
+        draw: |ctx| html! { <events::Events {ctx} /> },
     },
     View {
-        spot: Spot::Below(Section::Topology),
+        location: Location::Below(Section::Parameters),
         needs: |_| true,
-        draw: |stage| html! { <topology::Topology {stage} /> },
+        draw: |ctx| html! { <parameters::Parameters {ctx} /> },
     },
     View {
-        spot: Spot::Below(Section::Charts),
+        location: Location::Below(Section::Topology),
+        needs: |_| true,
+        draw: |ctx| html! { <topology::Topology {ctx} /> },
+    },
+    View {
+        location: Location::Below(Section::Charts),
         needs: charts::needed,
-        draw: |stage| html! { <charts::Charts {stage} /> },
+        draw: |ctx| html! { <charts::Charts {ctx} /> },
     },
     View {
-        spot: Spot::Below(Section::Compare),
+        location: Location::Below(Section::Compare),
         needs: |_| true,
-        draw: |stage| html! { <side_by_side::SideBySide {stage} /> },
+        draw: |ctx| html! { <side_by_side::SideBySide {ctx} /> },
     },
-    View { spot: Spot::Below(Section::Modelled), needs: |_| true, draw: modelled::modelled },
+    View { location: Location::Below(Section::Modelled), needs: |_| true, draw: modelled::modelled },
 ];

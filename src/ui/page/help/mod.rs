@@ -1,18 +1,18 @@
 //! The help dialog.
 
-mod sheet;
+mod shortcuts;
 
-use crate::ui::context::Laboratory;
+use crate::ui::context::AppContext;
 use faultline::state::{Action, words};
-use sheet::Sheet;
+use shortcuts::Shortcuts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// The sheet, open or not.
+/// The dialog is always in the DOM; its content only while it is open.
 #[hook]
-pub fn use_help(laboratory: &Laboratory) -> Html {
+pub fn use_help(app: &AppContext) -> Html {
     let dialog = use_node_ref();
-    let open = laboratory.state.help;
+    let open = app.state.help;
     {
         let dialog = dialog.clone();
         use_effect_with(open, move |open| {
@@ -25,15 +25,15 @@ pub fn use_help(laboratory: &Laboratory) -> Html {
             }
         });
     }
-    let onclose = laboratory.act.on(|_: Event| Action::Help(false));
-    let close = laboratory.act.on(|_: MouseEvent| Action::Help(false));
+    let onclose = app.dispatcher.on(|_: Event| Action::Help(false));
+    let close = app.dispatcher.on(|_: MouseEvent| Action::Help(false));
     html! {
         <dialog ref={dialog} aria-labelledby="help-title" {onclose}>
             <div class="dialog-head">
-                <h2 id="help-title">{ laboratory.words(&words::HELP) }</h2>
-                <button class="button" onclick={close}>{ laboratory.words(&words::CLOSE) }</button>
+                <h2 id="help-title">{ app.text(&words::HELP) }</h2>
+                <button class="button" onclick={close}>{ app.text(&words::CLOSE) }</button>
             </div>
-            if open { <Sheet laboratory={laboratory.clone()} /> }
+            if open { <Shortcuts app={app.clone()} /> }
         </dialog>
     }
 }

@@ -1,14 +1,14 @@
 //! The drawer: it opens beside the picture, or under it on a phone, so that the effect of an edit stays in view.
 
-use super::choices::Choices;
-use super::legend::Legend;
-use super::lines::content;
-use crate::ui::choosing::list::list;
-use crate::ui::context::{Act, Laboratory};
+use super::sections::content;
+use super::suggestions::ActionList;
+use crate::ui::context::{AppContext, Dispatcher};
+use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
-use crate::ui::following::{Draw, Part};
+use crate::ui::faults::next_event::list;
 use crate::ui::icon::{self, icon};
 use crate::ui::player::transport::pace;
+use crate::ui::views::details::legend::Legend;
 use faultline::state::{Action, Section, words};
 use faultline::text::Text;
 use gloo::timers::callback::Timeout;
@@ -16,7 +16,6 @@ use yew::prelude::*;
 
 const DRAWER_ID: &str = "drawer";
 
-/// What the drawer holds.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Drawer {
     Actions,
@@ -27,12 +26,11 @@ pub enum Drawer {
 }
 
 impl Drawer {
-    /// The one that is open.
-    pub fn open(laboratory: &Laboratory) -> Option<Drawer> {
-        let bench = &laboratory.state.bench;
-        // A found run opens with its faults listed, but a phone needs that room for the two pictures.
-        let is_crowded =
-            laboratory.breadth.is_phone() && bench.beside.is_some() && bench.section == Some(Section::Faults);
+    /// The open drawer, if any.
+    pub fn open(app: &AppContext) -> Option<Drawer> {
+        let bench = &app.state.bench;
+        // A counterexample opens with its fault list, but a phone needs that space for the two diagrams.
+        let is_crowded = app.breakpoint.is_phone() && bench.beside.is_some() && bench.section == Some(Section::Faults);
         match () {
             () if bench.choosing.is_some() => Some(Drawer::NextEvents),
             () if bench.sheet => Some(Drawer::Actions),
@@ -52,40 +50,40 @@ impl Drawer {
     }
 
     /// Opens or closes it. The focus goes into it, or back to its button.
-    fn toggle(self, act: &Act, open: bool) {
-        act.emit(match self {
+    fn toggle(self, dispatcher: &Dispatcher, open: bool) {
+        dispatcher.emit(match self {
             Drawer::Actions | Drawer::NextEvents => Action::Sheet(open),
             Drawer::Settings => Action::Open(open.then_some(Section::Parameters)),
             Drawer::Legend => Action::Legend(open),
         });
         let id = if open { DRAWER_ID } else { self.label().0 };
-        // It is drawn first.
+        // Wait until it has rendered.
         Timeout::new(0, move || environment::focus(id)).forget();
     }
 
-    pub fn button(self, laboratory: &Laboratory) -> Html {
+    pub fn button(self, app: &AppContext) -> Html {
         let (id, sign, title) = self.label();
-        let (name, act) = (laboratory.words(&title), laboratory.act.clone());
-        let is_open = Drawer::open(laboratory) == Some(self);
-        let onclick = Callback::from(move |_: MouseEvent| self.toggle(&act, !is_open));
+        let (name, dispatcher) = (app.text(&title), app.dispatcher.clone());
+        let is_open = Drawer::open(app) == Some(self);
+        let onclick = Callback::from(move |_: MouseEvent| self.toggle(&dispatcher, !is_open));
         html! {
             <button class="button opens-drawer" {id} aria-label={name.clone()} title={name.clone()} aria-expanded={is_open.to_string()}
                 aria-controls={is_open.then_some(DRAWER_ID)} {onclick}>{ icon(sign) }<span>{ name }</span></button>
         }
     }
 
-    pub fn draw(self, laboratory: &Laboratory) -> Html {
-        let body: fn(&Laboratory) -> Html = match self {
+    pub fn draw(self, app: &AppContext) -> Html {
+        let body: fn(&AppContext) -> Html = match self {
             // That list has a heading and keys of its own.
-            Drawer::NextEvents => return html! { <div class="drawer">{ list(laboratory) }</div> },
-            Drawer::Actions => |laboratory| html! { <Choices laboratory={laboratory.clone()} /> },
+            Drawer::NextEvents => return html! { <div class="drawer">{ list(app) }</div> },
+            Drawer::Actions => |app| html! { <ActionList app={app.clone()} /> },
             Drawer::Settings => settings,
-            Drawer::Legend => |laboratory| html! { <Legend laboratory={laboratory.clone()} /> },
+            Drawer::Legend => |app| html! { <Legend app={app.clone()} /> },
         };
         let (button_id, _, title) = self.label();
-        let title = laboratory.words(&title);
-        let act = laboratory.act.clone();
-        let close = Callback::from(move |()| self.toggle(&act, false));
+        let title = app.text(&title);
+        let dispatcher = app.dispatcher.clone();
+        let close = Callback::from(move |()| self.toggle(&dispatcher, false));
         let onclick = close.reform(|_: MouseEvent| ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
@@ -97,20 +95,20 @@ impl Drawer {
             <section key={button_id} class="drawer" id={DRAWER_ID} tabindex="0" aria-label={title.clone()} {onkeydown}>
                 <div class="dialog-head">
                     <h2>{ title }</h2>
-                    <button class="quiet" id="close-drawer" aria-label={laboratory.words(&words::CLOSE)} {onclick}>{ icon(icon::CLOSE) }</button>
+                    <button class="quiet" id="close-drawer" aria-label={app.text(&words::CLOSE)} {onclick}>{ icon(icon::CLOSE) }</button>
                 </div>
-                <Part draw={Draw::Whole(laboratory.clone(), body)} />
+                <Deferred content={Content::Full(app.clone(), body)} />
             </section>
         }
     }
 }
 
-fn settings(laboratory: &Laboratory) -> Html {
+fn settings(app: &AppContext) -> Html {
     html! {
         <>
-            { content(laboratory, Section::Faults) }
-            { content(laboratory, Section::Parameters) }
-            { pace(laboratory) }
+            { content(app, Section::Faults) }
+            { content(app, Section::Parameters) }
+            { pace(app) }
         </>
     }
 }

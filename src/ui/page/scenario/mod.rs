@@ -2,19 +2,18 @@
 //! below it.
 
 mod actions;
-mod choices;
 mod drawer;
-mod legend;
-pub mod lines;
-mod opening;
-mod standing;
+mod header;
+pub mod sections;
+mod suggestions;
+mod summary;
 
-use crate::ui::breaking::popover::Popover;
-use crate::ui::breaking::targets::FLOW_ID;
-use crate::ui::context::{Laboratory, LaboratoryProps};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
-use crate::ui::exploring::trial;
-use crate::ui::following::{Draw, Part};
+use crate::ui::exploring::counterexample;
+use crate::ui::faults::popover::Popover;
+use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
 use crate::ui::player::step_bar::step_bar;
@@ -25,87 +24,87 @@ use actions::actions;
 use drawer::Drawer;
 use faultline::scenario::link::Picture;
 use faultline::state::words;
-use lines::lines;
-use opening::opening;
+use header::header;
+use sections::sections;
 use yew::prelude::*;
 
 #[component]
-pub fn ScenarioPage(LaboratoryProps { laboratory }: &LaboratoryProps) -> Html {
+pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     html! {
         <main class="page">
-            if laboratory.state.frame.embedded {
-                { embed(laboratory) }
+            if app.state.frame.embedded {
+                { embed(app) }
             } else {
-                { screen(laboratory) }
-                <Part draw={Draw::Whole(laboratory.clone(), lines)} />
+                { screen(app) }
+                <Deferred content={Content::Full(app.clone(), sections)} />
             }
-            if laboratory.state.bench.popover.is_some() { <Popover laboratory={laboratory.clone()} /> }
+            if app.state.bench.popover.is_some() { <Popover app={app.clone()} /> }
         </main>
     }
 }
 
-/// What is seen without scrolling.
-fn screen(laboratory: &Laboratory) -> Html {
-    let drawer = Drawer::open(laboratory);
+/// The part of the page above the fold.
+fn screen(app: &AppContext) -> Html {
+    let drawer = Drawer::open(app);
     html! {
         <div class={classes!("screen", drawer.map(|_| "with-drawer"))}>
-            <Part draw={Draw::Whole(laboratory.clone(), opening)} />
-            { stage(laboratory) }
-            <Part draw={Draw::Still(laboratory.clone(), actions)} />
-            if let Some(drawer) = drawer { { drawer.draw(laboratory) } }
+            <Deferred content={Content::Full(app.clone(), header)} />
+            { stage(app) }
+            <Deferred content={Content::Static(app.clone(), actions)} />
+            if let Some(drawer) = drawer { { drawer.draw(app) } }
         </div>
     }
 }
 
 /// The question, the verdict and the stage, or only the picture.
-fn embed(laboratory: &Laboratory) -> Html {
-    let is_bare = laboratory.state.frame.only.is_some();
+fn embed(app: &AppContext) -> Html {
+    let is_bare = app.state.frame.only.is_some();
     html! {
         <div class={classes!("screen", is_bare.then_some("bare"))}>
             if is_bare {
-                <h1 class="unseen">{ laboratory.words(&laboratory.state.bench.title()) }</h1>
-                <div class="stage">{ picture(laboratory) }</div>
+                <h1 class="unseen">{ app.text(&app.state.bench.title()) }</h1>
+                <div class="stage">{ picture(app) }</div>
             } else {
-                <Part draw={Draw::Whole(laboratory.clone(), opening)} />
-                { stage(laboratory) }
+                <Deferred content={Content::Full(app.clone(), header)} />
+                { stage(app) }
             }
-            { embedding::section(laboratory) }
+            { embedding::section(app) }
         </div>
     }
 }
 
-/// The picture with its controls and its sentence.
-fn stage(laboratory: &Laboratory) -> Html {
-    let is_embedded = laboratory.state.frame.embedded;
+/// The picture with its controls and its narration.
+fn stage(app: &AppContext) -> Html {
+    let is_embedded = app.state.frame.embedded;
     html! {
         <div class="stage">
-            <Part draw={Draw::Still(laboratory.clone(), transport)} />
-            { caption(laboratory) }
-            if !is_embedded { <Part draw={Draw::Whole(laboratory.clone(), step_bar)} /> }
-            { picture(laboratory) }
-            <Timeline laboratory={laboratory.clone()} />
-            if is_embedded { { embed_tools(laboratory) } }
+            <Deferred content={Content::Static(app.clone(), transport)} />
+            { caption(app) }
+            if !is_embedded { <Deferred content={Content::Full(app.clone(), step_bar)} /> }
+            { picture(app) }
+            <Timeline app={app.clone()} />
+            if is_embedded { { embed_tools(app) } }
         </div>
     }
 }
 
-/// The picture. A run that a search has found is shown above the visitor's own.
-fn picture(laboratory: &Laboratory) -> Html {
-    let state = &laboratory.state;
+/// The picture. A counterexample is shown above the user's own run.
+fn picture(app: &AppContext) -> Html {
+    let state = &app.state;
     let breaking = state.bench.breaking;
     let found = state.bench.beside.is_some();
     let has_room = !found && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
     html! {
         <div class="stage-body">
-            if found { <Part draw={Draw::Still(laboratory.clone(), trial::above)} /> }
+            if found { <Deferred content={Content::Static(app.clone(), counterexample::above)} /> }
             <div id={FLOW_ID} class={classes!("flow", breaking.then_some("breaking"))} tabindex="0" role="group"
-                aria-label={laboratory.words(&words::FLOW)} aria-describedby="flow-keys"
-                onkeydown={keys::on_flow(laboratory)}>
-                <Flow stage={laboratory.stage()} {breaking} />
+                aria-label={app.text(&words::FLOW)} aria-describedby="flow-keys"
+                onkeydown={keys::on_flow(app)}>
+                <Flow ctx={app.view_context()} touch_draws={breaking} />
             </div>
-            if has_room { <Companion laboratory={laboratory.clone()} /> }
-            <p id="flow-keys" class="unseen">{ laboratory.words(&words::FLOW_HINT) }</p>
-            if found { { trial::beneath(laboratory) } }
+            if has_room { <Companion app={app.clone()} /> }
+            <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
+            if found { { counterexample::beneath(app) } }
         </div>
     }
 }

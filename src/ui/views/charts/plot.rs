@@ -1,4 +1,4 @@
-//! One chart: its lines, faults struck through, with what they come to written beside their names.
+//! One chart: its series, fault marks, and a legend with the current values.
 
 use super::ticks::Tick;
 use crate::ui::views::measures::amount;
@@ -12,35 +12,34 @@ use faultline::sim::time::Instant;
 use faultline::text::{Language, Text};
 use yew::prelude::*;
 
-/// How high a chart of several lines is, in pixels.
+/// The height of a chart whose series share one plot.
 const LINES_PX: f64 = 96.0;
-/// How high one node's track is: few of them have more room. No lower than a line of text.
+/// The height of a node's track, with few and with many tracks. It must fit a line of text.
 const TRACK_PX: f64 = 32.0;
 const TRACK_LOW_PX: f64 = 24.0;
 const TRACKS_FEW: usize = 5;
-/// What is left free above the greatest value.
-const AIR_PX: f64 = 6.0;
-/// The most rows of a table.
+/// The padding above the maximum.
+const TOP_PADDING_PX: f64 = 6.0;
 const ROWS_MAX: usize = 24;
 
-/// What all charts of a run stand on.
+/// The time axis shared by a run's charts.
 pub struct TimeAxis<'a> {
-    /// Where an instant stands, from 0 at the left to 1 at the right.
+    /// Maps a time to a fraction of the width.
     pub place: &'a dyn Fn(Instant) -> f64,
     pub ticks: Vec<Tick>,
-    /// When faults struck, and how they are marked along the row of instants.
+    /// The injection times of faults, and the marks drawn along the axis.
     pub faults: Vec<Instant>,
     pub marks: Html,
 }
 
-/// What stands still of a chart: drawn once for a run.
+/// A chart's static markup, rendered once per run.
 #[derive(Clone, PartialEq)]
 pub struct Drawn {
     pub picture: Html,
     pub ticks: Html,
 }
 
-/// Whether each line has a track of its own.
+/// Whether each series has its own track.
 fn has_tracks(chart: &Chart) -> bool {
     chart.series.iter().all(|series| series.node.is_some())
 }
@@ -49,8 +48,8 @@ fn track_px(chart: &Chart) -> f64 {
     if chart.series.len() <= TRACKS_FEW { TRACK_PX } else { TRACK_LOW_PX }
 }
 
-/// The lines, and the row of instants beneath them.
-pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
+/// The plot, and the time axis below it.
+pub fn drawn(chart: &Chart, time_axis: &TimeAxis) -> Drawn {
     let most = chart.greatest().max(1);
     let tracks = has_tracks(chart);
     let height = if tracks { track_px(chart) * chart.series.len() as f64 } else { LINES_PX };
@@ -59,7 +58,7 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
             true => (track_px(chart) * place as f64, track_px(chart) * (place + 1) as f64),
             false => (0.0, height),
         };
-        let frame = Frame { place: ground.place, most, top: top + AIR_PX, bottom: bottom - 0.5 };
+        let frame = Frame { place: time_axis.place, most, top: top + TOP_PADDING_PX, bottom: bottom - 0.5 };
         let area = (tracks && chart.shape == Shape::Steps).then(|| frame.area(&series.points));
         let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
         html! {
@@ -78,26 +77,27 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
     let (bottom, mut values) =
         if tracks { (track_px(chart), vec![most, 0]) } else { (height, vec![most, most / 2, 0]) };
     values.dedup();
-    let levels = values.into_iter().map(|value| (bottom - (bottom - AIR_PX) * value as f64 / most as f64, value));
+    let levels =
+        values.into_iter().map(|value| (bottom - (bottom - TOP_PADDING_PX) * value as f64 / most as f64, value));
     let level = |(y, value): (f64, u64)| {
         let y = format!("{y:.1}");
         html! {
             <g class="level">
                 <line x1="-3" x2={if tracks { "0" } else { "100%" }} y1={y.clone()} y2={y.clone()} />
-                <text x="-6" {y} dy="4">{ told_as(value, chart.unit) }</text>
+                <text x="-6" {y} dy="4">{ format_value(value, chart.unit) }</text>
             </g>
         }
     };
     let fault = |at: &Instant| {
-        let x = percent((ground.place)(*at));
+        let x = percent((time_axis.place)(*at));
         html! { <line class="struck" x1={x.clone()} x2={x} y1="0" y2="100%" /> }
     };
     let tick = |tick: &Tick| html! { <line class="tick" x1={percent(tick.share)} x2={percent(tick.share)} y1="0" y2="100%" /> };
     let picture = html! {
         <svg class="picture" width="100%" height={format!("{height}")} aria-hidden="true">
-            { for ground.ticks.iter().map(tick) }
+            { for time_axis.ticks.iter().map(tick) }
             { for levels.map(level) }
-            { for ground.faults.iter().map(fault) }
+            { for time_axis.faults.iter().map(fault) }
             { for (1..=bases).map(base) }
             <svg viewBox={format!("0 0 {WIDTH} {height}")} width="100%" height={format!("{height}")} preserveAspectRatio="none">
                 { for chart.series.iter().enumerate().map(line) }
@@ -106,21 +106,21 @@ pub fn drawn(chart: &Chart, ground: &TimeAxis) -> Drawn {
     };
     let ticks = html! {
         <div class="instants" aria-hidden="true">
-            <svg class="rail">{ ground.marks.clone() }</svg>
-            <svg class="written">{ for ground.ticks.iter().map(Tick::written) }</svg>
+            <svg class="rail">{ time_axis.marks.clone() }</svg>
+            <svg class="written">{ for time_axis.ticks.iter().map(Tick::written) }</svg>
         </div>
     };
     Drawn { picture, ticks }
 }
 
-/// A share as an attribute says it.
+/// Formats a fraction as a percentage attribute.
 pub fn percent(share: f64) -> String {
     format!("{:.2}%", 100.0 * share.clamp(0.0, 1.0))
 }
 
-/// The whole chart; `hand` lies over the lines and moves the instant.
-pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, hand: Html) -> Html {
-    let words = |text: &Text| text.in_language(language).to_owned();
+/// The whole chart. `slider` overlays the plot and moves the playhead.
+pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, slider: Html) -> Html {
+    let translate = |text: &Text| text.in_language(language).to_owned();
     let tracks = has_tracks(chart);
     let value = |(place, series): (usize, &Series)| {
         let dash = if tracks { "" } else { DASHES[place % DASHES.len()] };
@@ -130,7 +130,7 @@ pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, han
                     <svg class={classes!("sample", colour(place))} aria-hidden="true">
                         <line class="line" x1="0" x2="24" y1="6" y2="6" stroke-dasharray={dash} />
                     </svg>
-                    { words(&series.name) }
+                    { translate(&series.name) }
                 </dt>
                 <dd>{ written(chart, series, at) }</dd>
             </div>
@@ -140,11 +140,11 @@ pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, han
     html! {
         <figure class={classes!("timed", tracks.then_some("tracks"), low.then_some("low"))} key={chart.id.clone()} data-chart={chart.id.clone()}>
             <figcaption>
-                <h3>{ words(&chart.title) }</h3>
-                <p class="muted">{ words(&chart.note) }</p>
+                <h3>{ translate(&chart.title) }</h3>
+                <p class="muted">{ translate(&chart.note) }</p>
             </figcaption>
             <div class="plot">
-                <div class="field-of-time">{ drawn.picture.clone() }{ hand }</div>
+                <div class="field-of-time">{ drawn.picture.clone() }{ slider }</div>
                 <dl class="values">{ for chart.series.iter().enumerate().map(value) }</dl>
             </div>
             { drawn.ticks.clone() }
@@ -152,27 +152,27 @@ pub fn figure(chart: &Chart, drawn: &Drawn, language: Language, at: Instant, han
     }
 }
 
-/// What a line comes to at an instant.
+/// A series' value at a time.
 fn written(chart: &Chart, series: &Series, at: Instant) -> String {
-    series.at(at).map_or_else(|| "–".to_owned(), |value| told_as(value, chart.unit))
+    series.at(at).map_or_else(|| "–".to_owned(), |value| format_value(value, chart.unit))
 }
 
-/// A value with its unit, large counts in groups of three digits.
-pub fn told_as(value: u64, unit: Unit) -> String {
+/// A value with its unit. Counts get thousands separators.
+pub fn format_value(value: u64, unit: Unit) -> String {
     if unit == Unit::Count { grouped(value) } else { amount(value, unit) }
 }
 
-/// All lines at an instant, in words.
-pub fn told(chart: &Chart, language: Language, at: Instant) -> String {
+/// The values of all series at a time, for screen readers.
+pub fn describe(chart: &Chart, language: Language, at: Instant) -> String {
     let one = |series: &Series| format!("{} {}", series.name.in_language(language), written(chart, series, at));
     let all: Vec<String> = chart.series.iter().map(one).collect();
     let separator = if language == Language::English { ", " } else { "，" };
     [instant(at)].into_iter().chain(all).collect::<Vec<_>>().join(separator)
 }
 
-/// The chart as a table: its values at some instants.
+/// The chart as a table of sampled values.
 pub fn table(chart: &Chart, language: Language) -> Html {
-    let words = |text: &Text| text.in_language(language).to_owned();
+    let translate = |text: &Text| text.in_language(language).to_owned();
     let mut all: Vec<Instant> = chart.series.iter().flat_map(|series| &series.points).map(|point| point.at).collect();
     let row = |at: Instant| {
         html! {
@@ -183,12 +183,12 @@ pub fn table(chart: &Chart, language: Language) -> Html {
         }
     };
     html! {
-        <div class="scroll" tabindex="0" role="region" aria-label={words(&chart.title)} key={chart.id.clone()}>
+        <div class="scroll" tabindex="0" role="region" aria-label={translate(&chart.title)} key={chart.id.clone()}>
             <table class="over-time">
-                <caption>{ words(&chart.title) }</caption>
+                <caption>{ translate(&chart.title) }</caption>
                 <thead><tr>
-                    <th scope="col" class="number">{ words(&Text::new("Time", "时刻")) }</th>
-                    { for chart.series.iter().map(|series| html! { <th scope="col" class="number">{ words(&series.name) }</th> }) }
+                    <th scope="col" class="number">{ translate(&Text::new("Time", "时刻")) }</th>
+                    { for chart.series.iter().map(|series| html! { <th scope="col" class="number">{ translate(&series.name) }</th> }) }
                 </tr></thead>
                 <tbody>{ for rows(&mut all, ROWS_MAX).into_iter().map(row) }</tbody>
             </table>

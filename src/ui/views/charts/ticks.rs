@@ -1,4 +1,4 @@
-//! The instants that are written along a chart.
+//! The ticks of a chart's time axis.
 
 use super::plot::percent;
 use faultline::picture::axis::Axis;
@@ -6,27 +6,26 @@ use faultline::scenario::words::span;
 use faultline::sim::time::{Instant, Span};
 use yew::prelude::*;
 
-/// How many instants are written at most: the start and the end are among them.
+/// The maximum number of ticks, including the start and the end.
 const TICKS: u32 = 5;
-/// Neighbours stand no nearer than this, as a share of the whole.
-const NEAREST: f64 = 0.12;
+/// The minimum gap between ticks, as a fraction of the width.
+const GAP_MIN: f64 = 0.12;
 
-/// An instant that is written.
 #[derive(Clone, PartialEq)]
 pub struct Tick {
-    /// Where it stands, from 0 at the left to 1 at the right.
+    /// The position as a fraction of the width.
     pub share: f64,
     at: Instant,
 }
 
-/// Along the axis of a run, at instants at which something happens.
+/// Ticks on a run's folded axis, at event times.
 pub fn along(axis: &Axis) -> Vec<Tick> {
     let length = axis.length().max(1.0);
     let at = |share: f64| axis.nearest(length * share);
     spread(at, |at| axis.px(at) / length)
 }
 
-/// Along a run of that length, evenly.
+/// Evenly spaced ticks on a linear axis.
 pub fn evenly(lasted: Span) -> Vec<Tick> {
     let micros = lasted.as_micros();
     let at = |share: f64| Instant::from_micros((micros as f64 * share).round() as u64);
@@ -39,9 +38,9 @@ fn spread(at: impl Fn(f64) -> Instant, place: impl Fn(Instant) -> f64) -> Vec<Ti
     for number in 0..TICKS {
         let at = at(f64::from(number) / f64::from(TICKS - 1));
         let share = place(at);
-        let is_free = ticks.last().is_none_or(|before| share - before.share >= NEAREST);
-        let leaves_the_end = at == end || place(end) - share >= NEAREST;
-        if is_free && leaves_the_end {
+        let is_free = ticks.last().is_none_or(|before| share - before.share >= GAP_MIN);
+        let clears_the_end = at == end || place(end) - share >= GAP_MIN;
+        if is_free && clears_the_end {
             ticks.push(Tick { share, at });
         }
     }
@@ -49,12 +48,12 @@ fn spread(at: impl Fn(f64) -> Instant, place: impl Fn(Instant) -> f64) -> Vec<Ti
 }
 
 impl Tick {
-    /// To three digits: the instant at the pen is written exactly elsewhere.
+    /// Rounded to three significant digits; the playhead's exact time is shown elsewhere.
     pub fn written(&self) -> Html {
         let micros = self.at.as_micros();
         let unit = 10_u64.pow(micros.max(1).ilog10().saturating_sub(2));
-        let told = match (micros + unit / 2) / unit * unit {
-            // Neighbours are told in one unit, not now and then in minutes.
+        let description = match (micros + unit / 2) / unit * unit {
+            // Stay in seconds, so that adjacent ticks do not switch to minutes.
             long if long.is_multiple_of(1_000_000) && long > 0 => format!("{} s", long / 1_000_000),
             short => span(Span::micros(short)),
         };
@@ -63,6 +62,6 @@ impl Tick {
             share if share > 0.95 => "end",
             _ => "middle",
         };
-        html! { <text x={percent(self.share)} y="14" text-anchor={anchor}>{ told }</text> }
+        html! { <text x={percent(self.share)} y="14" text-anchor={anchor}>{ description }</text> }
     }
 }

@@ -1,7 +1,7 @@
-//! What stands on the paper, laid out for a holder of some size.
+//! The flow's layout for a container of a given size.
 
-use super::super::Stage;
-use crate::ui::views::Breadth;
+use super::super::ViewContext;
+use crate::ui::views::Breakpoint;
 use faultline::picture::axis::Axis;
 use faultline::picture::flow::camera::tile_start;
 use faultline::picture::flow::labels::Page;
@@ -14,87 +14,83 @@ use faultline::scenario::run::Run;
 use faultline::sorted::SortedMap;
 use faultline::state::shared::Shared;
 
-/// Another run drawn behind.
+/// Another run, drawn faintly behind the current one.
 struct Ghost {
     run: Shared<Run>,
     axis: Axis,
     flow: Flow,
 }
 
-/// See the module's own words.
 pub struct Layout {
     pub flow: Flow,
     pub picture: flow::Layout,
     painter: Painter,
     ghost: Option<Ghost>,
-    /// The pages whose words are placed.
+    /// The pages whose labels have been placed.
     pub pages: SortedMap<usize, (Page, Vec<Tick>)>,
-    /// The page whose words are being placed.
+    /// The page whose labels are being placed.
     placing: Option<(usize, Placing)>,
 }
 
 impl Layout {
-    /// The stage's run in a holder of that width and height, so many times closer than usual.
-    pub fn of(stage: &Stage, size: (f64, f64), closer: f64) -> Layout {
-        let orientation = if stage.breadth == Breadth::Phone { Orientation::Down } else { Orientation::Right };
-        let flow = Flow::of(&stage.run, &stage.axis);
-        let picture = flow::Layout::fit(&stage.run, &stage.axis, &flow, orientation, size, closer);
+    pub fn of(ctx: &ViewContext, size: (f64, f64), zoom_factor: f64) -> Layout {
+        let orientation = if ctx.breakpoint == Breakpoint::Phone { Orientation::Down } else { Orientation::Right };
+        let flow = Flow::of(&ctx.run, &ctx.axis);
+        let picture = flow::Layout::fit(&ctx.run, &ctx.axis, &flow, orientation, size, zoom_factor);
         Layout { flow, picture, painter: Painter::default(), ghost: None, pages: SortedMap::new(), placing: None }
     }
 
-    /// The ghost: what a verb would lead to, or else the run before the last edit.
-    pub fn conjure(&mut self, stage: &Stage) {
-        let ghost = stage.preview.as_ref().or(stage.ghost.as_ref());
-        self.ghost = ghost.filter(|ghost| **ghost != stage.run).map(|run| {
-            let axis = stage.axis.extended(run);
+    /// The ghost is the previewed run, or else the run before the last edit.
+    pub fn update_ghost(&mut self, ctx: &ViewContext) {
+        let ghost = ctx.preview.as_ref().or(ctx.ghost.as_ref());
+        self.ghost = ghost.filter(|ghost| **ghost != ctx.run).map(|run| {
+            let axis = ctx.axis.extended(run);
             let flow = Flow::of(run, &axis);
             Ghost { run: run.clone(), axis, flow }
         });
     }
 
-    /// The ghost's arrows in some tiles, the first and the last; nothing if there is no ghost.
-    pub fn ghost(&self, stage: &Stage, origin: f64, (first, last): (i64, i64)) -> String {
+    /// The ghost's arrows in an inclusive range of tiles; empty if there is no ghost.
+    pub fn ghost(&self, ctx: &ViewContext, origin: f64, (first, last): (i64, i64)) -> String {
         let Some(ghost) = &self.ghost else { return String::new() };
-        let present = self.sheet(stage);
+        let present = self.sheet(ctx);
         let sheet = Sheet { run: &ghost.run, axis: &ghost.axis, flow: &ghost.flow, ..present }.from_origin(origin);
         let mut text = String::new();
         svg::marks(&mut text, &sheet.draw_ghost(&present, tile_start(first), tile_start(last + 1)));
         text
     }
 
-    /// The sheet of the stage's run.
-    pub fn sheet<'a>(&'a self, stage: &'a Stage) -> Sheet<'a> {
-        let (run, axis, language) = (&*stage.run, &*stage.axis, stage.language);
+    pub fn sheet<'a>(&'a self, ctx: &'a ViewContext) -> Sheet<'a> {
+        let (run, axis, language) = (&*ctx.run, &*ctx.axis, ctx.language);
         Sheet { run, axis, flow: &self.flow, geometry: self.picture.geometry, language }
     }
 
-    /// The panel in the stage's scene.
-    pub fn panel(&mut self, stage: &Stage) -> Drawing {
+    /// The panel for the current scene.
+    pub fn panel(&mut self, ctx: &ViewContext) -> Drawing {
         let mut painter = std::mem::take(&mut self.painter);
-        let drawing = painter.draw(&self.picture, &self.sheet(stage), &stage.scene);
+        let drawing = painter.draw(&self.picture, &self.sheet(ctx), &ctx.scene);
         self.painter = painter;
         drawing
     }
 
-    /// The page next to be placed of those in view, which reaches from one place along the axis to another.
-    pub fn missing_page(&self, stage: &Stage, (from, to): (f64, f64)) -> Option<usize> {
-        let sheet = self.sheet(stage);
+    /// The first page in an axis range whose labels have not been placed.
+    pub fn missing_page(&self, ctx: &ViewContext, (from, to): (f64, f64)) -> Option<usize> {
+        let sheet = self.sheet(ctx);
         (sheet.page_at(from)..=sheet.page_at(to)).find(|page| !self.pages.contains_key(page))
     }
 
-    /// Places a few of the words of a page; with the last of them, it forgets the words of pages far from it and from a place
-    /// along the axis that is in view. Says whether it is done.
-    pub fn place(&mut self, stage: &Stage, page: usize, seen: f64) -> bool {
-        /// Pages on either side that are kept.
+    /// Places a batch of a page's labels, and returns whether the page is done. It then evicts the pages that are far
+    /// from both this page and the `displayed` position.
+    pub fn place(&mut self, ctx: &ViewContext, page: usize, displayed: f64) -> bool {
+        /// The number of pages kept on each side.
         const KEPT: usize = 4;
-        /// So many words in each piece of the work.
-        const AT_ONCE: usize = 24;
+        const LABELS_PER_STEP: usize = 24;
         let begun = self.placing.take().filter(|(begun, _)| *begun == page);
-        let sheet = self.sheet(stage);
+        let sheet = self.sheet(ctx);
         let own = sheet.from_origin(sheet.page_ends(page).0);
         let (placing, more) = match begun {
             Some((_, mut placing)) => {
-                let more = placing.go_on(&own, AT_ONCE);
+                let more = placing.go_on(&own, LABELS_PER_STEP);
                 (placing, more)
             }
             None => (own.placing(page), true),
@@ -103,7 +99,7 @@ impl Layout {
             self.placing = Some((page, placing));
             return false;
         }
-        let (placed, in_view) = ((placing.finish(), own.ruler(page)), sheet.page_at(seen));
+        let (placed, in_view) = ((placing.finish(), own.ruler(page)), sheet.page_at(displayed));
         self.pages.retain(|other, _| other.abs_diff(page).min(other.abs_diff(in_view)) <= KEPT);
         self.pages.insert(page, placed);
         true

@@ -1,10 +1,9 @@
-//! Outlines: what is selected, and what is being dragged out.
+//! Outlines of the selection and of a drag in progress.
 
 use faultline::picture::flow::{Area, Sheet, Target};
 use faultline::picture::path::Path;
 use faultline::state::selection::{Selection, Sweep};
 
-/// What is selected, outlined.
 pub fn selected(sheet: &Sheet, selection: &Selection) -> Option<String> {
     match selection {
         Selection::None => None,
@@ -19,9 +18,9 @@ pub fn selected(sheet: &Sheet, selection: &Selection) -> Option<String> {
     }
 }
 
-/// What is marked by dragging, outlined.
+/// The outline of a dragged interval.
 pub fn sweep(sheet: &Sheet, sweep: &Sweep) -> String {
-    /// How far the outline of a sweep stands from its lane or gap.
+    /// The outline's distance from its lane or gap.
     const AROUND_PX: f64 = 14.0;
     let geometry = sheet.geometry;
     let (across, from, to) = match sweep {

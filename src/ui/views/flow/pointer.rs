@@ -1,6 +1,6 @@
-//! The pointer on the flow: pointing opens what can be done, dragging marks a span or a cut.
+//! Pointer input on the flow. A click opens the fault menu; a drag marks an outage or a partition.
 
-use super::super::Stage;
+use super::super::ViewContext;
 use super::renderer::Renderer;
 use faultline::picture::flow::hit::Here;
 use faultline::picture::flow::{Area, Point, Sheet, Target as Marked};
@@ -9,53 +9,53 @@ use faultline::sim::trace::NodeId;
 use faultline::state::selection::{Selection, Sweep, Target};
 use faultline::state::{Action, Pointing, sentence};
 
-/// A pointer on the flow, in pixels of the viewport.
+/// A pointer event, in viewport pixels.
 #[derive(Clone, Copy, Debug)]
-pub struct Touch {
+pub struct PointerSample {
     pub x: f64,
     pub y: f64,
-    /// How far around it something is in reach.
+    /// The hit-test radius.
     pub reach: f64,
-    /// Whether dragging draws.
+    /// Whether dragging draws a fault.
     pub draws: bool,
     /// Whether its main button is down.
     pub pressed: bool,
     pub pointer: i32,
-    pub by_finger: bool,
+    pub is_touch: bool,
 }
 
 /// How far a pointer moves before it drags, in pixels.
 const DRAG_PX: f64 = 6.0;
-/// How near an instant that matters draws the end of a sweep to itself, in pixels.
+/// The distance within which the end of a drag snaps to an event.
 const SNAP_PX: f64 = 8.0;
 
 /// A press that may become a drag.
 #[derive(Clone, Copy, Debug)]
 struct Press {
-    touch: Touch,
+    touch: PointerSample,
     at: Point,
     dragged: bool,
 }
 
-/// What the pointer is doing.
+/// The gesture in progress.
 #[derive(Default)]
 pub struct Pointer {
-    /// By touch, dragging draws only while this is on.
-    pub breaking: bool,
+    /// Whether touch drags draw faults.
+    pub touch_draws: bool,
     press: Option<Press>,
     sweep: Option<Sweep>,
-    /// The fingers on the flow: two of them pinch.
-    fingers: Vec<Touch>,
-    /// Where a finger was lifted that had not moved: what it means is known when the browser calls it a click.
-    tapped: Option<(Point, Touch)>,
+    /// The active touches. Two make a pinch.
+    fingers: Vec<PointerSample>,
+    /// A touch that ended without moving. It is handled when the browser's click follows.
+    tapped: Option<(Point, PointerSample)>,
 }
 
 impl Pointer {
-    pub fn press(&mut self, renderer: &mut Renderer, _stage: &Stage, touch: Touch) {
+    pub fn press(&mut self, renderer: &mut Renderer, _stage: &ViewContext, touch: PointerSample) {
         self.sweep = None;
         self.press = None;
         self.tapped = None;
-        if touch.by_finger {
+        if touch.is_touch {
             self.fingers.retain(|finger| finger.pointer != touch.pointer);
             self.fingers.push(touch);
             if self.fingers.len() > 1 {
@@ -67,7 +67,7 @@ impl Pointer {
         }
     }
 
-    pub fn roam(&mut self, renderer: &mut Renderer, stage: &Stage, touch: Touch) {
+    pub fn on_move(&mut self, renderer: &mut Renderer, ctx: &ViewContext, touch: PointerSample) {
         if self.pinch(renderer, touch) {
             return;
         }
@@ -76,25 +76,25 @@ impl Pointer {
             self.press = None;
             let in_reach = |sheet: Sheet| !targets(renderer, &sheet, at, touch.reach).is_empty();
             let pointing = renderer.is_head(at) || renderer.sheet().is_some_and(in_reach);
-            return renderer.beckon(pointing);
+            return renderer.set_hover(pointing);
         };
         let far = (touch.x - press.touch.x).hypot(touch.y - press.touch.y) >= DRAG_PX;
         if far && !press.dragged {
             press.dragged = true;
             if touch.draws {
-                renderer.hold_pointer(touch.pointer);
+                renderer.capture_pointer(touch.pointer);
             }
         }
         if press.dragged && touch.draws {
             let from = press.at;
-            self.sweep = renderer.sheet().and_then(|sheet| swept(&sheet, from, at, stage));
+            self.sweep = renderer.sheet().and_then(|sheet| swept(&sheet, from, at, ctx));
             renderer.sweep(self.sweep.clone());
         }
     }
 
-    /// Two fingers look closer as far as they part.
-    fn pinch(&mut self, renderer: &mut Renderer, touch: Touch) -> bool {
-        let apart = |fingers: &[Touch]| match fingers {
+    /// Zooms by the change in distance between two fingers.
+    fn pinch(&mut self, renderer: &mut Renderer, touch: PointerSample) -> bool {
+        let apart = |fingers: &[PointerSample]| match fingers {
             [one, other, ..] => Some((one.x - other.x).hypot(one.y - other.y).max(1.0)),
             _ => None,
         };
@@ -102,7 +102,7 @@ impl Pointer {
         let mut moved = self.fingers.clone();
         moved.iter_mut().filter(|finger| finger.pointer == touch.pointer).for_each(|finger| *finger = touch);
         let by = apart(&moved).unwrap_or(before) / before;
-        // Laying the flow out anew for less would only tremble.
+        // A new layout for a smaller change would only jitter.
         if (by - 1.0).abs() > 0.04 {
             self.fingers = moved;
             renderer.zoom(by);
@@ -110,7 +110,7 @@ impl Pointer {
         true
     }
 
-    pub fn release(&mut self, renderer: &mut Renderer, stage: &Stage, touch: Touch) {
+    pub fn release(&mut self, renderer: &mut Renderer, ctx: &ViewContext, touch: PointerSample) {
         self.fingers.retain(|finger| finger.pointer != touch.pointer);
         let (press, sweep) = (self.press.take(), self.sweep.take());
         let Some(press) = press else { return };
@@ -123,65 +123,65 @@ impl Pointer {
             };
             let Area { x: left, y: top, width, height } = between;
             renderer.sweep(None);
-            return stage
-                .act
+            return ctx
+                .dispatcher
                 .emit(Action::Swept(sweep, faultline::state::selection::Anchor { left, top, width, height }));
         }
         if press.dragged {
             return;
         }
-        if touch.by_finger {
-            // The click of a tap follows: it would land on what opened here meanwhile.
+        if touch.is_touch {
+            // Wait for the tap's click, which would otherwise land on the menu opened here.
             self.tapped = Some((press.at, touch));
         } else {
-            point(renderer, press.at, touch.reach, stage);
+            point(renderer, press.at, touch.reach, ctx);
         }
     }
 
     /// The last event of a tap.
     pub fn click(&mut self, renderer: &Renderer) {
-        if let (Some((at, touch)), Some(stage)) = (self.tapped.take(), &renderer.stage) {
-            point(renderer, at, touch.reach, stage);
+        if let (Some((at, touch)), Some(ctx)) = (self.tapped.take(), &renderer.ctx) {
+            point(renderer, at, touch.reach, ctx);
         }
     }
 
-    pub fn drop(&mut self, renderer: &mut Renderer, _stage: &Stage, touch: Touch) {
+    pub fn drop(&mut self, renderer: &mut Renderer, _stage: &ViewContext, touch: PointerSample) {
         self.fingers.retain(|finger| finger.pointer != touch.pointer);
         (self.press, self.sweep) = (None, None);
         renderer.sweep(None);
     }
 }
 
-fn point(renderer: &Renderer, at: Point, reach: f64, stage: &Stage) {
-    if let Some(action) = renderer.sheet().and_then(|sheet| pointed(renderer, &sheet, at, reach, stage)) {
-        stage.act.emit(action);
+fn point(renderer: &Renderer, at: Point, reach: f64, ctx: &ViewContext) {
+    if let Some(action) = renderer.sheet().and_then(|sheet| pointed(renderer, &sheet, at, reach, ctx)) {
+        ctx.dispatcher.emit(action);
     }
 }
 
-/// What a click does: opens the fault menu for a node's name or for what is in reach, or else goes to the instant.
-fn pointed(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64, stage: &Stage) -> Option<Action> {
+/// The action for a click: the fault menu for a node's card or a nearby target, or else a seek.
+fn pointed(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64, ctx: &ViewContext) -> Option<Action> {
     let named = renderer.is_head(at).then(|| sheet.here(at).node);
     let targets = match named {
-        Some(node) if stage.read_only => return Some(Action::Say(sentence::node(&stage.run, &stage.scene, node))),
-        Some(node) => vec![Target::Node { node, event: stage.cursor }],
+        Some(node) if ctx.read_only => return Some(Action::Say(sentence::node(&ctx.run, &ctx.scene, node))),
+        Some(node) => vec![Target::Node { node, event: ctx.cursor }],
         None => targets(renderer, sheet, at, reach),
     };
     let Some(first) = targets.first().copied() else {
         let (along, _) = sheet.geometry.along_across(at);
         return Some(Action::Go(sheet.run.trace.event_at(sheet.axis.nearest(along))));
     };
-    if stage.read_only {
+    if ctx.read_only {
         return Some(Action::Select(Selection::from(first)));
     }
-    // The popover stands beside what was pointed at, not beside the whole of a long arrow.
+    // Anchor the popover at the click, not at the whole of a long arrow.
     let here = Area { x: at.x, y: at.y, width: 0.0, height: 0.0 }.at_least(2.0 * reach);
     Some(Action::Point(Pointing { targets, anchor: renderer.anchor(here)? }))
 }
 
-/// What can be broken within reach, the nearest first: messages, and the node whose lifeline is near.
+/// The fault targets within reach, nearest first: messages, and the node whose lifeline is near.
 fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Target> {
     let Here { along, node, away, event, .. } = sheet.here(at);
-    let on_paper = (-reach..=sheet.flow.length() + reach).contains(&along);
+    let on_canvas = (-reach..=sheet.flow.length() + reach).contains(&along);
     let mut targets: Vec<Target> = Vec::new();
     let mut add = |target: Target| {
         if !targets.contains(&target) {
@@ -189,8 +189,8 @@ fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Tar
         }
     };
     let node_here = Target::Node { node, event };
-    // On the lifeline itself the node is meant, even where arrows land on it.
-    if on_paper && away <= reach / 3.0 {
+    // On the lifeline itself the node wins, even where arrows end on it.
+    if on_canvas && away <= reach / 3.0 {
         add(node_here);
     }
     for marked in labelled(renderer, sheet, at).into_iter().chain(sheet.targets(at, reach)) {
@@ -200,16 +200,16 @@ fn targets(renderer: &Renderer, sheet: &Sheet, at: Point, reach: f64) -> Vec<Tar
             Marked::Fault(_) | Marked::Stretch(_) => {}
         }
     }
-    if on_paper && away <= reach {
+    if on_canvas && away <= reach {
         add(node_here);
     }
     targets
 }
 
-/// What the label under a point names.
+/// The target of the label under a point.
 fn labelled(renderer: &Renderer, sheet: &Sheet, at: Point) -> Option<Marked> {
     let (along, across) = sheet.geometry.along_across(at);
-    let cursor = renderer.stage.as_ref()?.cursor;
+    let cursor = renderer.ctx.as_ref()?.cursor;
     renderer.layout.as_ref()?.pages.iter().find_map(|(page, (labels, _))| {
         // Labels are placed relative to the start of their page.
         let own = sheet.from_origin(sheet.page_ends(*page).0);
@@ -220,8 +220,8 @@ fn labelled(renderer: &Renderer, sheet: &Sheet, at: Point) -> Option<Marked> {
     })
 }
 
-/// What a drag from one point to another marks: along a lifeline, or across a gap between lanes.
-fn swept(sheet: &Sheet, from: Point, to: Point, stage: &Stage) -> Option<Sweep> {
+/// The interval that a drag marks: along a lifeline, or across a gap between lanes.
+fn swept(sheet: &Sheet, from: Point, to: Point, ctx: &ViewContext) -> Option<Sweep> {
     let (here, there) = (sheet.here(from), sheet.here(to));
     let (start, end) = (here.along.min(there.along), here.along.max(there.along));
     let snap = |along: f64| {
@@ -236,21 +236,21 @@ fn swept(sheet: &Sheet, from: Point, to: Point, stage: &Stage) -> Option<Sweep> 
     if on_lane && along_more {
         return (from < to).then_some(Sweep::Along { node: here.node, from, to });
     }
-    // The gap that the drag lies in, or that it crosses first.
+    // The gap that the drag starts in, or crosses first.
     let across = if on_lane { across_from.midpoint(across_to) } else { across_from };
     let lane = ((across - sheet.geometry.first_lane) / sheet.geometry.lane_gap).floor();
-    let nodes = stage.run.topology.nodes.len() as u8;
+    let nodes = ctx.run.topology.nodes.len() as u8;
     if nodes < 2 {
         return None;
     }
     let last_before = lane.clamp(0.0, f64::from(nodes - 2)) as u8;
     let sides = [(0..=last_before).map(NodeId).collect(), (last_before + 1..nodes).map(NodeId).collect()];
-    // A cut straight across lasts four base latencies, so that it shows; the popover can change that.
-    let to = if end - start >= DRAG_PX && from < to { to } else { from + stage.run.topology.base_latency.times(4) };
+    // A partition drawn straight across lasts four base latencies, so that it is visible. The popover can change that.
+    let to = if end - start >= DRAG_PX && from < to { to } else { from + ctx.run.topology.base_latency.times(4) };
     Some(Sweep::Across { sides, from, to })
 }
 
-/// An instant to two or three digits of its size, for links that people read.
+/// Rounds a time to two or three significant digits, to keep links readable.
 fn rounded(at: Instant) -> Instant {
     let micros = at.as_micros();
     let size = match micros {

@@ -1,60 +1,61 @@
-//! Which pieces of paper there must be on either side of the pen, and which of them are missing.
+//! The window of tiles needed on each side of the playhead.
 
-use super::side::Side;
+use super::tiles::TileSet;
 use faultline::picture::flow::Sheet;
 use faultline::picture::flow::camera::{Camera, tile_at};
 
-/// Pieces are placed anew when the first of them is so many tiles away from their zero: numbers stay exact near it.
+/// The origin is moved when the viewport is this many tiles away from it, to preserve floating-point precision.
 const ORIGIN_TILES_MAX: i64 = 40;
 
-/// Which tiles there must be, and where their zero lies.
+/// The needed tiles and their origin.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Window {
     /// The first and the last tile in view.
     pub view: (i64, i64),
-    /// The same with those that may come into view next.
+    /// The same, including the tiles that may scroll into view next.
     pub near: (i64, i64),
-    pub at_pen: i64,
-    /// A tile.
+    pub at_playhead: i64,
+    /// A tile index.
     pub origin: i64,
 }
 
 impl Window {
-    /// What a camera sees with the pen at a place and marks shown up to another.
-    pub fn of(camera: &Camera, (pen, shown_to): (f64, f64), before: Option<Window>) -> Window {
-        let (view, near) = (camera.in_view(pen), camera.nearby(pen));
+    /// The window for a playhead position, with marks revealed up to `shown_to`.
+    pub fn of(camera: &Camera, (playhead, shown_to): (f64, f64), before: Option<Window>) -> Window {
+        let (view, near) = (camera.in_view(playhead), camera.nearby(playhead));
         let origin =
             before.map(|before| before.origin).filter(|origin| origin.abs_diff(view.0) as i64 <= ORIGIN_TILES_MAX);
-        Window { view, near, at_pen: tile_at(shown_to), origin: origin.unwrap_or(view.0) }
+        Window { view, near, at_playhead: tile_at(shown_to), origin: origin.unwrap_or(view.0) }
     }
 
-    /// The tiles in view before the pen and under it, and those under it and ahead of it.
+    /// The visible tiles up to the playhead, and from it on.
     pub fn in_view(&self) -> Tiles {
-        self.sides(self.view, self.at_pen)
+        self.sides(self.view, self.at_playhead)
     }
 
-    /// The same with those that may come into view, or under the pen, next.
+    /// The same, including the tiles that the viewport or the playhead may reach next.
     pub fn nearby(&self) -> Tiles {
-        self.sides(self.near, self.at_pen + 1)
+        self.sides(self.near, self.at_playhead + 1)
     }
 
-    fn sides(&self, (first, last): (i64, i64), gone_to: i64) -> Tiles {
+    fn sides(&self, (first, last): (i64, i64), past_to: i64) -> Tiles {
         let some = |first: i64, last: i64| (first <= last).then_some((first, last));
-        [some(first, last.min(gone_to)), some(first.max(self.at_pen), last)]
+        [some(first, last.min(past_to)), some(first.max(self.at_playhead), last)]
     }
 }
 
-/// A tile on one side of the pen: on that of the run so far, or of the run ahead.
-pub type Piece = (usize, i64);
+/// A side (0 for the past, 1 for the future) and a tile index.
+pub type TileRef = (usize, i64);
 
-/// The first and the last tile that there must be on either side.
+/// An inclusive range of tiles for each side.
 pub type Tiles = [Option<(i64, i64)>; 2];
 
-/// The next of these tiles that is not drawn, the nearest to the pen first.
-pub fn undrawn(sides: &[Side; 2], tiles: Tiles, at_pen: i64) -> Option<Piece> {
-    let mut next: Option<Piece> = None;
+/// The undrawn tile nearest to the playhead.
+pub fn undrawn(sides: &[TileSet; 2], tiles: Tiles, at_playhead: i64) -> Option<TileRef> {
+    let mut next: Option<TileRef> = None;
     for (side, tile) in missing(sides, tiles) {
-        let is_nearer = next.is_none_or(|(of, best)| of == side && tile.abs_diff(at_pen) < best.abs_diff(at_pen));
+        let is_nearer =
+            next.is_none_or(|(of, best)| of == side && tile.abs_diff(at_playhead) < best.abs_diff(at_playhead));
         if is_nearer && !sides[side].is_drawn(tile) {
             next = Some((side, tile));
         }
@@ -62,13 +63,13 @@ pub fn undrawn(sides: &[Side; 2], tiles: Tiles, at_pen: i64) -> Option<Piece> {
     next
 }
 
-/// Those of these tiles that are not in the document.
-pub fn missing(sides: &[Side; 2], tiles: Tiles) -> Vec<Piece> {
+/// The tiles in these ranges that are not mounted.
+pub fn missing(sides: &[TileSet; 2], tiles: Tiles) -> Vec<TileRef> {
     let mut missing = Vec::new();
     for side in [0, 1] {
         let Some((first, last)) = tiles[side] else { continue };
         for tile in first..=last {
-            if !sides[side].hangs(tile) {
+            if !sides[side].is_mounted(tile) {
                 missing.push((side, tile));
             }
         }
@@ -76,25 +77,25 @@ pub fn missing(sides: &[Side; 2], tiles: Tiles) -> Vec<Piece> {
     missing
 }
 
-/// Pieces whose drawing took no longer than this together are hung in one frame, in real milliseconds: it takes the browser
-/// about a third of that to find out how they look and where they lie.
-const HUNG_AT_ONCE_MS: f64 = 12.0;
+/// Tiles that took at most this long to draw are mounted in one frame. Style and layout take the browser about a third
+/// of that.
+const MOUNT_BUDGET_MS: f64 = 12.0;
 
-/// Hangs as many of these tiles, all of which are drawn, as one frame has time for.
-pub fn hang(sides: &mut [Side; 2], tiles: Tiles) {
+/// Mounts as many of these drawn tiles as fit in one frame.
+pub fn mount(sides: &mut [TileSet; 2], tiles: Tiles) {
     let mut took_ms = 0.0;
     for (side, tile) in missing(sides, tiles) {
         let is_first = took_ms == 0.0;
         took_ms += sides[side].took_ms(tile);
-        if took_ms > HUNG_AT_ONCE_MS && !is_first {
+        if took_ms > MOUNT_BUDGET_MS && !is_first {
             return;
         }
-        sides[side].hang(tile);
+        sides[side].mount(tile);
     }
 }
 
-/// Draws the arrows that come in from before the first pieces, where they are missing.
-pub fn enter(sheet: &Sheet, sides: &mut [Side; 2]) {
+/// Draws the missing arrows that enter each side's first tile.
+pub fn enter(sheet: &Sheet, sides: &mut [TileSet; 2]) {
     for side in sides.iter_mut().filter(|side| !side.has_entered()) {
         side.enter(sheet);
     }

@@ -1,17 +1,17 @@
-//! Where keys belong: a ring with its virtual nodes, or a table, or neither; one key's walk to its owner; who may come and
-//! go, and which keys that moves; how even it is with other numbers of virtual nodes; the same keys by other algorithms.
+//! The consistent-hashing view: the ring or lookup table, a key's lookup, adding and removing nodes, the balance by
+//! number of virtual nodes, and other algorithms.
 //!
-//! A step says only who may have keys. The protocol places them when that has changed, never at a step that leaves it.
+//! A scene only lists the available nodes. The keys are placed again only when that list changes.
 
+mod algorithms;
 mod balance;
-mod beside;
-mod lookup;
+mod lookup_table;
 mod owners;
 mod walk;
 
-use super::{Stage, has_panel};
+use super::{ViewContext, has_panel};
+use algorithms::AlgorithmComparison;
 use balance::Balance;
-use beside::Beside;
 use faultline::picture::flow::Area;
 use faultline::picture::panel::ring::{Circle, Placed};
 use faultline::protocols::placement::{Hashing, Keys, Placement, Points};
@@ -28,98 +28,98 @@ use walk::Walk;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Whether the run has a ring.
-pub fn needed(stage: &Stage) -> bool {
-    has_panel(stage, |panel| matches!(panel, Panel::Ring(_)))
+pub fn needed(ctx: &ViewContext) -> bool {
+    has_panel(ctx, |panel| matches!(panel, Panel::Ring(_)))
 }
 
-/// The view.
-pub fn panels(stage: Stage) -> Html {
-    let Some(by) = stage.run.scenario.protocol.hashing().map(By) else { return Html::default() };
-    let Some(ring) = ring_of(&stage.scene.panels).cloned() else { return Html::default() };
-    html! { <Ring {stage} {by} {ring} /> }
+pub fn panels(ctx: ViewContext) -> Html {
+    let Some(algorithms) = ctx.run.scenario.protocol.hashing().map(Algorithms) else { return Html::default() };
+    let Some(ring) = ring_of(&ctx.scene.panels).cloned() else { return Html::default() };
+    html! { <Ring {ctx} {algorithms} {ring} /> }
 }
 
 fn ring_of(panels: &[Panel]) -> Option<&HashRing> {
     panels.iter().find_map(|panel| if let Panel::Ring(ring) = panel { Some(ring) } else { None })
 }
 
-/// How keys are placed; equal only to itself.
+/// The protocol's hashing functions, compared by address.
 #[derive(Clone, Copy)]
-pub struct By(pub &'static Hashing);
+pub struct Algorithms(pub &'static Hashing);
 
-impl PartialEq for By {
-    fn eq(&self, other: &By) -> bool {
+impl PartialEq for Algorithms {
+    fn eq(&self, other: &Algorithms) -> bool {
         std::ptr::eq(self.0, other.0)
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct RingProps {
-    stage: Stage,
-    by: By,
+    ctx: ViewContext,
+    algorithms: Algorithms,
     ring: HashRing,
 }
 
 #[component]
-fn Ring(RingProps { stage, by, ring }: &RingProps) -> Html {
-    let values = &stage.run.scenario.values;
-    let points = (by.0.points)(values);
-    // A number of virtual nodes that is tried while the slider is dragged; an owner that is pointed at to come or go.
-    let trying = use_state_eq(|| None::<u32>);
-    let would = use_state_eq(|| None::<u16>);
-    let keys = use_memo((*by, without(values, points)), |(by, values)| (by.0.keys)(values));
-    let shown = as_it_would_be(ring, *would);
+fn Ring(RingProps { ctx, algorithms, ring }: &RingProps) -> Html {
+    let values = &ctx.run.scenario.values;
+    let points = (algorithms.0.points)(values);
+    // The previewed number of virtual nodes, and the node whose join or leave is previewed.
+    let dragged_number = use_state_eq(|| None::<u32>);
+    let previewed = use_state_eq(|| None::<u16>);
+    let keys = use_memo((*algorithms, normalised(values, points)), |(algorithms, values)| (algorithms.0.keys)(values));
+    let shown = with_preview(ring, *previewed);
     let placement = {
-        let tried = with(values, points, *trying);
-        use_memo((*by, tried, shown.clone(), keys.clone()), |(by, values, ring, keys)| (by.0.place)(values, ring, keys))
+        let tried = with(values, points, *dragged_number);
+        use_memo((*algorithms, tried, shown.clone(), keys.clone()), |(algorithms, values, ring, keys)| {
+            (algorithms.0.place)(values, ring, keys)
+        })
     };
-    let press = use_press(stage, ring, would.setter());
+    let press = use_membership_change(ctx, ring, previewed.setter());
     {
-        let trying = trying.clone();
-        use_effect_with(stage.run.clone(), move |_| trying.set(None));
+        let dragged_number = dragged_number.clone();
+        use_effect_with(ctx.run.clone(), move |_| dragged_number.set(None));
     }
-    let names: Vec<&'static str> = ring.owners.iter().map(|owner| stage.run.topology.name(owner.node)).collect();
-    let would_told = would.and_then(|place| {
-        let place = usize::from(place);
-        Some((*names.get(place)?, ring.owners.get(place)?.available))
+    let names: Vec<&'static str> = ring.owners.iter().map(|owner| ctx.node_name(owner.node)).collect();
+    let previewed_node = previewed.and_then(|index| {
+        let index = usize::from(index);
+        ring.owners.get(index).map(|owner| (ctx.run.topology.display_name(owner.node), owner.available))
     });
-    let told = owners::moved(placement.moved(&shown), would_told, keys.names.len());
+    let description = owners::moved(placement.moved(&shown), previewed_node, keys.names.len());
     let table = Owners {
-        stage,
-        by: *by,
+        ctx,
+        algorithms: *algorithms,
         ring,
         placement: &placement,
-        on_would: { Callback::from(move |place| would.set(place)) },
+        on_preview: { Callback::from(move |index| previewed.set(index)) },
         on_press: press,
     };
-    let now = points.map(|points| (points, trying.unwrap_or_else(|| values.number(points.parameter))));
+    let now = points.map(|points| (points, dragged_number.unwrap_or_else(|| values.number(points.parameter))));
     html! {
-        <section class="ring" aria-label={stage.words(&ring.title)}>
-            <h2>{ stage.words(&ring.title) }</h2>
+        <section class="ring" aria-label={ctx.text(&ring.title)}>
+            <h2>{ ctx.text(&ring.title) }</h2>
             if !placement.arcs.is_empty() {
-                <Circular stage={stage.clone()} ring={shown.clone()} names={names.clone()} keys={keys.clone()} placement={placement.clone()} />
+                <Circular ctx={ctx.clone()} ring={shown.clone()} names={names.clone()} keys={keys.clone()} placement={placement.clone()} />
             }
-            <p class="told" role="status">{ stage.words(&told) }</p>
-            <div class="scroll" tabindex="0" role="region" aria-label={stage.words(&Text::new("Owners", "归属"))}>
+            <p class="told" role="status">{ ctx.text(&description) }</p>
+            <div class="scroll" tabindex="0" role="region" aria-label={ctx.text(&Text::new("Nodes", "节点"))}>
                 { owners::owners(&table) }
             </div>
-            if let Some(lookup) = &placement.table { { lookup::lookup(stage, &names, lookup) } }
+            if let Some(lookup) = &placement.table { { lookup_table::lookup(ctx, &names, lookup) } }
             if let Some((points, number)) = now {
-                <Balance stage={stage.clone()} by={*by} ring={ring.clone()} shown={shown.clone()} values={without(values, Some(points))} {points} {number}
-                    placement={placement.clone()} on_try={Callback::from(move |number| trying.set(number))} />
+                <Balance ctx={ctx.clone()} algorithms={*algorithms} ring={ring.clone()} shown={shown.clone()} values={normalised(values, Some(points))} {points} {number}
+                    placement={placement.clone()} on_try={Callback::from(move |number| dragged_number.set(number))} />
             }
             <details>
-                <summary>{ stage.words(&Text::new("Which keys move", "哪些键迁移")) }</summary>
-                { owners::which(stage, &names, &keys, &placement) }
+                <summary>{ ctx.text(&Text::new("Which keys move", "哪些 key 会迁移")) }</summary>
+                { owners::which(ctx, &names, &keys, &placement) }
             </details>
-            <Beside stage={stage.clone()} by={*by} ring={shown} {names} values={with(values, points, now.map(|(_, number)| number))} />
+            <AlgorithmComparison ctx={ctx.clone()} algorithms={*algorithms} ring={shown} {names} values={with(values, points, now.map(|(_, number)| number))} />
         </section>
     }
 }
 
-/// The values, with one number of virtual nodes in place of whatever is set: two that differ in nothing else are the same.
-fn without(values: &Values, points: Option<Points>) -> Values {
+/// Normalises the number of virtual nodes, so that values that differ only in it compare equal.
+fn normalised(values: &Values, points: Option<Points>) -> Values {
     let any = points.and_then(|points| points.worth_trying.first().copied());
     with(values, points, any)
 }
@@ -132,41 +132,45 @@ fn with(values: &Values, points: Option<Points>, number: Option<u32>) -> Values 
     values
 }
 
-/// Who may have keys if that one came, or went: then it is the last change.
-fn as_it_would_be(ring: &HashRing, would: Option<u16>) -> HashRing {
+/// The ring after the previewed node joins or leaves.
+fn with_preview(ring: &HashRing, previewed: Option<u16>) -> HashRing {
     let mut ring = ring.clone();
-    if let Some(place) = would.map(usize::from).filter(|place| *place < ring.owners.len()) {
+    if let Some(index) = previewed.map(usize::from).filter(|index| *index < ring.owners.len()) {
         for owner in &mut ring.owners {
             owner.was_available = owner.available;
         }
-        ring.owners[place].available = !ring.owners[place].available;
+        ring.owners[index].available = !ring.owners[index].available;
         ring.changed = true;
     }
     ring
 }
 
-/// So many events after a change its effect on the ring is looked for: whoever comes must only say so.
-const LOOKED_AHEAD: EventIndex = 400;
+/// How many events after a membership change are searched for its effect on the ring.
+const LOOKAHEAD_EVENTS: EventIndex = 400;
 
-/// Makes a change, and goes on to where the ring shows it.
+/// Applies a membership change, and seeks to the event at which the ring reflects it.
 #[hook]
-fn use_press(stage: &Stage, ring: &HashRing, would: UseStateSetter<Option<u16>>) -> Callback<Change> {
-    // The ring before the change, and how many faults there were: a change that was refused is waited for in vain.
+fn use_membership_change(
+    ctx: &ViewContext,
+    ring: &HashRing,
+    previewed: UseStateSetter<Option<u16>>,
+) -> Callback<Change> {
+    // The ring and the fault count before the change. The count reveals a rejected change.
     let awaited = use_mut_ref(|| None::<(HashRing, usize)>);
     {
-        let (awaited, act, cursor) = (awaited.clone(), stage.act.clone(), stage.cursor);
-        use_effect_with(stage.run.clone(), move |run| {
+        let (awaited, dispatcher, cursor) = (awaited.clone(), ctx.dispatcher.clone(), ctx.cursor);
+        use_effect_with(ctx.run.clone(), move |run| {
             let before = awaited.borrow_mut().take().filter(|(_, faults)| run.scenario.faults.len() == faults + 1);
             if let Some(event) = before.and_then(|(before, _)| where_it_differs(run, cursor, &before)) {
-                act.emit(Action::Go(event));
+                dispatcher.emit(Action::Go(event));
             }
         });
     }
-    let (act, ring, faults) = (stage.act.clone(), ring.clone(), stage.run.scenario.faults.len());
+    let (dispatcher, ring, faults) = (ctx.dispatcher.clone(), ring.clone(), ctx.run.scenario.faults.len());
     Callback::from(move |change| {
         awaited.borrow_mut().replace((ring.clone(), faults));
-        would.set(None);
-        act.emit(Action::Change(change));
+        previewed.set(None);
+        dispatcher.emit(Action::Change(change));
     })
 }
 
@@ -174,7 +178,7 @@ fn where_it_differs(run: &Run, from: EventIndex, before: &HashRing) -> Option<Ev
     let available = |ring: &HashRing| ring.owners.iter().map(|owner| owner.available).collect::<Vec<_>>();
     let before = available(before);
     let mut replay = Replay::default();
-    (from..run.len().min(from + LOOKED_AHEAD)).find(|event| {
+    (from..run.len().min(from + LOOKAHEAD_EVENTS)).find(|event| {
         let scene = run.approach(&mut replay, *event, EventIndex::MAX);
         scene.is_some_and(|scene| ring_of(&scene.panels).is_some_and(|ring| available(ring) != before))
     })
@@ -182,17 +186,17 @@ fn where_it_differs(run: &Run, from: EventIndex, before: &HashRing) -> Option<Ev
 
 #[derive(Clone, PartialEq, Properties)]
 struct CircularProps {
-    stage: Stage,
+    ctx: ViewContext,
     ring: HashRing,
     names: Vec<&'static str>,
     keys: Rc<Keys>,
     placement: Rc<Placement>,
 }
 
-/// The circle, on which a key can be chosen: by pointing at it, or with the keys of a slider, along the ring.
+/// The ring, on which a key is selected with the pointer or, like a slider, with the keyboard.
 #[component]
-fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProps) -> Html {
-    // The first key is the one that a hot spot is about.
+fn Circular(CircularProps { ctx, ring, names, keys, placement }: &CircularProps) -> Html {
+    // The first key is the hot key, if there is one.
     let chosen = use_state_eq(|| 0usize);
     let pointed = use_state_eq(|| None::<usize>);
     let drawn = use_node_ref();
@@ -201,16 +205,16 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
         faultline::sorted::sort_by_key(&mut along, |key| keys.positions[*key as usize]);
         along
     });
-    let side = if stage.breadth.is_phone() { 288.0 } else { 352.0 };
+    let side = if ctx.breakpoint.is_phone() { 288.0 } else { 352.0 };
     let placed = Placed { ring, keys, placement };
     let circle = Circle::fit(Area { x: 0.0, y: 0.0, width: side, height: side }, placed);
     let figure = use_memo((ring.clone(), keys.clone(), placement.clone(), circle), |_| {
-        Html::from_html_unchecked(format!("<svg>{}</svg>", circle.draw(&stage.run, placed)).into())
+        Html::from_html_unchecked(format!("<svg>{}</svg>", circle.draw(&ctx.run, placed)).into())
     });
     let key = pointed.unwrap_or(*chosen).min(keys.positions.len().saturating_sub(1));
     let walk = keys.positions.get(key).and_then(|position| Walk::of(placement, &keys.names[key], *position, key));
-    let told = walk.as_ref().map(|walk| stage.words(&walk.told(names)));
-    let place = along.iter().position(|other| *other as usize == key).unwrap_or(0);
+    let description = walk.as_ref().map(|walk| ctx.text(&walk.describe(&ctx.run.topology, ring)));
+    let index = along.iter().position(|other| *other as usize == key).unwrap_or(0);
     let find = {
         let (keys, place_of) = (keys.clone(), drawn.clone());
         move |event: &PointerEvent| {
@@ -224,7 +228,7 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
         let (pointed, chosen, find) = (pointed.clone(), chosen.clone(), find.clone());
         Callback::from(move |event: PointerEvent| {
             let key = find(&event);
-            // A finger that leaves takes its last key with it.
+            // A touch has no hover, so a drag selects its last key.
             if let Some(key) = key.filter(|_| event.buttons() != 0) {
                 chosen.set(key);
             }
@@ -249,10 +253,10 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
             let last = along.len().saturating_sub(1);
             let far = (along.len() / 20).max(1);
             let to = match event.key().as_str() {
-                "ArrowRight" | "ArrowUp" => (place + 1).min(last),
-                "ArrowLeft" | "ArrowDown" => place.saturating_sub(1),
-                "PageUp" => (place + far).min(last),
-                "PageDown" => place.saturating_sub(far),
+                "ArrowRight" | "ArrowUp" => (index + 1).min(last),
+                "ArrowLeft" | "ArrowDown" => index.saturating_sub(1),
+                "PageUp" => (index + far).min(last),
+                "PageDown" => index.saturating_sub(far),
                 "Home" => 0,
                 "End" => last,
                 _ => return,
@@ -266,20 +270,20 @@ fn Circular(CircularProps { stage, ring, names, keys, placement }: &CircularProp
         })
     };
     let size = side.to_string();
-    // It grows with the browser's text, and so do its names.
+    // It scales with the browser's font size.
     let width = format!("{}rem", side / 16.0);
-    let full = stage.words(&owners::FULL);
+    let full = ctx.text(&owners::FULL);
     html! {
         <div class="walking">
-            <div ref={drawn} class="circle" tabindex="0" role="slider" aria-label={stage.words(&Text::new("Key", "键"))} aria-valuemin="1"
-                aria-valuemax={along.len().to_string()} aria-valuenow={(place + 1).to_string()} aria-valuetext={told.clone()}
+            <div ref={drawn} class="circle" tabindex="0" role="slider" aria-label={ctx.text(&Text::new("Key", "key"))} aria-valuemin="1"
+                aria-valuemax={along.len().to_string()} aria-valuenow={(index + 1).to_string()} aria-valuetext={description.clone()}
                 {onpointermove} {onpointerdown} {onpointerleave} {onkeydown}>
                 <svg class="paper" {width} viewBox={format!("0 0 {size} {size}")} aria-hidden="true">
                     { (*figure).clone() }
                     { Html::from_html_unchecked(format!("<svg>{}</svg>", circle.lookup(placed, key)).into()) }
                 </svg>
             </div>
-            <p class="told">{ told }</p>
+            <p class="told">{ description }</p>
             { for walk.iter().map(|walk| walk::unrolled(walk, names, &full)) }
         </div>
     }

@@ -1,7 +1,7 @@
-//! The owners as a table: what each has, what the last change gave it or took, and a button by which it comes or goes.
+//! The table of the ring's nodes: each one's share, the keys it gained or lost, and a button to add or remove it.
 
-use super::super::Stage;
-use super::By;
+use super::super::ViewContext;
+use super::Algorithms;
 use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::{Keys, Moved, Placement};
 use faultline::say;
@@ -12,23 +12,22 @@ use faultline::state::{Action, Change};
 use faultline::text::Text;
 use yew::prelude::*;
 
-/// Of an owner that has no room.
+/// The label of a node at its load bound.
 pub const FULL: Text = Text::new("full", "已满");
 
-/// What the table is drawn from.
 pub struct Owners<'a> {
-    pub stage: &'a Stage,
-    pub by: By,
+    pub ctx: &'a ViewContext,
+    pub algorithms: Algorithms,
     pub ring: &'a HashRing,
     pub placement: &'a Placement,
-    /// Told which owner's button is pointed at or has the focus, and that one is pressed.
-    pub on_would: Callback<Option<u16>>,
+    /// Receives the index of the node whose button is hovered or focused.
+    pub on_preview: Callback<Option<u16>>,
     pub on_press: Callback<Change>,
 }
 
 impl Owners<'_> {
-    fn words(&self, en: &'static str, zh: &'static str) -> String {
-        self.stage.words(&Text::new(en, zh))
+    fn text(&self, en: &'static str, zh: &'static str) -> String {
+        self.ctx.text(&Text::new(en, zh))
     }
 }
 
@@ -38,25 +37,25 @@ pub fn owners(table: &Owners) -> Html {
     for owner in table.placement.before.iter().flatten().flatten() {
         before[usize::from(*owner)] += 1;
     }
-    let edits = !table.stage.read_only;
-    let row = |(place, owner): (u16, &Owner)| {
-        let node = table.stage.run.topology.name(owner.node);
-        let share = table.placement.shares.get(usize::from(place)).copied().unwrap_or_default();
-        let part = format!("{}.{} %", share.millionths / 10_000, share.millionths / 1_000 % 10);
-        let gained = i64::from(share.keys) - before[usize::from(place)];
+    let edits = !table.ctx.read_only;
+    let row = |(index, owner): (u16, &Owner)| {
+        let node = table.ctx.node_name(owner.node);
+        let share = table.placement.shares.get(usize::from(index)).copied().unwrap_or_default();
+        let fraction = format!("{}.{} %", share.millionths / 10_000, share.millionths / 1_000 % 10);
+        let gained = i64::from(share.keys) - before[usize::from(index)];
         let gained = if table.placement.before.is_some() && gained != 0 { signed(gained) } else { String::new() };
         html! {
             <tr key={node} class={classes!((!owner.available).then_some("gone"))}>
-                <th scope="row"><i class={classes!("owner", colour(place.into()))} />{ node }
-                    if owner.full { <span class="muted">{ " " }{ table.stage.words(&FULL) }</span> }
+                <th scope="row"><i class={classes!("owner", colour(index.into()))} />{ node }
+                    if owner.full { <span class="muted">{ " " }{ table.ctx.text(&FULL) }</span> }
                 </th>
                 if on_a_ring {
                     <td class="number">{ share.points }</td>
-                    <td class="number">{ part }</td>
+                    <td class="number">{ fraction }</td>
                 }
                 <td class="number">{ share.keys }</td>
                 <td class="number muted">{ gained }</td>
-                if edits { <td class="act">{ button(table, place, owner) }</td> }
+                if edits { <td class="act">{ button(table, index, owner) }</td> }
             </tr>
         }
     };
@@ -64,14 +63,14 @@ pub fn owners(table: &Owners) -> Html {
         <table>
             <thead>
                 <tr>
-                    <th scope="col">{ table.words("owner", "归属") }</th>
+                    <th scope="col">{ table.text("node", "节点") }</th>
                     if on_a_ring {
-                        <th scope="col" class="number">{ table.words("points", "虚拟节点") }</th>
-                        <th scope="col" class="number">{ table.words("of the ring", "占环") }</th>
+                        <th scope="col" class="number">{ table.text("vnodes", "虚拟节点") }</th>
+                        <th scope="col" class="number">{ table.text("share", "占比") }</th>
                     }
-                    <th scope="col" class="number">{ table.words("keys", "键") }</th>
-                    <th scope="col" class="number"><span class="unseen">{ table.words("gained or lost", "增减") }</span></th>
-                    if edits { <th scope="col"><span class="unseen">{ table.words("comes or goes", "加入或移除") }</span></th> }
+                    <th scope="col" class="number">{ table.text("keys", "key 数") }</th>
+                    <th scope="col" class="number"><span class="unseen">{ table.text("gained or lost", "增减") }</span></th>
+                    if edits { <th scope="col"><span class="unseen">{ table.text("add or remove", "加入或移除") }</span></th> }
                 </tr>
             </thead>
             <tbody>{ for (0..).zip(&table.ring.owners).map(row) }</tbody>
@@ -84,93 +83,92 @@ fn signed(number: i64) -> String {
     format!("{sign}{}", number.unsigned_abs())
 }
 
-/// Adds the owner at the instant on the screen, or removes it; pointing at it shows which keys that would move.
-fn button(table: &Owners, place: u16, owner: &Owner) -> Html {
-    let hashing = table.by.0;
+/// Adds or removes the node at the playhead. Hovering previews which keys would move.
+fn button(table: &Owners, index: u16, owner: &Owner) -> Html {
+    let hashing = table.algorithms.0;
     let key = if owner.available { hashing.leave } else { hashing.join };
     let node = owner.node;
-    let name = table.stage.run.topology.name(node);
+    let name = table.ctx.run.topology.display_name(node);
     let (word, label) = match owner.available {
-        true => (Text::new("Remove", "移除"), say!("Remove {name}", "移除 {name}")),
-        false => (Text::new("Add", "加入"), say!("Add {name}", "加入 {name}")),
+        true => (Text::new("Remove", "移除"), say!("Remove {name}", "移除{name:#}")),
+        false => (Text::new("Add", "加入"), say!("Add {name}", "加入{name:#}")),
     };
-    // Nobody can come or go by itself whose process does not run.
-    let down = table.stage.scene.nodes.get(node.index()).is_none_or(|scene| scene.status == Status::Down);
-    let fault = Fault::Intervention { node, place: Place::At(table.stage.at()), key, arguments: Vec::new() };
+    // A crashed node cannot join or leave by itself.
+    let down = table.ctx.scene.nodes.get(node.index()).is_none_or(|scene| scene.status == Status::Down);
+    let fault = Fault::Intervention { node, place: Place::At(table.ctx.at()), key, arguments: Vec::new() };
     let change = Change::Add(vec![fault]);
-    let would = |place: Option<u16>, change: Option<Change>| {
-        let (told, act) = (table.on_would.clone(), table.stage.act.clone());
+    let previewed = |index: Option<u16>, change: Option<Change>| {
+        let (description, dispatcher) = (table.on_preview.clone(), table.ctx.dispatcher.clone());
         move || {
-            told.emit(place);
-            act.emit(Action::Preview(change.clone()));
+            description.emit(index);
+            dispatcher.emit(Action::Preview(change.clone()));
         }
     };
-    let point = would(Some(place), Some(change.clone()));
+    let point = previewed(Some(index), Some(change.clone()));
     let (onpointerenter, focus) = (point.clone(), point);
-    let leave = would(None, None);
+    let leave = previewed(None, None);
     let (onpointerleave, blur) = (leave.clone(), leave);
     let press = table.on_press.clone();
-    let title = down.then(|| table.words("It is down: restart it in the flow", "已宕机：请先在时序图中重启"));
+    let title =
+        down.then(|| table.text("The node is down: restart it in the message flow", "已宕机：请先在时序图中重启"));
     html! {
-        <button type="button" class="button" disabled={down} aria-label={table.stage.words(&label)} {title}
+        <button type="button" class="button" disabled={down} aria-label={table.ctx.text(&label)} {title}
             onclick={Callback::from(move |_: MouseEvent| press.emit(change.clone()))}
             onpointerenter={Callback::from(move |_: PointerEvent| onpointerenter())}
             onpointerleave={Callback::from(move |_: PointerEvent| onpointerleave())}
             onfocus={Callback::from(move |_: FocusEvent| focus())}
             onblur={Callback::from(move |_: FocusEvent| blur())}>
-            { table.stage.words(&word) }
+            { table.ctx.text(&word) }
         </button>
     }
 }
 
-/// How many keys moved, or would if that owner came or went, against how few could have.
-pub fn moved(moved: Option<Moved>, would: Option<(&str, bool)>, keys: usize) -> Text {
+/// The number of keys that the last or the previewed change moves, compared with the ideal.
+pub fn moved(moved: Option<Moved>, previewed: Option<(Text, bool)>, keys: usize) -> Text {
     let Some(Moved { keys: moved, ideal }) = moved else {
-        return say!("{keys} keys; nobody has come or gone so far", "共 {keys} 个键；至今没有提供者加入或离开");
+        return say!("{keys} keys; no node has joined or left yet", "共 {keys} 个 key；还没有节点加入或离开");
     };
-    // Chance may leave a newcomer less than its share.
+    // A new node may get less than its fair share by chance.
     let enough = match moved < ideal {
         true => say!("its fair share is {ideal}", "平均应得 {ideal} 个"),
-        false => say!("{ideal} would be enough", "最少需要 {ideal} 个"),
+        false => say!("the minimum is {ideal}", "最少需要 {ideal} 个"),
     };
-    let (enough, enough_zh) = (enough.en, enough.zh);
-    match would {
+    match previewed {
         Some((name, true)) => say!(
             "Removing {name} would move {moved} of {keys} keys; {enough}",
-            "移除 {name} 会迁移 {keys} 个键中的 {moved} 个；{enough_zh}"
+            "移除{name:#}会迁移 {keys} 个 key 中的 {moved} 个；{enough:#}"
         ),
         Some((name, false)) => say!(
             "Adding {name} would move {moved} of {keys} keys; {enough}",
-            "加入 {name} 会迁移 {keys} 个键中的 {moved} 个；{enough_zh}"
+            "加入{name:#}会迁移 {keys} 个 key 中的 {moved} 个；{enough:#}"
         ),
         None => say!(
             "The last change moved {moved} of {keys} keys; {enough}",
-            "最近一次变动迁移了 {keys} 个键中的 {moved} 个；{enough_zh}"
+            "最近一次变动迁移了 {keys} 个 key 中的 {moved} 个；{enough:#}"
         ),
     }
 }
 
-/// So many moved keys are listed, the rest is counted.
+/// Further moved keys are only counted.
 const LISTED_MAX: usize = 200;
 
-/// The moved keys by name, for whoever asks.
-pub fn which(stage: &Stage, names: &[&'static str], keys: &Keys, placement: &Placement) -> Html {
-    let name_of = |place: u16| names.get(usize::from(place)).copied().unwrap_or("?");
+pub fn which(ctx: &ViewContext, names: &[&'static str], keys: &Keys, placement: &Placement) -> Html {
+    let name_of = |index: u16| names.get(usize::from(index)).copied().unwrap_or("?");
     let all = (0..keys.names.len()).filter_map(|key| Some((key, placement.moved_from(key)?)));
     let count = all.clone().count();
     let line = |(key, was): (usize, u16)| {
         let to = placement.now.get(key).copied().flatten().map_or("–", name_of);
-        let said = format!("{}: {} → {to}", keys.names[key], name_of(was));
-        html! { <li key={key}>{ said }</li> }
+        let content = format!("{}: {} → {to}", keys.names[key], name_of(was));
+        html! { <li key={key}>{ content }</li> }
     };
     let rest = count.saturating_sub(LISTED_MAX);
     if count == 0 {
-        return html! { <p class="muted">{ stage.words(&Text::new("None has moved.", "没有键迁移。")) }</p> };
+        return html! { <p class="muted">{ ctx.text(&Text::new("No keys moved.", "没有 key 迁移。")) }</p> };
     }
     html! {
         <>
             <ul class="which">{ for all.take(LISTED_MAX).map(line) }</ul>
-            if rest > 0 { <p class="muted">{ stage.words(&say!("and {rest} more", "另有 {rest} 个")) }</p> }
+            if rest > 0 { <p class="muted">{ ctx.text(&say!("and {rest} more", "另有 {rest} 个")) }</p> }
         </>
     }
 }

@@ -1,30 +1,31 @@
-//! A key's walk: from where it stands clockwise to the point of its owner, past those that have no room. On the circle it
-//! is as long as it is; below it the same stretch is unrolled, because among a thousand points a walk is shorter than a pixel.
+//! A key's lookup: the clockwise walk from its hash to its owner's virtual node, skipping full nodes. It is also drawn
+//! unrolled, because among a thousand virtual nodes it is shorter than a pixel on the ring.
 
 use faultline::picture::panel::ring::colour;
 use faultline::protocols::placement::{Arc, Placement};
 use faultline::say;
+use faultline::sim::show::HashRing;
+use faultline::sim::topology::Topology;
 use faultline::text::Text;
 use yew::prelude::*;
 
-/// A key on its walk.
 pub struct Walk<'a> {
     name: &'a str,
     position: u64,
-    /// The arcs that it comes to, the last one its owner's.
+    /// The arcs visited. The last is the owner's.
     arcs: Vec<Arc>,
-    /// What comes behind its owner's.
+    /// The owner of the following arc.
     next: Option<u16>,
     was: Option<u16>,
 }
 
-/// More arcs than these are not told apart.
+/// More arcs than this are indistinguishable.
 const ARCS_MAX: usize = 12;
-/// Where the walk begins and ends in the unrolled stretch, in parts of its width.
-const BEGINS: f64 = 0.14;
-const ENDS: f64 = 0.82;
-/// Names narrower than this are left out, in parts of the width.
-const NAMED: f64 = 0.09;
+/// The start and the end of the unrolled walk, as fractions of its width.
+const START: f64 = 0.14;
+const END: f64 = 0.82;
+/// The width that a node's name needs, as a fraction. Narrower arcs are not labelled.
+const NAME_WIDTH: f64 = 0.22;
 
 impl<'a> Walk<'a> {
     pub fn of(placement: &Placement, name: &'a str, position: u64, key: usize) -> Option<Walk<'a>> {
@@ -37,78 +38,80 @@ impl<'a> Walk<'a> {
     }
 
     fn ends(&self) -> Arc {
-        // There is always one: that of the owner.
+        // The owner's arc always exists.
         self.arcs.last().copied().unwrap_or(Arc { until: self.position, owner: 0 })
     }
 
-    /// How far it is from the key to there, of all 64-bit numbers.
-    fn as_far_as(&self, until: u64) -> f64 {
+    /// The clockwise distance from the key in the 64-bit hash space.
+    fn distance_to(&self, until: u64) -> f64 {
         until.wrapping_sub(self.position) as f64
     }
 
-    /// Those that it walks past, each once as long as it is the same.
-    fn passed(&self, names: &[&'static str]) -> Vec<&'static str> {
+    /// The distinct nodes that the walk skips.
+    fn skipped(&self) -> Vec<u16> {
         let passed = &self.arcs[..self.arcs.len().saturating_sub(1)];
-        let mut told: Vec<&'static str> = Vec::new();
-        for name in passed.iter().filter_map(|arc| names.get(usize::from(arc.owner))) {
-            if !told.contains(name) {
-                told.push(name);
+        let mut owners = Vec::new();
+        for arc in passed {
+            if !owners.contains(&arc.owner) {
+                owners.push(arc.owner);
             }
         }
-        told
+        owners
     }
 
-    /// What a screen reader is told of it, and whoever looks.
-    pub fn told(&self, names: &[&'static str]) -> Text {
-        let name_of = |place: u16| names.get(usize::from(place)).copied().unwrap_or("?");
-        let (key, owner) = (self.name, name_of(self.ends().owner));
-        let passed = self.passed(names);
-        let mut text = if passed.is_empty() {
-            say!("{key} walks to {owner}", "{key} 顺时针走到 {owner}")
-        } else {
-            let (en, zh) = (passed.join(", "), passed.join("、"));
-            say!("{key} walks past {en} (full) to {owner}", "{key} 经过已满的 {zh}，走到 {owner}")
+    /// The walk as a sentence, also used for screen readers.
+    pub fn describe(&self, topology: &Topology, ring: &HashRing) -> Text {
+        let name_of = |index: u16| {
+            ring.owners.get(usize::from(index)).map_or(Text::same("?"), |owner| topology.display_name(owner.node))
         };
-        let part = self.as_far_as(self.ends().until) / 2f64.powi(64) * 100.0;
-        let part = if part < 0.1 { format!("{part:.3}") } else { format!("{part:.1}") };
-        text = say!("{text}, {part} % of the ring", "{}，走过 {part}% 的环", text.zh);
+        let (key, owner) = (self.name, name_of(self.ends().owner));
+        let skipped = self.skipped();
+        let mut text = if skipped.is_empty() {
+            say!("{key} maps to {owner}", "{key} 映射到{owner:#}")
+        } else {
+            let skipped = Text::list(skipped.into_iter().map(name_of));
+            say!("{key} skips {skipped} (full) and maps to {owner}", "{key} 跳过已满的{skipped:#}，映射到{owner:#}")
+        };
+        let fraction = self.distance_to(self.ends().until) / 2f64.powi(64) * 100.0;
+        let fraction = if fraction < 0.1 { format!("{fraction:.3}") } else { format!("{fraction:.1}") };
+        text = say!("{text}, {fraction}% of the ring clockwise", "{text:#}，顺时针距离为环长的 {fraction}%");
         if let Some(was) = self.was.map(name_of) {
-            text = say!("{text}; before it belonged to {was}", "{}；之前归 {was}", text.zh);
+            text = say!("{text}; previously on {was}", "{text:#}；之前属于{was:#}");
         }
         text
     }
 }
 
-/// The walk as a line, as wide as the panel.
+/// The walk as a straight line across the panel.
 pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
-    let far = walk.as_far_as(walk.ends().until).max(1.0);
-    let at = |until: u64| BEGINS + (ENDS - BEGINS) * walk.as_far_as(until) / far;
+    let far = walk.distance_to(walk.ends().until).max(1.0);
+    let at = |until: u64| START + (END - START) * walk.distance_to(until) / far;
     let mut pieces: Vec<(f64, f64, u16, &'static str)> = Vec::new();
-    // The arc in which the key stands has begun before it.
+    // The key's arc starts before the key.
     let mut from = 0.0;
     let last = walk.arcs.len() - 1;
     let first = last.saturating_sub(ARCS_MAX - 1);
-    for (place, arc) in walk.arcs.iter().enumerate() {
-        let class = if place == last { "reached" } else { "past" };
-        if place == 0 || place >= first {
+    for (index, arc) in walk.arcs.iter().enumerate() {
+        let class = if index == last { "reached" } else { "past" };
+        if index == 0 || index >= first {
             pieces.push((from, at(arc.until), arc.owner, class));
         }
         from = at(arc.until);
     }
     if let Some(next) = walk.next {
-        pieces.push((ENDS, 1.0, next, "beyond"));
+        pieces.push((END, 1.0, next, "beyond"));
     }
-    let percent = |part: f64| format!("{:.2}%", 100.0 * part);
+    let percent = |fraction: f64| format!("{:.2}%", 100.0 * fraction);
     let piece = |(from, to, owner, class): (f64, f64, u16, &'static str)| {
         let owner = usize::from(owner);
         html! {
             <g class={classes!(class, colour(owner))}>
                 <line class="stretch" x1={percent(from)} x2={percent(to)} y1="20" y2="20" />
                 <line class="point" x1={percent(to)} x2={percent(to)} y1="14" y2="26" />
-                if to - from >= NAMED || class == "reached" {
+                if (to - from >= NAME_WIDTH && from.midpoint(to) + NAME_WIDTH <= END) || class == "reached" {
                     <text x={percent(if class == "reached" { to } else { (from + to) / 2.0 })} y="42">
                         { names.get(owner).copied().unwrap_or("?") }
-                        if class == "past" && to - from >= 2.0 * NAMED { { format!(" {full}") } }
+                        if class == "past" && to - from >= 1.5 * NAME_WIDTH { { format!(" {full}") } }
                     </text>
                 }
             </g>
@@ -117,10 +120,10 @@ pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
     html! {
         <svg class="unrolled" aria-hidden="true">
             { for pieces.into_iter().map(piece) }
-            <line class="rail" x1={percent(BEGINS)} x2={percent(ENDS)} y1="8" y2="8" />
-            <line class="ends" x1={percent(BEGINS)} x2={percent(BEGINS)} y1="8" y2="20" />
-            <svg x={percent(ENDS)} overflow="visible"><path class="head" d="M-7 4L0 8L-7 12M0 8V20" /></svg>
-            <circle cx={percent(BEGINS)} cy="20" r="5" />
+            <line class="rail" x1={percent(START)} x2={percent(END)} y1="8" y2="8" />
+            <line class="ends" x1={percent(START)} x2={percent(START)} y1="8" y2="20" />
+            <svg x={percent(END)} overflow="visible"><path class="head" d="M-7 4L0 8L-7 12M0 8V20" /></svg>
+            <circle cx={percent(START)} cy="20" r="5" />
         </svg>
     }
 }

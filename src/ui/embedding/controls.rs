@@ -1,0 +1,38 @@
+//! Controls that only an embed has.
+
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::icon::{self, icon};
+use crate::ui::page::scenario::sections::content;
+use faultline::state::{Action, address, words};
+use yew::prelude::*;
+
+/// Restores the author's run after the reader has edited it.
+pub fn restore_button(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    if *bench.author == bench.run.scenario {
+        return Html::default();
+    }
+    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Restore);
+    html! { <button class="quiet" id="restore" {onclick}>{ app.text(&words::AUTHORS_RUN) }</button> }
+}
+
+pub fn full_page_link(app: &AppContext) -> Html {
+    let href = address::way_out(&app.state, environment::language());
+    let name = app.text(&words::OPEN_IN_FULL);
+    html! {
+        <a class="quiet way-out" target="_blank" {href} aria-label={name.clone()}>
+            { icon(icon::EXTERNAL_LINK) }<span class="wide">{ name }</span>
+        </a>
+    }
+}
+
+/// The section that the link selects, below the controls.
+pub fn section(app: &AppContext) -> Html {
+    let Some(section) = app.state.bench.section else { return Html::default() };
+    html! {
+        <section class="section" id="section" tabindex="0" aria-label={app.text(&section.title())}>
+            { content(app, section) }
+        </section>
+    }
+}

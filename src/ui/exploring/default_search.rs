@@ -1,0 +1,81 @@
+//! The default search's result: a summary, the counterexamples, and a collapsed coverage table.
+
+use super::button::start_search;
+use super::parameter_sweep;
+use super::result::{counterexample_link, draw_counterexample};
+use crate::ui::context::AppContext;
+use faultline::say;
+use faultline::scenario::Scenario;
+use faultline::scenario::default_search::{Counterexample, Coverage, PropertyResult, Report};
+use faultline::scenario::sweep::{Dimension, default_axes};
+use faultline::state::exploring::inquiry::Inquiry;
+use faultline::text::Text;
+use yew::prelude::*;
+
+pub fn report(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
+    let line = inquiry.said().unwrap_or_else(|| report.summary.clone());
+    let is_violated = !report.already.is_empty() || report.answer.is_some();
+    let headline = report.coverage.properties.first().map(|headline| headline.result);
+    let other = |found: &Counterexample| {
+        html! { <li>{ counterexample_link(app, inquiry, &found.run, "", &found.violation) }</li> }
+    };
+    html! {
+        <>
+            <p class={classes!("outcome", is_violated.then_some("broken"))}>{ app.text(&line) }</p>
+            if !inquiry.is_under_way() {
+                if let Some(answer) = &report.answer { { draw_counterexample(app, inquiry, &answer.run) } }
+                if matches!(headline, Some(PropertyResult::NoViolationFound | PropertyResult::Undecided)) {
+                    { other_timeouts(app, &inquiry.asked.scenario) }
+                }
+                if !report.others.is_empty() {
+                    <h3>{ app.text(&Text::new("Also found", "还发现")) }</h3>
+                    <ul class="others">{ for report.others.iter().map(other) }</ul>
+                }
+                { coverage(app, &report.coverage) }
+            }
+        </>
+    }
+}
+
+/// One timeout can mask another, so a negative result names those that it depends on.
+fn other_timeouts(app: &AppContext, scenario: &Scenario) -> Html {
+    let setting = |dimension| {
+        let Dimension::Parameter(parameter) = dimension else { return None };
+        let (name, value) = (&parameter.name, scenario.values.get(parameter.key)?);
+        Some(say!("“{name}” = {value}", "“{name:#}” = {value}"))
+    };
+    let axes = default_axes(scenario);
+    let settings = axes.iter().filter_map(|axis| setting(axis.dimension(scenario).ok()?));
+    let Some(settings) = settings.reduce(|one, other| say!("{one} and {other}", "{one:#}、{other:#}")) else {
+        return Html::default();
+    };
+    let caveat = say!(
+        "This result applies only to {settings}. Other values may expose a violation.",
+        "这个结果只针对{settings:#}。换成其他取值仍可能出错。"
+    );
+    html! {
+        <p class="go">
+            { app.text(&caveat) }
+            <button class="button first" id="sweep-next" onclick={start_search(app, parameter_sweep::asked)}>
+                { app.text(&parameter_sweep::TITLE) }
+            </button>
+        </p>
+    }
+}
+
+fn coverage(app: &AppContext, coverage: &Coverage) -> Html {
+    let row = |(label, value): &(Text, Text)| {
+        html! { <tr><th scope="row">{ app.text(label) }</th><td>{ app.text(value) }</td></tr> }
+    };
+    html! {
+        <details class="coverage">
+            <summary>{ app.text(&Coverage::TITLE) }</summary>
+            { for coverage.table().iter().map(|(heading, rows)| html! {
+                <table class="judged">
+                    <caption>{ app.text(heading) }</caption>
+                    <tbody>{ for rows.iter().map(row) }</tbody>
+                </table>
+            }) }
+        </details>
+    }
+}

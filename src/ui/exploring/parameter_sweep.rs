@@ -1,0 +1,150 @@
+//! The parameter sweep ("With our timeouts?"): its grid, and the form that changes its axes.
+
+use crate::ui::context::AppContext;
+use faultline::scenario::Scenario;
+use faultline::scenario::share::Share;
+use faultline::scenario::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
+use faultline::scenario::work::Task;
+use faultline::state::address::CATALOGUE;
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::inquiry::{Asked, Inquiry};
+use faultline::state::{Action, Bench};
+use faultline::text::Text;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+pub const TITLE: Text = Text::new("With our timeouts?", "换成我们的超时配置呢？");
+
+/// The default sweep of the current run.
+pub fn asked(bench: &Bench) -> Asked {
+    Asked::about(bench, |link| Task::Sweep(Request::of(link)))
+}
+
+pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid) -> Html {
+    let Some((columns, values)) = grid.axes.first() else { return Html::default() };
+    let rows = grid.axes.get(1).map(|(name, _)| app.text(name));
+    let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
+    let line = inquiry.said().unwrap_or(Text::new("Searching each setting…", "正在逐个配置搜索…"));
+    let help = Text::new("Each cell links to its run.", "点任意一格可以打开对应的运行。");
+    html! {
+        <>
+            <p class={classes!("outcome", is_violated.then_some("broken"))}>{ app.text(&line) }</p>
+            <div class="swept" tabindex="0" role="group" aria-label={app.text(&TITLE)}>
+                <table aria-busy={inquiry.is_under_way().to_string()}>
+                    <thead>
+                        <tr>
+                            if let Some(rows) = rows { <th scope="col" rowspan="2">{ rows }</th> }
+                            <th scope="colgroup" colspan={values.len().to_string()}>{ app.text(columns) }</th>
+                        </tr>
+                        <tr>{ for values.iter().map(|value| html! { <th scope="col">{ value }</th> }) }</tr>
+                    </thead>
+                    <tbody>
+                        { for grid.rows().map(|(value, cells)| html! {
+                            <tr>
+                                if let Some(value) = value { <th scope="row">{ value }</th> }
+                                { for cells.iter().map(|it| cell(app, it)) }
+                            </tr>
+                        }) }
+                    </tbody>
+                </table>
+            </div>
+            <p class="muted small">{ app.text(&grid.faults) }{ " " }{ app.text(&help) }</p>
+            <Axes app={app.clone()} axes={request.axes.clone()} />
+        </>
+    }
+}
+
+fn cell(app: &AppContext, Cell { link, outcome }: &Cell) -> Html {
+    let (label, title) = (app.text(&outcome.label()), app.text(&outcome.sentence()));
+    let (class, sign) = match outcome {
+        Outcome::Violated(_) => ("violated", "✕ "),
+        Outcome::Complete { .. } => ("complete", "✓ "),
+        Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("incomplete", ""),
+        Outcome::Pending | Outcome::Refused(_) => return html! { <td class="muted" {title}>{ label }</td> },
+    };
+    html! { <td {class}><a href={format!("#{link}")} {title}><span aria-hidden="true">{ sign }</span>{ label }</a></td> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct AxesProps {
+    app: AppContext,
+    /// The axes of the displayed sweep.
+    axes: Vec<Axis>,
+}
+
+#[component]
+fn Axes(AxesProps { app, axes }: &AxesProps) -> Html {
+    let (draft, error) = (use_state(|| axes.clone()), use_state(|| None));
+    let reset = draft.setter();
+    use_effect_with(axes.clone(), move |axes| reset.set(axes.clone()));
+    let onsubmit = {
+        let (app, draft, error) = (app.clone(), draft.clone(), error.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let mut bad = None;
+            let asked = Asked::about(&app.now().state.bench, |link| {
+                let request = Request { axes: (*draft).clone(), ..Request::of(link) };
+                bad = Sweep::new(&request, Share::WHOLE, CATALOGUE).err().map(|bad| bad.sentence());
+                Task::Sweep(request)
+            });
+            if bad.is_none() {
+                app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(asked))));
+            }
+            error.set(bad);
+        })
+    };
+    html! {
+        <form class="axes" {onsubmit}>
+            { axis(app, &draft, 0, Text::new("Columns", "列")) }
+            { axis(app, &draft, 1, Text::new("Rows", "行")) }
+            <p class="go">
+                <button class="button" id="sweep-again">{ app.text(&Text::new("Search these values", "搜索这些取值")) }</button>
+                <span role="status">{ for error.iter().map(|error| app.text(error)) }</span>
+            </p>
+        </form>
+    }
+}
+
+/// The axes with another parameter at `index`, and its default values. An unknown key removes the rows.
+fn with_key(mut axes: Vec<Axis>, index: usize, key: String, scenario: &Scenario) -> Vec<Axis> {
+    let other = axes.get(1 - index).and_then(|other| other.dimension(scenario).ok());
+    let chosen = Dimension::all(scenario).find(|dimension| dimension.key() == key);
+    let axis = chosen.map(|dimension| Axis { key, values: default_values(scenario, dimension, other) });
+    axes.splice(index..axes.len().min(index + 1), axis);
+    axes
+}
+
+fn axis(app: &AppContext, draft: &UseStateHandle<Vec<Axis>>, index: usize, legend: Text) -> Html {
+    let (scenario, current) = (app.state.bench.run.scenario.clone(), draft.get(index));
+    let option = |dimension: Dimension| {
+        let selected = current.is_some_and(|axis| axis.key == dimension.key());
+        html! { <option value={dimension.key()} {selected}>{ app.text(&dimension.name()) }</option> }
+    };
+    let options: Html = Dimension::all(&scenario).map(option).collect();
+    let (chosen, typed) = (draft.clone(), draft.clone());
+    let onchange = Callback::from(move |event: Event| {
+        let key = event.target_unchecked_into::<HtmlSelectElement>().value();
+        chosen.set(with_key((*chosen).clone(), index, key, &scenario));
+    });
+    let oninput = Callback::from(move |event: InputEvent| {
+        let mut axes = (*typed).clone();
+        if let Some(axis) = axes.get_mut(index) {
+            axis.values = event.target_unchecked_into::<HtmlInputElement>().value();
+        }
+        typed.set(axes);
+    });
+    let translate = |en, zh| app.text(&Text::new(en, zh));
+    html! {
+        <fieldset class="ask">
+            <legend>{ app.text(&legend) }</legend>
+            <select class="field" aria-label={translate("Parameter", "参数")} {onchange}>
+                if index > 0 { <option value="" selected={current.is_none()}>{ translate("None", "无") }</option> }
+                { options }
+            </select>
+            if let Some(Axis { values, .. }) = current {
+                <input class="field" value={values.clone()} {oninput} autocapitalize="off" spellcheck="false"
+                    aria-label={translate("Values, separated by commas", "取值，用逗号分隔")} />
+            }
+        </fieldset>
+    }
+}

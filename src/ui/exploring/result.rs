@@ -1,0 +1,241 @@
+//! The progress and the result of a search: a counterexample with its faults and cause, or the coverage.
+
+use super::default_search::report;
+use super::load_test::load;
+use super::parameter_sweep::grid;
+use super::seed_sweep::survey;
+use crate::ui::context::AppContext;
+use faultline::say;
+use faultline::scenario::fault_search::{Break, grouped, in_words};
+use faultline::scenario::link::Link;
+use faultline::scenario::order_search;
+use faultline::scenario::words::instant;
+use faultline::scenario::work::{Answer, Task};
+use faultline::state::Action;
+use faultline::state::address::CATALOGUE;
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::inquiry::{Course, Inquiry};
+use faultline::text::Text;
+use yew::prelude::*;
+
+pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let result = match (&inquiry.asked.task, &inquiry.answer) {
+        (_, Some(Answer::Searched(searched))) => report(app, inquiry, searched),
+        (Task::Sweep(request), Some(Answer::Swept(swept))) => grid(app, inquiry, request, swept),
+        _ => advanced(app, inquiry),
+    };
+    html! { <>{ stale(app, inquiry) }{ result }</> }
+}
+
+/// The result of a search that was chosen in the form, or of any search before its first report.
+fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let found = inquiry.found().filter(|_| !inquiry.is_under_way());
+    let broken = inquiry.broken().filter(|_| inquiry.course == Course::Answered);
+    html! {
+        <>
+            { question(app, inquiry) }
+            if let Some(summary) = inquiry.said() {
+                <p class={classes!("outcome", broken.map(|_| "broken"))}>{ app.text(&summary) }</p>
+            }
+            if let Some(found) = found { { draw_counterexample(app, inquiry, found) } }
+            { larger_budget(app, inquiry) }
+            if inquiry.is_under_way() { { progress(app, inquiry) } }
+            { match &inquiry.answer {
+                Some(Answer::Explored(account)) => figures(app, &account.figures(inquiry.took_micros)),
+                Some(Answer::Checked(account)) => html! {
+                    <>
+                        { figures(app, &account.figures(inquiry.took_micros)) }
+                        { verdicts(app, inquiry, account) }
+                    </>
+                },
+                Some(Answer::Sampled(sampled)) => survey(app, inquiry, sampled),
+                Some(Answer::LoadTested(report)) => load(app, inquiry, report),
+                _ => Html::default(),
+            } }
+        </>
+    }
+}
+
+/// A summary of the request, since the form may have changed after it was sent.
+fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let asked = &inquiry.asked;
+    let (properties, how) = match &asked.task {
+        Task::SearchFaults(question) | Task::Reach(question, _) => {
+            let from = match asked.from {
+                None => Text::new("anywhere in the run", "整个运行过程"),
+                Some(from) => {
+                    let from = instant(from);
+                    say!("after {from}", "{from} 之后")
+                }
+            };
+            (&question.properties[..], from)
+        }
+        Task::SearchOrders(question) => {
+            (&question.properties[..], Text::new("all interleavings (model checking)", "所有交错（模型检查）"))
+        }
+        Task::RunSeeds(_, seeds) | Task::FillTable(_, seeds) => {
+            let (first, seeds) = (asked.scenario.seed, grouped((*seeds).into()));
+            (&[][..], say!("{seeds} seeds, starting at {first}", "从 {first} 起的 {seeds} 个种子"))
+        }
+        Task::StudyShop(_) | Task::DefaultSearch(_) | Task::Sweep(_) => return Html::default(),
+        Task::LoadTest(_, requests) => {
+            let requests = grouped((*requests).into());
+            let same = say!(
+                "{requests} requests, with this run’s parameters, seed and faults; only statistics are kept",
+                "{requests} 个请求，参数、种子、故障均与当前运行相同；只保留统计结果"
+            );
+            (&[][..], same)
+        }
+    };
+    let property = properties.first().and_then(|id| inquiry.property(id));
+    let property = match (property, &asked.task) {
+        (Some(property), _) => property.title.clone(),
+        (None, Task::RunSeeds(..)) => Text::new("All properties and metrics", "所有性质与指标"),
+        (None, Task::LoadTest(..)) => Text::new("Load test", "压测"),
+        (None, _) => Text::new("Any safety property", "所有安全性质"),
+    };
+    html! {
+        <p class="muted small">
+            { app.text(&property) }{ " · " }{ app.text(&how) }
+            if let (Task::SearchOrders(_), false) = (&asked.task, asked.scenario.faults.is_empty()) {
+                { " · " }{ app.text(&Text::new("ignores this run’s faults: the search injects its own", "不含本次运行的故障：由搜索自行注入")) }
+            }
+        </p>
+    }
+}
+
+/// A warning if the run has been changed since the search.
+fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let bench = &app.state.bench;
+    let own = bench.beside.as_ref().map_or(&bench.run, |beside| &beside.run);
+    let warning = Text::new("This result is for a different run than the one shown.", "该结果对应的不是当前运行。");
+    html! {
+        if inquiry.asked.mistake.is_none() && inquiry.asked.scenario != own.scenario {
+            <p class="small">{ app.text(&warning) }</p>
+        }
+    }
+}
+
+/// A running search: its progress, the faults being tried, and the shortest counterexample so far.
+fn progress(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let summary = match &inquiry.answer {
+        Some(Answer::Explored(account)) => account.sentence.clone(),
+        Some(Answer::Checked(account)) => account.sentence.clone(),
+        Some(Answer::Sampled(survey)) => survey.sentence(),
+        Some(Answer::LoadTested(report)) => report.sentence(),
+        _ => Text::new("Starting the search", "正在启动搜索"),
+    };
+    let trying = match &inquiry.answer {
+        Some(Answer::Explored(account)) => in_words(&account.trying, &inquiry.asked.scenario),
+        _ => Vec::new(),
+    };
+    let trying: Vec<String> = trying.iter().map(|fault| app.text(fault)).collect();
+    let shortest = inquiry.little();
+    // Existing violations are known after the first run; finding new ones may take long.
+    let already = match &inquiry.answer {
+        Some(Answer::Explored(account)) => inquiry.broken_already(account),
+        _ => Text::same(""),
+    };
+    html! {
+        <>
+            if !already.en.is_empty() { <p class="outcome broken">{ app.text(&already) }</p> }
+            <p class="outcome">{ app.text(&summary) }</p>
+            if let Some(shortest) = shortest {
+                <p>{ app.text(&say!("Shortest counterexample so far: {shortest}", "目前最短的反例：{shortest:#}")) }</p>
+            }
+            if !trying.is_empty() { <p class="trying muted small">{ trying.join(" + ") }</p> }
+        </>
+    }
+}
+
+fn figures(app: &AppContext, figures: &[(Text, String)]) -> Html {
+    html! {
+        <dl class="figures">
+            { for figures.iter().map(|(name, figure)| html! {
+                <div><dt>{ app.text(name) }</dt><dd>{ figure }</dd></div>
+            }) }
+        </dl>
+    }
+}
+
+/// A counterexample: its faults, its cause, and the link that opens it.
+pub fn draw_counterexample(app: &AppContext, inquiry: &Inquiry, found: &Break) -> Html {
+    let faults = in_words(&found.added, &inquiry.asked.scenario);
+    let open = Text::new("Open next to your run", "与当前运行并排打开");
+    html! {
+        <>
+            if !faults.is_empty() {
+                <ol class="added">
+                    { for faults.iter().map(|fault| html! { <li>{ app.text(fault) }</li> }) }
+                </ol>
+            }
+            <p class="why">{ app.text(&found.why) }</p>
+            <p>{ counterexample_link(app, inquiry, found, "button first", &open) }</p>
+        </>
+    }
+}
+
+/// A link that opens a counterexample next to the user's run.
+pub fn counterexample_link(
+    app: &AppContext,
+    inquiry: &Inquiry,
+    found: &Break,
+    class: &'static str,
+    label: &Text,
+) -> Html {
+    let (Some(link), Some(opening)) = (found.opening(CATALOGUE), inquiry.opening_of(found)) else {
+        return Html::default();
+    };
+    let link = Link { entry: inquiry.asked.entry.map(|entry| entry.0), ..link };
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        // With a modifier key, let the browser open the link in a new tab or window.
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+            event.prevent_default();
+            dispatcher.emit(Action::Explore(Command::Open(Box::new(opening.clone()))));
+        }
+    });
+    html! { <a {class} href={link.fragment()} {onclick}>{ app.text(label) }</a> }
+}
+
+/// Each property's verdict over all interleavings.
+fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &order_search::Account) -> Html {
+    if account.verdicts.is_empty() {
+        return Html::default();
+    }
+    let line = |verdict: &order_search::Verdict| {
+        let property = inquiry.property(&verdict.property)?;
+        let unshown = matches!(verdict.judged, order_search::Judged::Violated(_)) && verdict.opens.is_none();
+        Some(html! {
+            <tr key={property.id}>
+                <th scope="row">{ app.text(&property.title) }</th>
+                <td>
+                    { app.text(&verdict.judged.words(property.kind)) }
+                    if unshown { { app.text(&Text::new("; no playable run reproduces it", "；没有可播放的运行能复现")) } }
+                </td>
+            </tr>
+        })
+    };
+    html! {
+        <>
+            <table class="judged">
+                <caption class="unseen">{ app.text(&Text::new("Verdict for each property", "每条性质的结论")) }</caption>
+                <tbody>{ for account.verdicts.iter().filter_map(line) }</tbody>
+            </table>
+            if let Some(identity) = &account.identity { <p class="muted small">{ app.text(identity) }</p> }
+        </>
+    }
+}
+
+/// Offers a larger fault budget after an exhaustive search found nothing.
+fn larger_budget(app: &AppContext, inquiry: &Inquiry) -> Html {
+    let Some(asked) = inquiry.one_more() else { return Html::default() };
+    let on_press = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone()))));
+    html! {
+        <p>
+            <button type="button" class="button" id="explore-more" onclick={on_press}>
+                { app.text(&Text::new("Allow one more fault", "再多允许一个故障")) }
+            </button>
+        </p>
+    }
+}

@@ -1,0 +1,332 @@
+//! The fault menu. Arrow keys select, Enter applies and Escape closes; the focused or hovered item previews its effect.
+
+use super::targets::{FLOW_ID, selection_anchor};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::environment;
+use crate::ui::icon::glyph;
+use faultline::picture::flow::cards::{status, value_text};
+use faultline::say;
+use faultline::scenario::run::Judged;
+use faultline::scenario::words::{Words, span};
+use faultline::sim::trace::NodeId;
+use faultline::state::bench::Popover as Open;
+use faultline::state::breaking::targets::places;
+use faultline::state::breaking::verbs::{DURATIONS, Verb, durations, of_sweep, verbs};
+use faultline::state::selection::{Anchor, Sweep, Target};
+use faultline::state::{Action, verdict, words};
+use faultline::text::Text;
+use gloo::render::{AnimationFrame, request_animation_frame};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// The popover's distance from its target and from the edge of the window.
+const MARGIN_PX: f64 = 12.0;
+
+/// The index of "permanently", after all finite durations.
+const PERMANENT: usize = DURATIONS;
+
+/// The selected index in each of the popover's lists.
+#[derive(Clone, Copy, PartialEq)]
+struct MenuState {
+    target: usize,
+    place: usize,
+    duration: usize,
+    verb: usize,
+}
+
+impl Default for MenuState {
+    fn default() -> MenuState {
+        MenuState { target: 0, place: 0, duration: PERMANENT, verb: 0 }
+    }
+}
+
+#[component]
+pub fn Popover(AppProps { app }: &AppProps) -> Html {
+    let menu_state = use_state_eq(MenuState::default);
+    let root = use_node_ref();
+    let (anchor, (head, offered)) = match &app.state.bench.popover {
+        None => (Anchor::default(), (Html::default(), Vec::new())),
+        Some(Open::Verbs(pointing)) => (pointing.anchor, for_targets(app, &menu_state, &pointing.targets)),
+        Some(Open::Swept(sweep, anchor)) => (*anchor, for_sweep(app, sweep, *anchor)),
+    };
+    {
+        let root = root.clone();
+        use_effect_with(anchor, move |anchor| {
+            let frame = Rc::new(RefCell::new(None));
+            position_when_drawn(root, *anchor, frame.clone(), FRAMES_MAX);
+            move || drop(frame.take())
+        });
+    }
+    menu(app, &menu_state, &root, head, &offered)
+}
+
+/// The header and the menu items for the selected target.
+fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets: &[Target]) -> (Html, Vec<Verb>) {
+    let MenuState { target: chosen, place, duration, .. } = **menu_state;
+    let bench = &app.state.bench;
+    let target = targets[chosen.min(targets.len() - 1)];
+    let words = Words::new(bench.run.scenario.protocol, &bench.run.topology);
+    let name_of = |target: &Target| match target {
+        Target::Message(message) => words.message(&bench.run.trace.message(*message).name),
+        Target::Node { node, .. } => bench.run.topology.display_name(*node),
+    };
+    let places = match target {
+        Target::Node { node, event } => places(bench, node, event),
+        Target::Message(_) => Vec::new(),
+    };
+    let durations = durations(bench);
+    let at = places.get(place).or(places.first()).copied();
+    let here = at.unwrap_or(faultline::sim::fault::Place::At(bench.at()));
+    let offered = verbs(bench, target, here, durations.get(duration).copied());
+    let translate = |text: &Text| app.text(text);
+    let pick = |set: fn(&mut MenuState, usize)| {
+        let menu_state = menu_state.clone();
+        Callback::from(move |index: usize| {
+            let mut changed = *menu_state;
+            set(&mut changed, index);
+            menu_state.set(changed);
+        })
+    };
+    let head = html! {
+        <>
+            if targets.len() > 1 {
+                { select("choice", &translate(&words::BREAK_WHAT), chosen, targets.iter().map(|t| translate(&name_of(t))).collect(),
+                    pick(|menu_state, index| *menu_state = MenuState { target: index, ..MenuState::default() })) }
+            }
+            if let Target::Node { node, .. } = target {
+                { node_state(app, node) }
+            } else if targets.len() == 1 {
+                <h2>{ translate(&name_of(&target)) }</h2>
+            }
+            if places.len() > 1 {
+                { select("choice when", &translate(&words::WHEN), place, places.iter().map(|p| translate(&words.when(p))).collect(),
+                    pick(|menu_state, index| menu_state.place = index)) }
+            }
+            if !places.is_empty() {
+                { select("choice", &translate(&words::HOW_LONG), duration, {
+                    let finite = durations.iter().map(|d| span(*d));
+                    finite.chain([translate(&words::FOR_GOOD)]).collect()
+                }, pick(|menu_state, index| menu_state.duration = index)) }
+            }
+        </>
+    };
+    (head, offered)
+}
+
+/// A node's name, its status and every field of its card, at the playhead.
+fn node_state(app: &AppContext, node: NodeId) -> Html {
+    let (run, scene) = (&app.state.bench.run, &app.state.bench.scene);
+    let fields = scene.cards.get(node.index()).map_or(&[][..], |card| &card.fields[..]);
+    html! {
+        <>
+            <h2>
+                { app.text(&run.topology.display_name(node)) }{ " " }
+                <span class="pill">{ app.text(&status(run, scene, node)) }</span>
+            </h2>
+            if !fields.is_empty() {
+                <dl class="node-state" tabindex="0">
+                    { for fields.iter().map(|field| html! {
+                        <>
+                            <dt>{ app.text(&field.label) }</dt>
+                            <dd>{ app.text(&value_text(&field.value, scene.at)) }</dd>
+                        </>
+                    }) }
+                </dl>
+            }
+        </>
+    }
+}
+
+fn select(class: &'static str, name: &str, chosen: usize, options: Vec<String>, pick: Callback<usize>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
+            pick.emit(usize::try_from(select.selected_index()).unwrap_or(0));
+        }
+    });
+    html! {
+        <label {class}>
+            <span>{ name.to_owned() }</span>
+            <select class="field" {onchange}>
+                { for options.into_iter().enumerate().map(|(index, option)| html! {
+                    <option selected={index == chosen}>{ option }</option>
+                }) }
+            </select>
+        </label>
+    }
+}
+
+/// The header and the menu items for a dragged interval. A partition's sides are edited here.
+fn for_sweep(app: &AppContext, sweep: &Sweep, anchor: Anchor) -> (Html, Vec<Verb>) {
+    let bench = &app.state.bench;
+    let head = match sweep {
+        Sweep::Across { sides, .. } => {
+            let toggle = |node: NodeId| {
+                let sweep = with_node_moved(sweep, node);
+                app.dispatcher.on(move |_: MouseEvent| Action::Swept(sweep.clone(), anchor))
+            };
+            html! {
+                <div class="sides" role="group" aria-label={app.text(&words::SIDES)}>
+                    { for (0..bench.run.topology.nodes.len() as u8).map(NodeId).map(|node| html! {
+                        <button class="button" aria-pressed={sides[0].contains(&node).to_string()} onclick={toggle(node)}>
+                            { app.text(&bench.run.topology.display_name(node)) }
+                        </button>
+                    }) }
+                </div>
+            }
+        }
+        Sweep::Along { node, .. } => html! { <h2>{ app.text(&bench.run.topology.display_name(*node)) }</h2> },
+    };
+    (head, of_sweep(bench, sweep))
+}
+
+/// Moves a node to the other side of the partition, unless that would leave its side empty.
+fn with_node_moved(sweep: &Sweep, node: NodeId) -> Sweep {
+    let mut sweep = sweep.clone();
+    if let Sweep::Across { sides: [one, other], .. } = &mut sweep {
+        let (from, to) = if one.contains(&node) { (one, other) } else { (other, one) };
+        if from.len() > 1 || !from.contains(&node) {
+            from.retain(|known| *known != node);
+            to.push(node);
+            to.sort_unstable();
+        }
+    }
+    sweep
+}
+
+/// The menu items, and the preview of the focused one.
+fn menu(app: &AppContext, menu_state: &UseStateHandle<MenuState>, root: &NodeRef, head: Html, verbs: &[Verb]) -> Html {
+    let current = menu_state.verb.min(verbs.len().saturating_sub(1));
+    let onkeydown = {
+        let (root, dispatcher, count) = (root.clone(), app.dispatcher.clone(), verbs.len());
+        Callback::from(move |event: KeyboardEvent| {
+            let in_choice = environment::is_typing(event.target());
+            let next = match event.key().as_str() {
+                "Escape" => {
+                    event.prevent_default();
+                    dispatcher.emit(Action::Leave);
+                    return environment::focus(FLOW_ID);
+                }
+                _ if in_choice => return,
+                "ArrowDown" => (current + 1) % count.max(1),
+                "ArrowUp" => (current + count.max(1) - 1) % count.max(1),
+                "Home" => 0,
+                "End" => count.saturating_sub(1),
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            if let Some(root) = root.cast::<HtmlElement>() {
+                focus_item(&root, next);
+            }
+        })
+    };
+    let items = verbs.iter().enumerate().map(|(index, verb)| {
+        let change = verb.change.clone();
+        let apply = app.dispatcher.on(move |_: MouseEvent| Action::Inject(change.clone()));
+        let onclick = Callback::from(move |event| {
+            apply.emit(event);
+            environment::focus(FLOW_ID);
+        });
+        let show = {
+            let (dispatcher, change, menu_state) = (app.dispatcher.clone(), verb.change.clone(), menu_state.clone());
+            move || {
+                menu_state.set(MenuState { verb: index, ..*menu_state });
+                dispatcher.emit(Action::Preview(Some(change.clone())));
+            }
+        };
+        let (onfocus, onpointerenter) = (show.clone(), show);
+        html! {
+            <button role="menuitem" key={index} tabindex={if index == current { "0" } else { "-1" }} {onclick}
+                onfocus={move |_: FocusEvent| onfocus()} onpointerenter={move |_: PointerEvent| onpointerenter()}>
+                { app.text(&verb.name) }
+            </button>
+        }
+    });
+    let leave = app.dispatcher.on(|_: MouseEvent| Action::Leave);
+    html! {
+        <>
+            <div class="veil" onclick={leave}></div>
+            <div ref={root.clone()} class="popover" role="dialog" aria-label={app.text(&words::BREAK)} {onkeydown}>
+                <div class="popover-head">{ head }</div>
+                <div role="menu" aria-label={app.text(&words::BREAK)}>{ for items }</div>
+                <div class="said">{ preview_summary(app) }</div>
+            </div>
+        </>
+    }
+}
+
+/// The verdicts that the previewed fault would change.
+fn preview_summary(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    let Some(preview) = &bench.preview else { return Html::default() };
+    let changes = verdict::changes(&bench.run, &preview.run);
+    let line = |(before, after): &(&Judged, &Judged)| {
+        let (title, was, is) = (&after.property.title, verdict::word(before), verdict::word(after));
+        let text = say!("{title}: {was} → {is}", "{title:#}：{was:#} → {is:#}");
+        html! { <p class="foreseen">{ glyph(verdict::outcome(&preview.run, after).0) }<span>{ app.text(&text) }</span></p> }
+    };
+    let nothing = match preview.differs_at {
+        None => Some(words::NOTHING_CHANGES),
+        Some(_) => changes.is_empty().then_some(words::NO_VERDICT_CHANGES),
+    };
+    html! {
+        <>
+            <p class="foreseen what">{ app.text(&preview.what) }</p>
+            { for changes.iter().map(line) }
+            if let Some(nothing) = nothing { <p class="muted">{ app.text(&nothing) }</p> }
+        </>
+    }
+}
+
+/// How many frames a popover opened by keyboard waits for the flow to draw the selection.
+const FRAMES_MAX: u32 = 12;
+
+/// Positions and focuses the popover once the flow has drawn its anchor.
+fn position_when_drawn(root: NodeRef, anchor: Anchor, frame: Rc<RefCell<Option<AnimationFrame>>>, frames_left: u32) {
+    let next = frame.clone();
+    let request = request_animation_frame(move |_| {
+        let by_keyboard = anchor.width == 0.0 && anchor.height == 0.0;
+        let drawn = if by_keyboard { selection_anchor() } else { Some(anchor) };
+        match (drawn, root.cast::<HtmlElement>()) {
+            (None, _) if frames_left > 0 && Rc::strong_count(&next) > 1 => {
+                position_when_drawn(root, anchor, next, frames_left - 1);
+            }
+            (drawn, Some(root)) => {
+                position_next_to(&root, &drawn.unwrap_or(anchor));
+                focus_item(&root, 0);
+            }
+            (_, None) => {}
+        }
+    });
+    *frame.borrow_mut() = Some(request);
+}
+
+/// Positions the popover next to the anchor, inside the window. Uses the CSSOM because the CSP forbids style
+/// attributes.
+fn position_next_to(root: &HtmlElement, anchor: &Anchor) {
+    let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
+    let window = environment::window();
+    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
+    let (own_width, own_height) = (f64::from(root.offset_width()), f64::from(root.offset_height()));
+    // Prefer the left: the preview is drawn to the right of the anchor.
+    let before = anchor.left - own_width - MARGIN_PX;
+    let after = (anchor.left + anchor.width + MARGIN_PX).min(width - own_width - MARGIN_PX).max(MARGIN_PX);
+    let left = if before >= MARGIN_PX { before } else { after };
+    let top = anchor.top.min(height - own_height - MARGIN_PX).max(MARGIN_PX);
+    for (property, value) in
+        [("left", format!("{left:.0}px")), ("top", format!("{top:.0}px")), ("opacity", "1".to_owned())]
+    {
+        drop(root.style().set_property(property, &value));
+    }
+}
+
+fn focus_item(root: &HtmlElement, index: usize) {
+    let items = root.query_selector_all("[role=menuitem]").ok();
+    let item = items.and_then(|items| items.item(index as u32)).and_then(|node| node.dyn_into::<HtmlElement>().ok());
+    if let Some(item) = item {
+        drop(item.focus());
+    }
+}

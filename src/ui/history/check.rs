@@ -1,0 +1,165 @@
+//! The linearizability check of an uploaded history. It runs in the export worker whenever the history or its options
+//! change.
+
+use crate::ui::environment::window;
+use crate::ui::sharing::exporter::{self, Reply};
+use crate::ui::sharing::import::UNREADABLE;
+use faultline::check::jepsen::Reading;
+use faultline::export::history::{COMMAND_LINE, MEGABYTES_MAX, Opened};
+use faultline::export::wire::Work;
+use faultline::say;
+use faultline::state::address::HISTORY;
+use faultline::state::shared::Shared;
+use faultline::text::Text;
+use gloo::events::EventListener;
+use js_sys::Uint8Array;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::File;
+use yew::prelude::*;
+
+/// The DOM event that announces a new file.
+const FILE_OPENED_EVENT: &str = "faultline-history";
+const STOPPED: Text = Text::new("Stopped before a verdict.", "已停止，尚无结论。");
+const FAILED: Text = Text::new(
+    "The check could not run. It needs the hosted site, a network connection and enough memory.",
+    "检查未能完成。请在网站上打开本页、保持联网，并确认内存充足。",
+);
+
+thread_local! {
+    /// The latest file. It is kept across navigation.
+    static FILE: RefCell<Option<File>> = const { RefCell::new(None) };
+}
+
+/// Opens a file on the history page, from any page.
+pub fn open_file(file: File) {
+    FILE.set(Some(file));
+    // Neither fails in the page's own window.
+    drop(window().location().set_hash(HISTORY));
+    drop(Event::new(FILE_OPENED_EVENT).and_then(|event| window().dispatch_event(&event)));
+}
+
+#[derive(Clone)]
+pub enum CheckStatus {
+    /// No history has been opened.
+    Nothing,
+    /// The number of configurations tried so far.
+    Running(u32),
+    Done(Shared<Opened>),
+    /// The history is invalid.
+    Refused(Text),
+    /// The check stopped or failed, and can be retried.
+    Interrupted(Text),
+}
+
+#[derive(Clone, PartialEq)]
+enum Source {
+    File(File),
+    Link(Rc<str>),
+}
+
+/// The state of the check, and its controls.
+pub struct Check {
+    pub status: CheckStatus,
+    pub file_name: Option<String>,
+    /// The selected or detected options, once known.
+    pub reading: Option<Reading>,
+    /// Checks again. `None` detects the options.
+    pub recheck: Callback<Option<Reading>>,
+    pub stop: Callback<()>,
+}
+
+/// Checks the history in the URL, or else the latest file.
+#[hook]
+pub fn use_check(packed: &Rc<str>) -> Check {
+    let redraw = use_force_update();
+    use_effect_with((), move |()| {
+        let listener = EventListener::new(&window(), FILE_OPENED_EVENT, move |_| redraw.force_update());
+        move || drop(listener)
+    });
+    let source = match packed.is_empty() {
+        true => FILE.with_borrow(Clone::clone).map(Source::File),
+        false => Some(Source::Link(packed.clone())),
+    };
+    // Options apply only to the history they were selected for. Selecting the same options again also restarts the
+    // check.
+    let choice = use_state(|| Shared::new((None::<Source>, None::<Reading>)));
+    let chosen = choice.1.clone().filter(|_| choice.0 == source);
+    let status = use_state(|| CheckStatus::Nothing);
+    let attempt = use_memo((source.clone(), (*choice).clone()), |_| Attempt {
+        status: status.setter(),
+        is_over: Cell::new(false),
+    });
+    use_effect_with((source.clone(), (*choice).clone()), {
+        let (attempt, reading) = (attempt.clone(), chosen.clone());
+        move |(source, _)| {
+            match source {
+                Some(source) => spawn_local(attempt.clone().run(source.clone(), reading)),
+                None => attempt.end(CheckStatus::Nothing),
+            }
+            move || attempt.stop()
+        }
+    });
+    Check {
+        file_name: if let Some(Source::File(file)) = &source { Some(file.name()) } else { None },
+        reading: chosen.or(if let CheckStatus::Done(opened) = &*status { Some(opened.reading.clone()) } else { None }),
+        status: (*status).clone(),
+        recheck: Callback::from(move |reading| choice.set(Shared::new((source.clone(), reading)))),
+        stop: Callback::from(move |()| attempt.stop()),
+    }
+}
+
+/// One attempt at the check. It has no effect once it has ended.
+struct Attempt {
+    status: UseStateSetter<CheckStatus>,
+    is_over: Cell<bool>,
+}
+
+impl Attempt {
+    fn end(&self, status: CheckStatus) {
+        if !self.is_over.replace(true) {
+            self.status.set(status);
+        }
+    }
+
+    fn stop(&self) {
+        if !self.is_over.get() {
+            exporter::stop();
+        }
+        self.end(CheckStatus::Interrupted(STOPPED));
+    }
+
+    async fn run(self: Rc<Self>, source: Source, reading: Option<Reading>) {
+        self.status.set(CheckStatus::Running(0));
+        let (link, bytes) = match source {
+            Source::Link(packed) => (Some(packed.to_string()), None),
+            Source::File(file) => match bytes_of(&file).await {
+                Ok(bytes) => (None, Some(bytes)),
+                Err(sentence) => return self.end(CheckStatus::Refused(sentence)),
+            },
+        };
+        if self.is_over.get() {
+            return;
+        }
+        let status = self.status.clone();
+        let progress = Callback::from(move |(tried, _)| status.set(CheckStatus::Running(tried)));
+        self.end(match exporter::submit(Work::Judge { link, reading }, bytes.as_ref(), progress).await {
+            Some(Reply::Made(made)) => postcard::from_bytes(&made.to_vec())
+                .map_or(CheckStatus::Interrupted(FAILED), |opened| CheckStatus::Done(Shared::new(opened))),
+            Some(Reply::Refused(sentence)) => CheckStatus::Refused(sentence),
+            Some(_) => CheckStatus::Interrupted(FAILED),
+            None => CheckStatus::Interrupted(STOPPED),
+        });
+    }
+}
+
+async fn bytes_of(file: &File) -> Result<Uint8Array, Text> {
+    if file.size() > f64::from(MEGABYTES_MAX << 20) {
+        return Err(say!(
+            "The page reads files of up to {MEGABYTES_MAX} MB. {COMMAND_LINE}",
+            "本页最多读取 {MEGABYTES_MAX} MB 的文件。{COMMAND_LINE:#}"
+        ));
+    }
+    JsFuture::from(file.array_buffer()).await.map(|buffer| Uint8Array::new(&buffer)).map_err(|_| UNREADABLE)
+}

@@ -1,0 +1,76 @@
+//! Export of a history: the displayed diagram as PNG, or a short history as a link.
+
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::sharing::clipboard::copy;
+use crate::ui::sharing::export::{PNG_SCALE, RENDER_FAILED, object_url};
+use crate::ui::sharing::exporter::{Reply, submit};
+use crate::ui::sharing::raster::{self, Bitmap};
+use faultline::export::history::Opened;
+use faultline::export::wire::Work;
+use faultline::picture::history::{Picture, write};
+use faultline::picture::svg::Inks;
+use faultline::state::Action;
+use faultline::state::address::HISTORY;
+use faultline::text::Text;
+use gloo::timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{HtmlElement, Url};
+use yew::prelude::*;
+
+/// How long the object URL stays valid, so that the download can start.
+const OBJECT_URL_LIFETIME_MS: u32 = 60_000;
+const COPIED: Text = Text::new("Link copied. It contains all keys and values.", "链接已复制，其中包含所有 key 和值。");
+const IN_ADDRESS: Text =
+    Text::new("The link is in the address bar: copy it from there.", "链接已在地址栏中，请从那里复制。");
+const TOO_LONG: Text =
+    Text::new("Too long for a link: send the image or the file.", "历史记录太长，放不进链接：请发送图片或原文件。");
+
+pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: String) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let save = move |_: MouseEvent| {
+        let (dispatcher, svg) = (dispatcher.clone(), write(&picture, &title, Inks::Light));
+        spawn_local(async move {
+            if download(&svg).await.is_none() {
+                dispatcher.emit(Action::Say(RENDER_FAILED));
+            }
+        });
+    };
+    let link = opened.link.as_ref().map(|packed| {
+        let (dispatcher, fragment) = (app.dispatcher.clone(), format!("#{HISTORY}{packed}"));
+        let address = environment::file("") + &fragment;
+        let then = Callback::from(move |is_copied: bool| {
+            if !is_copied {
+                drop(environment::window().location().set_hash(&fragment));
+            }
+            dispatcher.emit(Action::Say(if is_copied { COPIED } else { IN_ADDRESS }));
+        });
+        move |_: MouseEvent| copy(address.clone(), then.clone())
+    });
+    html! {
+        <div class="controls">
+            <button class="button" onclick={save}>{ app.text(&Text::new("Save image", "保存图片")) }</button>
+            if let Some(onclick) = link {
+                <button class="button" {onclick}>{ app.text(&Text::new("Copy link", "复制链接")) }</button>
+            } else {
+                <span class="small muted">{ app.text(&TOO_LONG) }</span>
+            }
+        </div>
+    }
+}
+
+/// Downloads an SVG as PNG. Returns `None` on failure.
+async fn download(svg: &str) -> Option<()> {
+    let Bitmap { width, height, pixels } = raster::svg(&svg.as_bytes().into(), PNG_SCALE).await?;
+    // No link is embedded: it would disclose more of the history than the image shows.
+    let work = Work::Picture { width, height, address: String::new() };
+    let Reply::Made(file) = submit(work, Some(&pixels), Callback::noop()).await? else { return None };
+    let address = object_url(&file, "image/png")?;
+    let link: HtmlElement = gloo::utils::document().create_element("a").ok()?.unchecked_into();
+    link.set_attribute("href", &address).ok()?;
+    link.set_attribute("download", "history.png").ok()?;
+    link.click();
+    Timeout::new(OBJECT_URL_LIFETIME_MS, move || drop(Url::revoke_object_url(&address))).forget();
+    Some(())
+}

@@ -1,0 +1,121 @@
+//! Background jobs. Every run starts on the main thread, and a short one finishes there. For a long one the page shows
+//! the beginning while a worker simulates all of it. Searches also run in workers.
+
+pub mod runner;
+
+use super::context::{AppContext, Dispatcher};
+use super::scheduler::{self, Cost, Priority, Slot};
+use faultline::scenario::replay::Replay;
+use faultline::scenario::run::Run;
+use faultline::sim::trace::EventIndex;
+use faultline::state::Action;
+use faultline::state::beginning::is_begun;
+use faultline::state::exploring::command::Command;
+use faultline::state::exploring::inquiry::under_way;
+use faultline::state::shared::Shared;
+use runner::{JobEvent, JobRunner};
+use std::cell::RefCell;
+use yew::prelude::*;
+
+/// Finishes a partial run, runs the requested searches, and computes the scene at the playhead.
+#[hook]
+pub fn use_jobs(app: &AppContext) {
+    let bench = &app.state.bench;
+    let slot = *use_memo((), |()| scheduler::slot());
+    let runner = {
+        let dispatcher = app.dispatcher.clone();
+        use_memo((), move |()| {
+            JobRunner::new(Callback::from(move |event| match event {
+                JobEvent::RunFinished { run, took_micros } => {
+                    dispatcher.emit(Action::Arrived { whole: Shared::new(*run), took_micros });
+                }
+                JobEvent::Scene(scene) => {
+                    let (dispatcher, scene) = (dispatcher.clone(), Shared::new(*scene));
+                    scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
+                        dispatcher.show(scene.clone());
+                        false
+                    });
+                }
+                JobEvent::TaskProgress { inquiry, answer, done, took_micros } => {
+                    dispatcher.emit(Action::Explore(Command::Hear { number: inquiry, answer, done, took_micros }));
+                }
+                JobEvent::TaskLost { inquiry } => dispatcher.emit(Action::Explore(Command::Lose(inquiry))),
+            }))
+        })
+    };
+    {
+        let runner = runner.clone();
+        use_effect_with(bench.run.clone(), move |run| match is_begun(run) {
+            true => runner.run(run.scenario.clone()),
+            false if !run.is_elsewhere() => runner.cancel(),
+            false => {}
+        });
+    }
+    {
+        let runner = runner.clone();
+        let state = &app.state;
+        let asked = state.inquiry.is_some() || state.strip.is_some();
+        // Call nothing in a lazily loaded chunk until a search is requested.
+        let current = if asked { under_way(state).cloned() } else { None };
+        use_effect_with(current.as_ref().map(|inquiry| inquiry.number), move |_| match current {
+            Some(inquiry) => runner.work(inquiry.number, inquiry.asked.task.clone()),
+            None if asked => runner.cancel_task(),
+            None => {}
+        });
+    }
+    // The scene is needed wherever the playhead is, including during a drag.
+    let request_scene = {
+        let (run, replay) = (bench.run.clone(), bench.replay.clone());
+        let dispatcher = app.dispatcher.clone();
+        move |event| request_scene(event, &run, &replay, &runner, &dispatcher, slot)
+    };
+    use_effect_with((bench.replay.clone(), app.playhead.clone()), {
+        let request_scene = request_scene.clone();
+        move |(_, playhead)| {
+            let moving = playhead.clone();
+            let subscription = playhead.subscribe(move |_| moving.dragged_to().into_iter().for_each(&request_scene));
+            move || drop(subscription)
+        }
+    });
+    let playhead = app.playhead.clone();
+    use_effect_with((bench.replay.clone(), bench.cursor, bench.behind), move |(_, cursor, behind)| {
+        match playhead.dragged_to().or(behind.then_some(*cursor)) {
+            Some(event) => request_scene(event),
+            None => scheduler::cancel(slot),
+        }
+    });
+}
+
+/// Computes the scene after a distant event, by replaying between frames or by asking the worker that has the run.
+fn request_scene(
+    event: EventIndex,
+    run: &Shared<Run>,
+    replay: &Shared<RefCell<Replay>>,
+    runner: &JobRunner,
+    dispatcher: &Dispatcher,
+    slot: Slot,
+) {
+    /// The number of events replayed between clock checks.
+    const EVENTS: u32 = 32;
+    if run.is_elsewhere() {
+        // The input frame is already full, and posting a message is not cheap.
+        let runner = runner.clone();
+        return scheduler::schedule(Priority::Picture, Cost::Computes, slot, move || {
+            runner.scene(event);
+            false
+        });
+    }
+    let (run, replay, dispatcher) = (run.clone(), replay.clone(), dispatcher.clone());
+    let mut scene = None;
+    // After a long replay, render in a separate frame.
+    scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || match scene.take() {
+        Some(scene) => {
+            dispatcher.show(Shared::new(scene));
+            false
+        }
+        None => {
+            scene = run.approach(&mut replay.borrow_mut(), event, EVENTS);
+            true
+        }
+    });
+}

@@ -1,0 +1,159 @@
+//! Scenario lists, with each scenario's question, thumbnail and verdict. Only the listed scenarios are simulated, one
+//! at a time between other work.
+
+use crate::ui::icon::glyph;
+use crate::ui::page::contents::ContentsProps;
+use crate::ui::page::thumbnail::thumbnail;
+use faultline::picture::thumbnail::Thumbnail;
+use faultline::protocols::Protocol;
+use faultline::protocols::subjects::subject_of;
+use faultline::say;
+use faultline::scenario::catalogue::Listed;
+use faultline::scenario::run::Run;
+use faultline::state::address::{self, CATALOGUE};
+use faultline::state::{Action, Unfolded, verdict, words};
+use faultline::text::{Language, Text};
+use gloo::timers::callback::Timeout;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The pause between two simulations, which keeps the page responsive.
+const IDLE_MS: u32 = 40;
+
+/// The thumbnail and the verdict of a listed scenario.
+#[derive(Clone, PartialEq)]
+pub(super) struct RunSummary {
+    id: &'static str,
+    picture: Rc<Thumbnail>,
+    status: verdict::Standing,
+    /// "No two databases decide differently: violated".
+    property: Text,
+    word: Text,
+}
+
+impl RunSummary {
+    fn of(listed: Listed) -> RunSummary {
+        let run = Run::of(listed.scenario());
+        let asked = run.asked();
+        let (status, property, word) = match asked {
+            Some(judged) => (verdict::at_end(judged), judged.property.title.clone(), verdict::word(judged)),
+            None => (verdict::Standing::Undecided, Text::same(""), Text::same("")),
+        };
+        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(&run)), status, property, word }
+    }
+}
+
+/// The summaries computed so far.
+pub(super) type Summaries = Rc<Vec<RunSummary>>;
+
+fn summary_of<'a>(known: &'a Summaries, listed: &Listed) -> Option<&'a RunSummary> {
+    known.iter().find(|summary| summary.id == listed.entry.id)
+}
+
+/// Simulates the next scenario that has no summary yet, after a pause.
+#[hook]
+pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
+    let known = use_state_eq(Summaries::default);
+    let next = shown.iter().find(|listed| summary_of(&known, listed).is_none()).copied();
+    {
+        let known = known.clone();
+        use_effect_with(next.map(|listed| listed.entry.id), move |_| {
+            let waiting = next.map(|listed| {
+                Timeout::new(IDLE_MS, move || {
+                    let mut more = (**known).clone();
+                    more.push(RunSummary::of(listed));
+                    known.set(Rc::new(more));
+                })
+            });
+            move || drop(waiting)
+        });
+    }
+    (*known).clone()
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ScenarioThumbnailProps {
+    /// The ID of a catalogue scenario.
+    pub id: &'static str,
+}
+
+/// The thumbnail of a single scenario.
+#[component]
+pub fn ScenarioThumbnail(ScenarioThumbnailProps { id }: &ScenarioThumbnailProps) -> Html {
+    let listed = CATALOGUE.entry(id);
+    let known = use_outcomes(listed.as_slice());
+    html! { <span class="picture">if let Some(summary) = listed.and_then(|listed| summary_of(&known, &listed)) { { thumbnail(&summary.picture) } }</span> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct RunsProps {
+    pub language: Language,
+    /// The ID of a protocol.
+    pub protocol: &'static str,
+}
+
+/// The scenarios of a protocol.
+#[component]
+pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
+    let shown: Vec<Listed> = CATALOGUE.entries().filter(|listed| listed.protocol.id() == *protocol).collect();
+    let known = use_outcomes(&shown);
+    let line = |listed: &Listed| {
+        entry(*language, listed, &known, listed.entry.question.in_language(*language).into(), Html::default())
+    };
+    html! { <ul class="runs">{ for shown.iter().map(line) }</ul> }
+}
+
+/// A scenario's item in a list; `notes` follow its question.
+pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, question: Html, notes: Html) -> Html {
+    let translate = |text: &Text| text.in_language(language).to_owned();
+    let (summary, colon) = (summary_of(known, listed), translate(&words::COLON));
+    html! {
+        <li key={listed.entry.id}>
+            <a class="entry" href={address::of_entry(listed.entry.id)}>
+                <span class="asks">{ question }</span>
+                { notes }
+                <span class="picture">if let Some(summary) = summary { { thumbnail(&summary.picture) } }</span>
+                <span class="ends">
+                    if let Some(summary) = summary {
+                        { glyph(summary.status) }
+                        <span>{ translate(&summary.property) }{ colon }{ translate(&summary.word) }</span>
+                    }
+                </span>
+            </a>
+        </li>
+    }
+}
+
+pub fn scenario_count(protocol: &str) -> usize {
+    CATALOGUE.protocol(protocol).map_or(0, |protocol| protocol.entries().len())
+}
+
+/// The ID of the button that expands a protocol's scenarios.
+pub fn protocol_button_id(protocol: &str) -> String {
+    format!("all-{protocol}")
+}
+
+/// All scenarios, grouped by protocol. One group is expanded at a time.
+pub fn all(contents: &ContentsProps) -> Html {
+    let ContentsProps { language, dispatcher, unfolded, .. } = contents;
+    let count = CATALOGUE.entries().count();
+    let protocol_button = |protocol: &'static dyn Protocol| {
+        let id = protocol.id();
+        let is_open = unfolded.protocol == Some(id);
+        let unfolded = Unfolded { protocol: (!is_open).then_some(id), ..*unfolded };
+        let subject = subject_of(id);
+        let name = subject.map_or_else(|| protocol.name(), |(_, subject)| subject.name.clone());
+        html! {
+            <button id={protocol_button_id(id)} aria-expanded={is_open.to_string()} onclick={dispatcher.on(move |_: MouseEvent| Action::Unfold(unfolded))}>
+                { name.in_language(*language) }<span>{ format!(" {}", protocol.entries().len()) }</span>
+            </button>
+        }
+    };
+    html! {
+        <section class="all" id="scenarios" tabindex="-1">
+            <h2>{ say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language) }</h2>
+            <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
+            if let Some(id) = unfolded.protocol { <Runs language={*language} protocol={id} /> }
+        </section>
+    }
+}

@@ -1,0 +1,118 @@
+//! The top of a scenario's page: the question, its answer and the verdicts of the whole run.
+
+use super::summary::{figures, summary, untriggered_faults};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::icon::{self, icon};
+use crate::ui::page::subjects::chapter;
+use crate::ui::views::verdicts::headline;
+use faultline::protocols::Entry;
+use faultline::protocols::subjects::subject_of;
+use faultline::say;
+use faultline::scenario::window::left_open;
+use faultline::scenario::words::span;
+use faultline::sim::time::Span;
+use faultline::state::variation::changed_settings;
+use faultline::state::{Bench, beginning, words};
+use faultline::text::Text;
+use yew::prelude::*;
+
+const WHOLE_ANSWER: Text = Text::new("Show the whole answer", "展开完整答案");
+
+/// An embed has only the question and the verdicts: the post around it gives the answer.
+pub fn header(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    // A question that does not cover the changed settings stays, with a note.
+    let (title, note) = match variation(bench).filter(|_| bench.asks().is_none()) {
+        Some((entry, changed)) => {
+            (entry.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}")))
+        }
+        None => (bench.title(), None),
+    };
+    html! {
+        <div class="opening">
+            <div class="lead">
+                <h1 class="question">{ app.text(&title) }</h1>
+                if let Some(note) = note { <p class="muted small variation">{ app.text(&note) }</p> }
+                if !app.state.frame.embedded {
+                    <AnswerBox app={app.clone()} />
+                    { caveats(app) }
+                }
+            </div>
+            { headline(&app.view_context()) }
+        </div>
+    }
+}
+
+/// The catalogue scenario that the run repeats under other settings, and those settings.
+fn variation(bench: &Bench) -> Option<(&'static Entry, Text)> {
+    let entry = bench.entry.filter(|_| bench.written().is_none() && bench.beside.is_none())?.0;
+    Some((entry, changed_settings(entry, &bench.run)?))
+}
+
+/// The answer with the link to its chapter. A phone shows two lines of it until it is expanded.
+#[component]
+fn AnswerBox(AppProps { app }: &AppProps) -> Html {
+    let expanded = use_state(|| false);
+    let is_expanded = *expanded;
+    let onclick = Callback::from(move |_: MouseEvent| expanded.set(!is_expanded));
+    let subject = app.state.bench.entry.and_then(|entry| subject_of(entry.0.id));
+    let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
+    html! {
+        <div class={classes!("answer-box", is_expanded.then_some("expanded"))}>
+            <div class="answer-text">
+                { answer(app) }
+                { figures(app) }
+                if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
+            </div>
+            <button class="quiet" id="expand-answer" aria-expanded={is_expanded.to_string()}
+                aria-label={app.text(&WHOLE_ANSWER)} {onclick}>{ icon(icon::EXPAND) }</button>
+        </div>
+    }
+}
+
+/// An answer applies only to the run it was written for. Any other run gets a generated summary.
+fn answer(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    let Some(entry) = bench.written() else {
+        let original = variation(bench).map(|(Entry { answer, .. }, _)| {
+            let text = say!("With the original settings: {answer}", "原参数下的答案：{answer:#}");
+            html! { <p class="original-answer">{ app.text(&text) }</p> }
+        });
+        return html! { <>{ summary(app) }{ original }</> };
+    };
+    html! {
+        <>
+            <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&entry.0.answer) }</p>
+            if let Some(window) = left_open(&bench.run) { <p class="small">{ app.text(&window) }</p> }
+        </>
+    }
+}
+
+/// Warnings that qualify the verdicts.
+fn caveats(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    html! {
+        <>
+            if let Some(warning) = &bench.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
+            { untriggered_faults(app) }
+            if bench.run.scenario.schedule.is_some() { <p class="muted small">{ app.text(&words::ORDER_ONLY_HINT) }</p> }
+            if let Some(status) = progress(bench) { <p class="muted small making" role="status">{ app.text(&status) }</p> }
+        </>
+    }
+}
+
+/// The status of a long run: still being simulated, or finished in the background and how fast.
+fn progress(bench: &Bench) -> Option<Text> {
+    let events = bench.run.len();
+    Some(match bench.took_micros {
+        None if beginning::is_begun(&bench.run) => say!(
+            "Showing the first {events} events; simulating the rest in the background",
+            "已显示前 {events} 个事件，其余正在后台模拟"
+        ),
+        None => return None,
+        Some(micros) => {
+            let took = span(Span::millis(micros.div_ceil(1_000)));
+            say!("{events} events, simulated in the background in {took}", "共 {events} 个事件，后台模拟耗时 {took}")
+        }
+    })
+}

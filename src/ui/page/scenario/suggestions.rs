@@ -1,0 +1,232 @@
+//! The actions on a run: the scenario's top suggestions as buttons, and the full list grouped by purpose. An applied
+//! suggestion keeps its row, with Undo next to it.
+
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::faults::targets;
+use crate::ui::icon::{self, icon};
+use crate::ui::scheduler::{Cost, Priority};
+use crate::ui::{environment, scheduler};
+use faultline::state::breaking::offers::{Offer, offers};
+use faultline::state::breaking::purpose::{self, Purpose};
+use faultline::state::choosing::Command;
+use faultline::state::{Action, Section, beginning, words};
+use faultline::text::Text;
+use gloo::timers::callback::Timeout;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How many suggestions have a button under the picture; the style sheet hides those without room.
+const BUTTONS_MAX: usize = 3;
+
+/// Undo, then the scenario's own suggestions, fixes first. The box keeps its size while they are evaluated.
+#[component]
+pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
+    let bench = &app.state.bench;
+    let mut offers = use_purposes(app).map(|purposes| offers(bench, &purposes)).unwrap_or_default();
+    let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
+    offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
+    let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
+    // Green promises a fix, so it waits until the suggestion has been tried on this run.
+    let is_tried = purpose::is_current(bench);
+    let buttons = fixes.into_iter().chain(others).filter_map(|offer| {
+        let is_fix = is_tried && offer.purpose == Purpose::Fix;
+        let class = if is_fix { "button fix" } else { "button" };
+        offer_button(app, offer, class, is_fix.then(|| icon(icon::FIX)))
+    });
+    let undo = bench.history.next_undo().map(|edit| {
+        let title = app.text(edit);
+        let onclick = app.dispatcher.on(|_: MouseEvent| Action::Undo);
+        html! { <button class="button" id="undo" {title} {onclick}>{ icon(icon::UNDO) }<span>{ app.text(&words::UNDO) }</span></button> }
+    });
+    html! { <div class="suggestions">{ for undo.into_iter().chain(buttons).take(BUTTONS_MAX) }</div> }
+}
+
+/// The full list of actions.
+#[component]
+pub fn ActionList(AppProps { app }: &AppProps) -> Html {
+    let bench = &app.state.bench;
+    let purposes = use_purposes(app);
+    // Show nothing until the purposes are known, so that rows do not move.
+    let Some(purposes) = purposes else { return Html::default() };
+    let read_only = app.state.frame.read_only;
+    let offers = if read_only { Vec::new() } else { offers(bench, &purposes) };
+    let last = bench.history.next_undo();
+    let group = |purpose: Purpose| {
+        let of_purpose = offers.iter().filter(|offer| offer.purpose == purpose);
+        let mut rows: Vec<Html> = of_purpose.map(|offer| suggestion_row(app, offer, last)).collect();
+        rows.extend(common_actions(app, purpose));
+        if rows.is_empty() {
+            return Html::default();
+        }
+        html! {
+            <section class={classes!("group", class(purpose))}>
+                <h3>{ app.text(&purpose.title()) }</h3>
+                <ul>{ for rows.into_iter().map(|row| html! { <li>{ row }</li> }) }</ul>
+            </section>
+        }
+    };
+    html! { <div class="choices" role="group" aria-label={app.text(&words::CHOICES)}>{ for Purpose::ALL.map(group) }</div> }
+}
+
+fn class(purpose: Purpose) -> &'static str {
+    match purpose {
+        Purpose::Break => "to-break",
+        Purpose::Fix => "to-fix",
+        Purpose::WhatIf => "what-if",
+        Purpose::Ask => "to-ask",
+        Purpose::Compare => "to-compare",
+    }
+}
+
+/// The debounce delay for evaluating the suggestions again: dragging a slider makes many edits.
+const REGROUP_DELAY_MS: u32 = 120;
+
+/// The effect of each suggestion on the current run; `None` until the first evaluation.
+#[hook]
+fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
+    let bench = &app.state.bench;
+    let known = purpose::known(bench);
+    let (slot, found) = (*use_memo((), |()| scheduler::slot()), use_force_update());
+    let (dispatcher, is_known, is_current) = (app.dispatcher.clone(), known.is_some(), purpose::is_current(bench));
+    use_effect_with((bench.run.clone(), is_current), move |_| {
+        let evaluate = move || {
+            scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
+                let state = dispatcher.state();
+                // Both the buttons and the list schedule this.
+                if !purpose::is_current(&state.bench) {
+                    purpose::find_out(&state.bench);
+                }
+                found.force_update();
+                false
+            });
+        };
+        let mut waiting = None;
+        if !is_known {
+            evaluate();
+        } else if !is_current {
+            waiting = Some(Timeout::new(REGROUP_DELAY_MS, evaluate));
+        }
+        move || {
+            drop(waiting);
+            scheduler::cancel(slot);
+        }
+    });
+    known
+}
+
+/// A suggestion's row. If it has been applied and was the last edit, it offers Undo.
+fn suggestion_row(app: &AppContext, offer: &Offer, last: Option<&Text>) -> Html {
+    offer_button(app, offer, "row", None).unwrap_or_else(|| {
+        let undo = app.dispatcher.on(|_: MouseEvent| Action::Undo);
+        html! {
+            <span class="row done">
+                <span>{ app.text(&offer.name) }</span>
+                if last == Some(&offer.name) {
+                    <button class="quiet undo" onclick={undo}>{ icon(icon::UNDO) }<span>{ app.text(&words::UNDO) }</span></button>
+                }
+            </span>
+        }
+    })
+}
+
+/// Applies a suggestion, and previews it on hover or focus. `None` if it is already applied.
+fn offer_button(app: &AppContext, offer: &Offer, class: &'static str, sign: Option<Html>) -> Option<Html> {
+    let change = offer.change.clone()?;
+    let name = app.text(&offer.name);
+    let (tried, title) = (change.clone(), offer.name.clone());
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Try(title.clone(), tried.clone()));
+        // The button goes away, and the result is in the picture.
+        environment::focus(targets::FLOW_ID);
+    });
+    let focused = change.clone();
+    let onfocus = app.dispatcher.on(move |_: FocusEvent| Action::Preview(Some(focused.clone())));
+    let onpointerenter = app.dispatcher.on(move |_: PointerEvent| Action::Preview(Some(change.clone())));
+    let onpointerleave = app.dispatcher.on(|_: PointerEvent| Action::Preview(None));
+    let onblur = app.dispatcher.on(|_: FocusEvent| Action::Preview(None));
+    Some(html! {
+        <button {class} title={name.clone()} {onclick} {onpointerenter} {onpointerleave} {onfocus} {onblur}>
+            { sign }<span>{ name }</span>
+        </button>
+    })
+}
+
+/// The actions available for every run.
+fn common_actions(app: &AppContext, purpose: Purpose) -> Vec<Html> {
+    let state = &app.state;
+    let may_change = !state.frame.read_only;
+    match purpose {
+        Purpose::Break if may_change => vec![fault_menu_button(app), draw_fault(app)],
+        // An untimed run has no times at which to schedule events.
+        Purpose::Ask if may_change => {
+            let in_time = state.bench.run.scenario.schedule.is_none();
+            let what_next = in_time.then(|| next_event_button(app));
+            what_next.into_iter().chain([section_button(app, Section::Explore, &words::SEARCH_OTHERWISE)]).collect()
+        }
+        Purpose::Compare => vec![section_button(app, Section::Compare, &words::SIDE_BY_SIDE)],
+        _ => Vec::new(),
+    }
+}
+
+const WHAT_NEXT: Text = Text::new("What can happen next?", "接下来可能发生什么？");
+
+/// Manual scheduling needs a complete, timed run that was simulated on the main thread.
+fn can_schedule(app: &AppContext) -> bool {
+    let run = &app.state.bench.run;
+    !app.state.frame.read_only && run.scenario.schedule.is_none() && !run.is_elsewhere() && !beginning::is_begun(run)
+}
+
+/// The action that opens the list of enabled events.
+fn next_event_button(app: &AppContext) -> Html {
+    if !can_schedule(app) {
+        return Html::default();
+    }
+    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Choose(Command::Open));
+    html! { <button class="row" id="what-next" {onclick}><span>{ app.text(&WHAT_NEXT) }</span></button> }
+}
+
+/// Opens the fault menu at the playhead.
+fn fault_menu_button(app: &AppContext) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::Point(targets::at_selection(&dispatcher.state().bench)));
+    });
+    html! { <button class="row muted" id="something-else" {onclick}><span>{ app.text(&words::SOMETHING_ELSE) }</span></button> }
+}
+
+/// Makes touch drags draw faults instead of scrolling.
+fn draw_fault(app: &AppContext) -> Html {
+    let breaking = app.state.bench.breaking;
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::Break(!breaking));
+    });
+    html! {
+        <button class="row muted touch" id="break" aria-pressed={breaking.to_string()} {onclick}>
+            <span>{ app.text(&words::DRAW_FAULT) }</span>
+        </button>
+    }
+}
+
+/// Opens and focuses a section below the run.
+fn section_button(app: &AppContext, section: Section, name: &Text) -> Html {
+    let open = app.state.bench.section == Some(section);
+    let dispatcher = app.dispatcher.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::Open((!open).then_some(section)));
+        // Wait until it has rendered.
+        Timeout::new(0, || environment::focus(SECTION_ID)).forget();
+    });
+    html! {
+        <button class="row muted" id={format!("open-{}", section.key())} aria-expanded={open.to_string()} {onclick}>
+            <span>{ app.text(name) }</span>
+        </button>
+    }
+}
+
+/// The ID of the open section below the run.
+pub const SECTION_ID: &str = "section";

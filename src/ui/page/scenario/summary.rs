@@ -1,0 +1,130 @@
+//! The generated summary of a run that has no written answer: the cause of its verdict, what the last edit fixed or
+//! broke, untriggered faults, and the simulated duration.
+
+use crate::ui::context::AppContext;
+use faultline::check::Verdict;
+use faultline::say;
+use faultline::scenario::run::Run;
+use faultline::scenario::untriggered::{untriggered, warning};
+use faultline::scenario::window::{comes_round, told};
+use faultline::scenario::words::instant;
+use faultline::state::beginning::is_begun;
+use faultline::state::figures::answering;
+use faultline::state::shared::Shared;
+use faultline::state::verdict::{changes, fails};
+use faultline::text::{Language, Text};
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+pub fn summary(app: &AppContext) -> Html {
+    let bench = &app.state.bench;
+    html! { <Summary run={bench.run.clone()} before={bench.before.clone()} language={app.language()} /> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct SummaryProps {
+    run: Shared<Run>,
+    /// The run before the last edit.
+    before: Option<Shared<Run>>,
+    language: Language,
+}
+
+/// The delay before simulating past the end of an edited run, so that it renders first.
+const WAIT_MS: u32 = 120;
+
+#[component]
+fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
+    let changed = use_memo((run.clone(), before.clone()), |(run, before)| changed(before.as_ref()?, run));
+    let told = use_memo(run.clone(), |run| told(run));
+    let cycle = use_state(|| None);
+    {
+        let cycle = cycle.clone();
+        use_effect_with(run.clone(), move |run| {
+            cycle.set(None);
+            let run = run.clone();
+            let waiting = Timeout::new(WAIT_MS, move || cycle.set(comes_round(&run)));
+            move || drop(waiting)
+        });
+    }
+    let window = (*cycle).as_ref().or((*told).as_ref());
+    let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
+    let cause = run.asked().and_then(|asked| match &asked.verdict {
+        Verdict::Violated { at, why } => {
+            let at = instant(run.trace.event(*at).at);
+            Some(say!("At {at}: {why}", "{at} 时：{why:#}"))
+        }
+        Verdict::NotYet { why } => Some(why.clone()),
+        Verdict::Holds | Verdict::NotSeen => None,
+    });
+    html! {
+        <div class="standing">
+            { for cause.iter().map(line) }
+            { for changed.iter().map(line) }
+            if let Some(window) = window { <p>{ window.in_language(*language).to_owned() }</p> }
+        </div>
+    }
+}
+
+/// The measures that answer the run's question, if any.
+pub fn figures(app: &AppContext) -> Option<Html> {
+    let run = &app.state.bench.run;
+    let has_some = !run.scenario.protocol.answering(&run.scenario.values).is_empty();
+    has_some.then(|| html! { <Figures run={run.clone()} language={app.language()} /> })
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct RunProps {
+    run: Shared<Run>,
+    language: Language,
+}
+
+#[component]
+fn Figures(RunProps { run, language }: &RunProps) -> Html {
+    let line = |text: Text| html! { <li>{ text.in_language(*language).to_owned() }</li> };
+    html! { <ul class="figures-asked">{ for answering(run).into_iter().map(line) }</ul> }
+}
+
+/// The verdicts that the last edit changed, if any.
+fn changed(before: &Run, run: &Run) -> Option<Text> {
+    let (mut holds, mut broken) = (Vec::new(), Vec::new());
+    // A fault that never triggered may be the only reason why a property holds.
+    let is_tested = untriggered(run).next().is_none();
+    for (was, is) in changes(before, run) {
+        match (fails(was), fails(is)) {
+            (true, false) if is_tested => holds.push(&is.property.title),
+            (false, true) => broken.push(&is.property.says.broken),
+            _ => {}
+        }
+    }
+    let still: Vec<&Text> = match holds.is_empty() {
+        // Don't repeat the headline unless something was fixed.
+        true => Vec::new(),
+        false => {
+            run.verdicts.iter().filter(|judged| fails(judged)).map(|judged| &judged.property.says.broken).collect()
+        }
+    };
+    let still = still.into_iter().filter(|sentence| !broken.contains(sentence)).collect();
+    let groups =
+        [("Now holds", "现在成立", holds), ("New problem", "新问题", broken), ("Remaining problem", "仍有问题", still)];
+    let mut content = (String::new(), String::new());
+    for (en, zh, titles) in groups.into_iter().filter(|(.., titles)| !titles.is_empty()) {
+        let all = |language| titles.iter().map(|title| title.in_language(language)).collect::<Vec<_>>();
+        content.0 += &format!("{en}: {}. ", all(Language::English).join("; "));
+        content.1 += &format!("{zh}：{}。", all(Language::SimplifiedChinese).join("；"));
+    }
+    let (en, zh) = (content.0.trim_end(), content.1);
+    (!en.is_empty()).then(|| say!("{en}", "{zh}"))
+}
+
+/// The faults that never triggered, each with its reason. For an incomplete run they are not known yet.
+pub fn untriggered_faults(app: &AppContext) -> Option<Html> {
+    let run = &app.state.bench.run;
+    let has_some = untriggered(run).next().is_some() && !is_begun(run);
+    has_some.then(|| html! { <Untriggered run={run.clone()} language={app.language()} /> })
+}
+
+#[component]
+fn Untriggered(RunProps { run, language }: &RunProps) -> Html {
+    let line = |fault| html! { <p class="warning">{ warning(run, fault).in_language(*language).to_owned() }</p> };
+    html! { <div role="status">{ for untriggered(run).map(line) }</div> }
+}

@@ -1,0 +1,67 @@
+//! The pages visited in this browser, kept in local storage so that the user can resume reading.
+
+use crate::ui::environment;
+use faultline::protocols::subjects::{SHOP, Subject, numbered, subject_of};
+use faultline::state::{Place, State};
+
+/// The storage key. The value is a space-separated list of link paths without their version, most recent last. Chapters
+/// add `learn/<id>` when opened and `read/<id>` when finished (`static/chapter/memory.js`).
+const KEY: &str = "faultline.opened";
+
+/// The prefix of a chapter's ID, in storage and in its URL.
+pub const CHAPTER: &str = "learn/";
+
+pub struct Visited(String);
+
+impl Visited {
+    pub fn stored() -> Visited {
+        Visited(environment::stored(KEY).unwrap_or_default())
+    }
+
+    pub fn last(&self) -> Option<&str> {
+        self.all().next_back()
+    }
+
+    /// The subject of the last visited page, with its number.
+    pub fn last_subject(&self) -> Option<(usize, &'static Subject)> {
+        let last = self.last()?;
+        match last.strip_prefix(CHAPTER) {
+            Some(id) => numbered().find(|(_, subject)| subject.chapter().as_deref() == Some(id)),
+            None => subject_of(last),
+        }
+    }
+
+    /// Whether the user has read a subject's chapter or opened its main scenario.
+    pub fn has_read(&self, subject: &Subject) -> bool {
+        self.has(&subject.answer()) || subject.chapter().is_some_and(|id| self.has(&format!("read/{id}")))
+    }
+
+    pub fn has(&self, shown: &str) -> bool {
+        self.all().any(|visited| visited == shown)
+    }
+
+    fn all(&self) -> impl DoubleEndedIterator<Item = &str> {
+        self.0.split(' ').filter(|visited| !visited.is_empty())
+    }
+}
+
+/// The ID of the current page, if it is a catalogue scenario, a comparison or the shop. Embeds are not recorded.
+pub fn shown(state: &State) -> Option<String> {
+    match &state.place {
+        _ if state.frame.embedded => None,
+        Place::Scenario => state.bench.entry.map(|entry| entry.0.id.to_owned()),
+        Place::Comparison(comparison) => Some(format!("compare/{}", comparison.0.id)),
+        Place::Shop(_) => Some(SHOP.to_owned()),
+        _ => None,
+    }
+}
+
+/// Records a page as the most recently visited.
+pub fn note(shown: &str) {
+    let before = Visited::stored();
+    if before.last() != Some(shown) {
+        let mut all: Vec<&str> = before.all().filter(|visited| *visited != shown).collect();
+        all.push(shown);
+        environment::store(KEY, Some(&all.join(" ")));
+    }
+}

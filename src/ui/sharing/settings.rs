@@ -1,0 +1,217 @@
+//! The share dialog's settings, and the export request that they produce.
+
+use super::format::Format;
+use crate::ui::draft::time;
+use crate::ui::environment;
+use faultline::say;
+use faultline::scenario::link::{self, Link, Range};
+use faultline::sim::time::Instant;
+use faultline::state::bench::Standing;
+use faultline::state::{Section, State, Theme, address};
+use faultline::text::{Language, Text};
+
+/// An embed's default height, which is also the element's, and its limits.
+pub const HEIGHT_PX: u32 = 440;
+pub const HEIGHT_PX_MIN: u32 = 320;
+pub const HEIGHT_PX_MAX: u32 = 1_200;
+
+#[derive(Clone, PartialEq)]
+pub struct Settings {
+    pub format: Format,
+    /// Open at the playhead's position.
+    pub from_here: bool,
+    /// Show all of a long run in an image, not only the decisive part.
+    pub whole: bool,
+    /// The time range as typed. Either end may be empty.
+    pub from: String,
+    pub to: String,
+    pub language: Option<Language>,
+    pub theme: Option<link::Theme>,
+    pub read_only: bool,
+    pub autoplay: bool,
+    pub repeats: bool,
+    pub view: Option<Section>,
+    /// The height of an embed, as it was typed.
+    pub height: String,
+}
+
+impl Settings {
+    /// The defaults. If the user has paused mid-run, the link opens at that position.
+    pub fn new(state: &State) -> Settings {
+        let bench = &state.bench;
+        let Standing { playing, at_start, at_end } = bench.standing();
+        let range = bench.range;
+        let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
+        Settings {
+            format: Format::Link,
+            from_here: bench.touched && !playing && !at_start && !at_end,
+            whole: false,
+            from: written(range.from),
+            to: written(range.to),
+            language: None,
+            theme: None,
+            read_only: false,
+            autoplay: false,
+            repeats: false,
+            view: None,
+            height: HEIGHT_PX.to_string(),
+        }
+    }
+
+    pub fn range(&self) -> Result<Range, Text> {
+        let read = |typed: &str| match time(typed).as_str() {
+            "" => Ok(None),
+            typed => typed.parse().map(Some).map_err(|_| UNREADABLE),
+        };
+        let range = Range { from: read(&self.from)?, to: read(&self.to)? };
+        let backwards = range.from.zip(range.to).is_some_and(|(from, to)| from > to);
+        if backwards { Err(BACKWARDS) } else { Ok(range) }
+    }
+
+    pub fn height_px(&self) -> Result<u32, Text> {
+        let typed = self.height.trim().parse().ok();
+        typed.filter(|height| (HEIGHT_PX_MIN..=HEIGHT_PX_MAX).contains(height)).ok_or_else(|| {
+            say!(
+                "The height must be from {HEIGHT_PX_MIN} to {HEIGHT_PX_MAX}",
+                "高度须为 {HEIGHT_PX_MIN} 到 {HEIGHT_PX_MAX} 之间的数"
+            )
+        })
+    }
+
+    /// The export request for the current run.
+    pub fn request(&self, state: &State) -> Result<ExportRequest, Text> {
+        let range = self.range()?;
+        let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { HEIGHT_PX };
+        let mut link = address::to_share(state, self.from_here && self.format.has(Setting::FromHere));
+        link.play = (range != Range::default()).then_some(range);
+        link.theme = self.theme;
+        link.language = self.language;
+        if self.format.is_embedded() {
+            link.view = self.view.iter().map(|section| section.key().to_owned()).collect();
+        }
+        // A file has one language and a bitmap one theme, which default to the page's.
+        let language = self.language.unwrap_or(state.language);
+        let mut drawn =
+            Link { language: Some(language), view: Vec::new(), compare: Vec::new(), beside: None, ..link.clone() };
+        if matches!(self.format, Format::Link | Format::Png | Format::Gif) {
+            drawn.theme = Some(self.theme.unwrap_or_else(|| theme_on_screen(state.theme)));
+        }
+        if self.whole && range == Range::default() && self.format.has(Setting::WholeRun) {
+            drawn.play = Some(Range { from: Some(Instant::START), to: None });
+        }
+        if !self.format.is_linked() {
+            link = drawn.clone();
+        }
+        let page = scenario_page(&link, language).filter(|_| link.is_as_written(address::CATALOGUE));
+        Ok(ExportRequest {
+            settings: self.clone(),
+            link,
+            drawn,
+            page,
+            height_px,
+            title: state.bench.title(),
+            name: name(state),
+        })
+    }
+}
+
+const UNREADABLE: Text = Text::new("Enter a time such as 2.5ms, 40ms or 1s", "时刻请写成 2.5ms、40ms 或 1s");
+const BACKWARDS: Text = Text::new("The range ends before it starts", "范围的终点早于起点");
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Setting {
+    FromHere,
+    Range,
+    WholeRun,
+    Language,
+    Theme,
+    ReadOnly,
+    Autoplay,
+    Repeats,
+    View,
+    Height,
+}
+
+impl Format {
+    /// Whether a setting applies to this format.
+    pub fn has(self, setting: Setting) -> bool {
+        match setting {
+            Setting::FromHere => self.is_linked() && self != Format::Embed,
+            Setting::Range => true,
+            Setting::WholeRun => self.is_image(),
+            Setting::Language => true,
+            Setting::Theme => self == Format::Link || self.is_interactive() || self.is_image(),
+            Setting::ReadOnly | Setting::View | Setting::Height => self.is_embedded(),
+            Setting::Autoplay => self == Format::Embed,
+            Setting::Repeats => matches!(self, Format::Embed | Format::Frame | Format::Gif),
+        }
+    }
+}
+
+/// A request to export the current run in one format.
+#[derive(Clone, PartialEq)]
+pub struct ExportRequest {
+    pub settings: Settings,
+    pub link: Link,
+    /// The link that the export worker renders.
+    pub drawn: Link,
+    /// The scenario's static page, which has a link preview. `None` if the site has no such pages or the run has been
+    /// edited.
+    page: Option<String>,
+    /// The height of an embed.
+    pub height_px: u32,
+    /// The run's question.
+    pub title: Text,
+    /// The file name without its extension.
+    pub name: String,
+}
+
+impl ExportRequest {
+    pub fn format(&self) -> Format {
+        self.settings.format
+    }
+
+    /// The app's URL for the link.
+    pub fn address(&self) -> String {
+        environment::base_url() + &self.link.fragment()
+    }
+
+    /// The URL to share: the scenario's static page if there is one, else the app's.
+    pub fn share_url(&self) -> String {
+        self.page.clone().unwrap_or_else(environment::base_url) + &self.link.fragment()
+    }
+
+    /// The public URL of this run's image. The build renders one for every unedited scenario.
+    pub fn hosted_image(&self) -> Option<String> {
+        self.page.as_ref().filter(|_| self.link.play.is_none()).map(|page| format!("{page}run.svg"))
+    }
+
+    /// The title in the export's language.
+    pub fn title_in(&self, language: Language) -> &str {
+        self.title.in_language(self.link.language.unwrap_or(language))
+    }
+}
+
+fn name(state: &State) -> String {
+    let bench = &state.bench;
+    let entry = bench.entry.map(|entry| entry.0);
+    let id = entry.map_or_else(|| bench.run.scenario.protocol.id(), |entry| entry.id);
+    let is_own = entry.and_then(|entry| address::CATALOGUE.scenario_of(entry)) == Some(bench.run.scenario.clone());
+    // One post may contain two runs of the same scenario.
+    let own = if is_own { String::new() } else { format!("-{:08x}", bench.run.digest.short()) };
+    format!("faultline-{id}{own}")
+}
+
+/// The static page of a link's scenario, if it has one.
+fn scenario_page(link: &Link, language: Language) -> Option<String> {
+    environment::page_of(&format!("s/{}", link.entry?.id), language)
+}
+
+fn theme_on_screen(theme: Theme) -> link::Theme {
+    match theme {
+        Theme::Light => link::Theme::Light,
+        Theme::Dark => link::Theme::Dark,
+        Theme::Auto if environment::matches("(prefers-color-scheme: dark)") => link::Theme::Dark,
+        Theme::Auto => link::Theme::Light,
+    }
+}

@@ -1,0 +1,97 @@
+//! The rendering of a picture's marks as SVG, and the measurement of the space available to it.
+
+use crate::ui::environment;
+use faultline::picture::marks::{Group, Mark};
+use faultline::picture::path::written;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use web_sys::{Element, ResizeObserver};
+use yew::prelude::*;
+
+/// The container next to the flow has a fixed height, with this margin at its bottom.
+const FIXED_CONTAINER: &str = ".companion";
+const MARGIN_PX: f64 = 12.0;
+
+/// Converts pixels to `rem`, so that a length scales with the browser's font size.
+pub fn rem(px: f64) -> String {
+    format!("{}rem", px / 16.0)
+}
+
+/// A group of marks that re-renders only when it changes.
+pub fn marked(group: Group) -> Html {
+    let key = group.key;
+    html! { <Marked {key} {group} /> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct MarkedProps {
+    group: Group,
+}
+
+#[component]
+fn Marked(MarkedProps { group }: &MarkedProps) -> Html {
+    draw(group)
+}
+
+fn draw(group: &Group) -> Html {
+    let mark = |mark: &Mark| match mark {
+        Mark::Path { class, path } => html! { <path class={*class} d={path.clone()} /> },
+        Mark::Words { class, x, y, words } => {
+            html! { <text class={class.clone()} x={written(*x)} y={written(*y)}>{ words }</text> }
+        }
+        Mark::Group(group) => draw(group),
+    };
+    html! { <g key={group.key} class={group.class.clone()}>{ for group.marks.iter().map(mark) }</g> }
+}
+
+/// The space for a picture, in pixels at the default font size.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Space {
+    pub width: f64,
+    /// `None` if the height is unconstrained.
+    pub height: Option<f64>,
+}
+
+impl Space {
+    fn of(container: &Element) -> Space {
+        let scale = environment::text_scale();
+        let fixed = container.closest(FIXED_CONTAINER).ok().flatten();
+        let height = fixed.map(|fixed| {
+            let above = container.get_bounding_client_rect().top() - fixed.get_bounding_client_rect().top();
+            f64::from(fixed.client_height() - fixed.scroll_top()) - above - MARGIN_PX
+        });
+        Space { width: f64::from(container.client_width()) / scale, height: height.map(|height| height / scale) }
+    }
+}
+
+/// An element's available space, updated on resize.
+#[hook]
+pub fn use_space(container: &NodeRef) -> Option<Space> {
+    let space = use_state_eq(|| None);
+    {
+        let (space, container) = (space.setter(), container.clone());
+        use_effect_with((), move |()| {
+            let container = container.cast::<Element>();
+            let measure = {
+                let container = container.clone();
+                move || space.set(container.as_ref().map(Space::of))
+            };
+            measure();
+            let resized = Closure::<dyn Fn()>::new(measure);
+            let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
+            if let (Some(observer), Some(container)) = (&observer, &container) {
+                observer.observe(container);
+                if let Some(fixed) = container.closest(FIXED_CONTAINER).ok().flatten() {
+                    observer.observe(&fixed);
+                }
+            }
+            move || {
+                if let Some(observer) = observer {
+                    observer.disconnect();
+                }
+                drop(resized);
+            }
+        });
+    }
+    *space
+}
