@@ -1,9 +1,9 @@
-//! dtm's sub-transaction barrier: a table whose rows are written in the same local transaction as the business, and whose
-//! unique key says what has been done.
+//! dtm's sub-transaction barrier: a table with a unique key per operation, written in the same local transaction as the
+//! business data.
 //!
-//! Before an undoing operation the row of what it would undo is written too, if it is not there. That it was not there
-//! means that there is nothing to undo (a *null compensation*); and as it now is, what comes late finds it and does
-//! nothing (a *dangling* operation). Whatever is skipped is reported as a success.
+//! A Cancel or compensation first inserts the row of the operation that it undoes. If that insert succeeds, there is
+//! nothing to undo (a *null compensation*), and the row blocks the late (*dangling*) operation. A skipped operation
+//! returns success.
 //!
 //! Source: dtm, `client/dtmcli/barrier.go`.
 
@@ -12,17 +12,17 @@ use crate::database::Transaction;
 use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 
-/// A row of the barrier: which operation wrote it, and on whose behalf.
+/// A row of the barrier table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
     pub transaction: Transaction,
-    /// The operation that the row stands for.
+    /// The operation in the row's key.
     pub operation: Operation,
-    /// The operation that wrote it: another one if that had nothing to undo.
+    /// The operation that inserted the row. It differs after a null compensation.
     pub reason: Operation,
 }
 
-/// What the barrier makes of an operation that arrives.
+/// The barrier's decision on an incoming operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Passage {
     /// The rows to be written, in the same local transaction as the business, whether that runs or not.
@@ -36,7 +36,7 @@ pub struct Passage {
 pub struct Barrier(SortedMap<(Transaction, Operation), Operation>);
 
 impl Barrier {
-    /// What an operation undoes, if it does.
+    /// The operation that this one undoes, if any.
     fn origin(operation: Operation) -> Option<Operation> {
         match operation {
             Operation::Cancel => Some(Operation::Try),
@@ -45,7 +45,7 @@ impl Barrier {
         }
     }
 
-    /// Whether an operation that arrives may run, and what must be written if so and if not.
+    /// Decides whether an incoming operation runs, and which rows to insert.
     pub fn arrives(&self, transaction: Transaction, operation: Operation) -> Passage {
         let missing = |wanted: &Operation| !self.0.contains_key(&(transaction, *wanted));
         let null_compensation = Barrier::origin(operation).filter(missing);
@@ -58,8 +58,8 @@ impl Barrier {
         Passage { rows, runs: first_time && null_compensation.is_none() }
     }
 
-    /// The sender of a transactional message is asked what became of it. Asking settles it: if its local transaction has
-    /// not been, the row written here makes it fail for ever. Says whether it has been.
+    /// The check-back for a transactional message: whether the sender's local transaction committed. If it did not, the
+    /// returned tombstone prevents it from committing later.
     pub fn query_prepared(&self, transaction: Transaction) -> (Option<Row>, bool) {
         match self.0.get(&(transaction, Operation::Message)) {
             Some(reason) => (None, *reason == Operation::Message),
@@ -70,7 +70,7 @@ impl Barrier {
         }
     }
 
-    /// Reads one more row.
+    /// Applies an inserted row.
     pub fn read(&mut self, row: &Row) {
         self.0.entry((row.transaction, row.operation)).or_insert(row.reason);
     }
@@ -89,7 +89,7 @@ impl Barrier {
         })
     }
 
-    /// The table is cleaned of a transaction.
+    /// Deletes a transaction's rows.
     pub fn clean(&mut self, transaction: Transaction) {
         self.0.retain(|(of, _), _| *of != transaction);
     }
@@ -116,7 +116,7 @@ mod tests {
         ("msg-do queryPrepared", "msg-do", "200 (commit)"),
     ];
 
-    /// What is done for each arrival, what its business is called if it ran, and what the caller is told.
+    /// Applies one call. Returns the business operation that ran, if any, and the response.
     fn arrive(barrier: &mut Barrier, word: &str) -> (Option<&'static str>, &'static str) {
         let transaction = Transaction(1);
         if word == "queryPrepared" {
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn published_sequences_come_out() {
+    fn matches_the_published_sequences() {
         for (arrivals, expected_runs, expected_answer) in SEQUENCES {
             let mut barrier = Barrier::default();
             let mut runs = Vec::new();

@@ -1,7 +1,7 @@
-//! The books of a service: what is available in each row, what is set aside, and every local transaction as one step.
+//! A service's business data: available and reserved amounts per row, updated by atomic local transactions.
 //!
-//! An order that takes goods *freezes* them first: they are neither for sale nor gone. An order that brings money first
-//! makes it *pending*: it is expected, and counts for nothing yet. A protocol that reserves nothing leaves both at zero.
+//! A Try *freezes* the stock that it will deduct and marks incoming money as *pending*. Protocols without reservations
+//! leave both at zero.
 
 use crate::database::{Change, RowNumber, Schema, Transaction};
 use faultline_sim::payload::{About, Subject};
@@ -12,15 +12,15 @@ use std::collections::VecDeque;
 /// What a service does for an order, each time in one local transaction. The names are dtm's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Operation {
-    /// TCC: checks, and sets aside what will be needed.
+    /// TCC: checks and reserves.
     Try,
-    /// TCC: uses what is set aside.
+    /// TCC: consumes the reservation.
     Confirm,
-    /// TCC: gives back what is set aside.
+    /// TCC: releases the reservation.
     Cancel,
-    /// Saga: does it, for all to see. Also what the receiver of a message does.
+    /// Saga: a forward step. Also a message consumer's update.
     Action,
-    /// Saga: makes up for what was done.
+    /// Saga: undoes a forward step.
     Compensate,
     /// Transactional messages: the sender's own local transaction.
     Message,
@@ -38,35 +38,35 @@ impl Operation {
         }
     }
 
-    /// Whether it begins an order's effect at a service, or ends it there by undoing it.
+    /// Whether it is a Cancel or a compensation.
     pub fn undoes(self) -> bool {
         matches!(self, Operation::Cancel | Operation::Compensate)
     }
 
-    /// Whether it is the first thing that a service does for an order that goes well.
+    /// Whether it is an order's first operation at a service.
     pub fn begins(self) -> bool {
         matches!(self, Operation::Try | Operation::Action | Operation::Message)
     }
 }
 
-/// What stands in a row.
+/// The amounts in a row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Levels {
-    /// For anybody to use.
+    /// Free for any order.
     pub available: i64,
-    /// Set aside for orders that are not finished: out of what was available.
+    /// Moved out of `available` by unfinished orders.
     pub frozen: i64,
     /// Expected from orders that are not finished: not yet available.
     pub pending: i64,
 }
 
 impl Levels {
-    /// What really is there, whether set aside or not.
+    /// The amount on hand: available plus frozen.
     pub fn there(self) -> i64 {
         self.available + self.frozen
     }
 
-    /// Whether nothing is set aside and nothing expected.
+    /// Whether nothing is frozen or pending.
     pub fn is_at_rest(self) -> bool {
         self.frozen == 0 && self.pending == 0
     }
@@ -76,7 +76,7 @@ impl Levels {
         self.available.min(self.frozen).min(self.pending)
     }
 
-    /// What a local transaction makes of them, checked or not.
+    /// The amounts after an operation, without checking limits.
     pub fn after(self, operation: Operation, by: i64) -> Levels {
         let Levels { available, frozen, pending } = self;
         let (taken, brought) = (by.min(0).saturating_neg(), by.max(0));
@@ -99,18 +99,18 @@ impl Levels {
 /// What a local transaction did to a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Written {
-    /// What the order asks of this service; undoing operations turn it round.
+    /// The order's change at this service; undoing operations reverse it.
     pub change: Change,
     pub before: Levels,
     pub after: Levels,
 }
 
-/// One local transaction of a service for an order: a step that happens whole or not at all.
+/// One atomic local transaction of a service for an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Posting {
     pub transaction: Transaction,
     pub operation: Operation,
-    /// None if the operation found nothing to do and was carried out all the same: an empty rollback.
+    /// `None` for an empty rollback.
     pub written: Option<Written>,
 }
 
@@ -132,14 +132,14 @@ pub enum Anomaly {
     BelowZero,
 }
 
-/// How many postings are kept for whoever watches: more than ever become durable at once.
+/// How many postings are kept for monitors: more than ever become durable at once.
 const RECENT_MAX: usize = 128;
 
-/// A service's rows. What its local transactions, read in order, make of an untouched shop.
+/// A service's rows: the result of replaying its local transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Books {
     rows: SortedMap<RowNumber, Levels>,
-    /// By how much what is there, in all rows, differs from the start.
+    /// The change of the amount on hand since the start, over all rows.
     net_change: i64,
     /// For monitors only.
     #[serde(skip)]
@@ -152,14 +152,13 @@ pub struct Books {
 }
 
 impl Books {
-    /// What stands in a row.
+    /// The amounts in a row.
     pub fn levels(&self, schema: &Schema, row: RowNumber) -> Levels {
         let untouched = Levels { available: schema.initially, ..Levels::default() };
         self.rows.get(&row).copied().unwrap_or(untouched)
     }
 
-    /// Whether the rows allow it: goods must be available, and what is expected must stay within the limit. What was set
-    /// aside has been checked.
+    /// Whether the operation keeps the row within its limits. Confirm and Cancel were checked by their Try.
     pub fn allow(&self, schema: &Schema, operation: Operation, change: Change) -> bool {
         let Levels { available, pending, .. } = self.levels(schema, change.row);
         let by = match operation {
@@ -173,14 +172,14 @@ impl Books {
         }
     }
 
-    /// The local transaction that carries an operation out, to be logged and then [read](Books::read).
+    /// The local transaction for an operation, to be logged and then [applied](Books::read).
     pub fn posting(&self, schema: &Schema, transaction: Transaction, operation: Operation, change: Change) -> Posting {
         let before = self.levels(schema, change.row);
         let written = Written { change, before, after: before.after(operation, change.by) };
         Posting { transaction, operation, written: Some(written) }
     }
 
-    /// Reads one more local transaction.
+    /// Applies a local transaction.
     pub fn read(&mut self, posting: &Posting) {
         if let Some(Written { change, before, after }) = posting.written {
             let was = self.rows.insert(change.row, after).unwrap_or(before);
@@ -226,20 +225,19 @@ impl Books {
         self.recent.back().copied()
     }
 
-    /// Somebody who is no order uses up what is available in a row. For whether goods and money agree it is still there:
-    /// it was paid, whatever became of it.
+    /// Spends from a row outside any order. The amount still counts towards the conserved sum.
     pub fn spend(&mut self, row: RowNumber, amount: i64) {
         if let Some(levels) = self.rows.get_mut(&row) {
             levels.available -= amount;
         }
     }
 
-    /// By how much what is there, and what was spent, differs from the start, in all rows.
+    /// The change since the start of the amount on hand plus the amount spent, over all rows.
     pub fn net_change(&self) -> i64 {
         self.net_change
     }
 
-    /// Every row that was ever touched, as it stands.
+    /// The current amounts of every row that was written.
     pub fn touched(&self) -> impl Iterator<Item = (RowNumber, Levels)> + '_ {
         self.rows.iter().map(|(row, levels)| (*row, *levels))
     }
@@ -249,7 +247,7 @@ impl Books {
         self.posted
     }
 
-    /// The local transactions after the first so many, in order.
+    /// The local transactions after the first `seen`, in order.
     pub fn posted_since(&self, seen: u32) -> impl Iterator<Item = Posting> + '_ {
         let fresh = (self.posted.wrapping_sub(seen) as usize).min(self.recent.len());
         self.recent.iter().skip(self.recent.len() - fresh).copied()
@@ -263,7 +261,7 @@ mod tests {
 
     const SHOP: Business = Business { databases: 8, rows: 2, orders: 1, refuses: None };
 
-    fn carry_out(number: u8, operations: &[Operation]) -> (Levels, Levels) {
+    fn apply_all(number: u8, operations: &[Operation]) -> (Levels, Levels) {
         let schema = SHOP.schema(number);
         let [change] = Business::changes(number, Order { row: 1, units: 2 });
         let mut books = Books::default();
@@ -277,20 +275,20 @@ mod tests {
     }
 
     #[test]
-    fn what_is_tried_and_confirmed_is_what_an_action_does() {
+    fn try_then_confirm_equals_an_action() {
         for number in 1..=8 {
-            let (_, tried) = carry_out(number, &[Operation::Try, Operation::Confirm]);
-            assert_eq!(tried, carry_out(number, &[Operation::Action]).1);
+            let (_, tried) = apply_all(number, &[Operation::Try, Operation::Confirm]);
+            assert_eq!(tried, apply_all(number, &[Operation::Action]).1);
             assert!(tried.is_at_rest());
         }
     }
 
     #[test]
-    fn what_is_undone_is_as_it_was() {
+    fn undoing_restores_the_row() {
         for number in 1..=8 {
-            let (before, cancelled) = carry_out(number, &[Operation::Try, Operation::Cancel]);
+            let (before, cancelled) = apply_all(number, &[Operation::Try, Operation::Cancel]);
             assert_eq!(before, cancelled);
-            let (before, compensated) = carry_out(number, &[Operation::Action, Operation::Compensate]);
+            let (before, compensated) = apply_all(number, &[Operation::Action, Operation::Compensate]);
             assert_eq!(before, compensated);
         }
     }
@@ -314,10 +312,10 @@ mod tests {
     }
 
     #[test]
-    fn goods_that_are_set_aside_are_there_and_money_that_is_expected_is_not() {
-        let (before, shelf) = carry_out(1, &[Operation::Try]);
-        assert_eq!((shelf.available, shelf.frozen, shelf.there()), (before.available - 2, 2, before.there()));
-        let (_, till) = carry_out(2, &[Operation::Try]);
-        assert_eq!(till, Levels { available: 0, frozen: 0, pending: 60 });
+    fn frozen_stock_is_on_hand_and_pending_money_is_not() {
+        let (before, stock) = apply_all(1, &[Operation::Try]);
+        assert_eq!((stock.available, stock.frozen, stock.there()), (before.available - 2, 2, before.there()));
+        let (_, payments) = apply_all(2, &[Operation::Try]);
+        assert_eq!(payments, Levels { available: 0, frozen: 0, pending: 60 });
     }
 }

@@ -53,7 +53,7 @@ impl ServiceBooks<'_> {
             Anomaly::Late(Operation::Try) => Text::new("Late Try", "悬挂"),
             Anomaly::Late(_) => Text::new("Late action", "悬挂"),
             Anomaly::UndoneWithoutEffect => Text::new("Bad rollback", "错误回滚"),
-            Anomaly::LostUpdate => Text::new("Lost update", "更新丢失"),
+            Anomaly::LostUpdate => Text::new("Lost update", "丢失更新"),
             Anomaly::BelowZero => Text::new("Below zero", "出现负数"),
         };
         let detail = match anomaly {

@@ -1,16 +1,15 @@
-//! Seata's fence for TCC: one row for each branch, written in the same local transaction as the business, that says how
-//! far the branch has come.
+//! Seata's TCC fence: one status row per branch, written in the same local transaction as the business data.
 //!
-//! A `cancel` that finds no row leaves one behind, SUSPENDED: an *empty rollback*, and a mark. A `try` inserts its row and
-//! fails on the key if there is one: so it does nothing twice, and nothing after its own cancellation (*anti-hanging*).
-//! A late `try` is told of an exception, where dtm's barrier reports a success.
+//! A Cancel that finds no row inserts a SUSPENDED one (an *empty rollback*). A Try fails with a duplicate key if a row
+//! exists, so it runs neither twice nor after its Cancel (*anti-hanging*). A late Try throws, whereas dtm's barrier
+//! returns success.
 //!
 //! Source: Seata, `SpringFenceHandler` and `CommonFenceStoreSqls`.
 
 use super::books::Operation;
 use serde::Serialize;
 
-/// How far a branch has come, by its row in the fence table; Seata's numbers are 1 to 4.
+/// A branch's status in the fence table; Seata's codes are 1 to 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Status {
     Tried,
@@ -30,24 +29,24 @@ impl Status {
     }
 }
 
-/// What the caller is told.
+/// The response to the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
-    /// A try: what its business says.
+    /// Try: the business method's result.
     Ok,
-    /// A confirm or cancel: what its business says; on `false` the local transaction is rolled back and tried again.
+    /// Confirm or Cancel: the business method's result. On `false` the local transaction rolls back and is retried.
     BusinessResult,
     /// Done, now or before.
     True,
-    /// This cannot be.
+    /// The operation conflicts with the row's status.
     False,
     /// There is a row already.
     DuplicateKey,
-    /// There is no row to go on from.
+    /// A Confirm found no row.
     RecordNotExists,
 }
 
-/// What the fence makes of an operation that arrives.
+/// The fence's decision on an incoming operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
     /// The row afterwards, if the local transaction commits.
@@ -59,7 +58,7 @@ pub struct Verdict {
     pub answer: Answer,
 }
 
-/// The decision table: by the row that is there and the operation that arrives.
+/// The decision table, by existing row and incoming operation.
 pub fn decide(row: Option<Status>, operation: Operation) -> Verdict {
     let stays = |answer| Verdict { row, queues_delete: false, runs: false, answer };
     let runs = |after, answer| Verdict { row: Some(after), queues_delete: false, runs: true, answer };
@@ -108,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn the_published_decision_table_comes_out() {
+    fn matches_the_published_decision_table() {
         for (there, arrives, after, runs, answer) in TABLE {
             let operations = [Operation::Try, Operation::Confirm, Operation::Cancel];
             let operation = operations.into_iter().find(|operation| operation.word() == arrives).expect("an operation");

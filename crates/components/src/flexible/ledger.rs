@@ -1,4 +1,4 @@
-//! The books of all services as one panel, with the sum that must be conserved and where its parts are.
+//! The ledger panel: every service's rows and the conserved sum.
 
 use super::Site;
 use super::barrier::Barrier;
@@ -6,22 +6,21 @@ use super::books::{Books, Levels};
 use crate::business::{Business, PRICE_YUAN};
 use faultline_protocol::prelude::*;
 
-/// Whether services set things aside before they use them: rows show it if they do.
+/// Whether services reserve resources, in which case rows show the reserved amounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Account {
     Reserving,
     Direct,
 }
 
-/// What of the sum is at no service just now, as the protocol knows it.
+/// A share of the sum that no service currently holds.
 pub struct Elsewhere {
     /// Where: "in flight".
     pub name: Text,
     pub yuan: i64,
 }
 
-/// The panel. `sites` are the services in order, the shelf first, then the till; `open` is whether some order is not
-/// finished, so that a difference of the sum is no surprise.
+/// The panel. `sites` starts with Stock and Payments. `open` means that an order is unfinished, so the sum may differ.
 pub fn panel(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) -> Panel {
     let databases = sites.iter().zip(1u8..).map(|(site, number)| database(account, site, number)).collect();
     let title = Text::new("Services’ databases", "各服务的数据库");
@@ -57,16 +56,16 @@ fn total(site: &Site, of: fn(Levels) -> i64) -> i64 {
 }
 
 fn sum(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) -> Option<ConservedSum> {
-    let [shelf, till, ..] = sites else { return None };
+    let [stock, payments, ..] = sites else { return None };
     let at_first = |site: &Site| i64::from(site.schema.rows) * site.schema.initially;
-    let expected = at_first(shelf) * PRICE_YUAN + at_first(till);
+    let expected = at_first(stock) * PRICE_YUAN + at_first(payments);
     let mut parts = vec![
-        SumPart { name: Text::new("stock", "库存"), amount: PRICE_YUAN * total(shelf, |levels| levels.available) },
-        SumPart { name: Text::new("payments", "已收款"), amount: total(till, |levels| levels.available) },
+        SumPart { name: Text::new("stock", "库存"), amount: PRICE_YUAN * total(stock, |levels| levels.available) },
+        SumPart { name: Text::new("payments", "已收款"), amount: total(payments, |levels| levels.available) },
     ];
     if account == Account::Reserving {
-        let frozen = PRICE_YUAN * total(shelf, |levels| levels.frozen);
-        parts.insert(1, SumPart { name: Text::new("set aside", "已冻结"), amount: frozen });
+        let frozen = PRICE_YUAN * total(stock, |levels| levels.frozen);
+        parts.insert(1, SumPart { name: Text::new("frozen", "已冻结"), amount: frozen });
     }
     parts.extend(elsewhere.into_iter().map(|Elsewhere { name, yuan }| SumPart { name, amount: yuan }));
     Some(ConservedSum {
@@ -78,12 +77,12 @@ fn sum(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) 
     })
 }
 
-/// By how many yuan the value on the shelf plus the money in the till differs from what it was at first.
-pub(super) fn imbalance_yuan(shelf: &Books, till: &Books) -> i64 {
-    shelf.net_change() * PRICE_YUAN + till.net_change()
+/// The change in yuan of stock value plus payments since the start.
+pub(super) fn imbalance_yuan(stock: &Books, payments: &Books) -> i64 {
+    stock.net_change() * PRICE_YUAN + payments.net_change()
 }
 
-/// The rows of a barrier, as the ledger shows them: each operation, and in brackets who wrote it in its stead.
+/// The barrier's rows for the ledger: each operation and, in brackets, the one that inserted it if different.
 pub fn barrier_journal(barrier: &Barrier) -> Journal {
     let line = |row: super::barrier::Row| {
         let (operation, reason) = (row.operation.word(), row.reason.word());

@@ -1,4 +1,4 @@
-//! The monitors behind the properties: each looks at the local transactions that became durable, and remembers a little.
+//! The monitors that check the properties against durable local transactions.
 
 use super::books::{Levels, Operation, Posting, Written};
 use super::ledger::imbalance_yuan;
@@ -7,12 +7,12 @@ use crate::database::{RowNumber, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a monitor remembers, and how it judges the postings of an event.
+/// A monitor's state and its check of one event's postings.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement;
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement;
 }
 
-/// How far each node's books are read: no part of what a monitor remembers, since what was read is.
+/// A cursor into each node's books. Not serialised, because the monitor's state already reflects what was read.
 #[derive(Clone, Default, Serialize)]
 pub struct Reader(#[serde(skip)] SortedMap<NodeId, u32>);
 
@@ -26,22 +26,21 @@ impl Reader {
     }
 }
 
-/// The monitor of a protocol that judges by this watch.
+/// The monitor that runs the check `W`.
 pub(super) fn monitor<P: Probe, W: Watch<P>>() -> Box<dyn Monitor> {
-    watching(<(Reader, W)>::default(), |(reader, watch), view| watch.judge(view, &reader.news::<P>(view)))
+    watching(<(Reader, W)>::default(), |(reader, watch), view| watch.check(view, &reader.news::<P>(view)))
 }
 
-/// What an order has left at a service: how often something was set aside and not taken up, and how often it took effect
-/// and was not undone.
+/// An order's net effect at a service: open reservations and uncompensated effects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-struct Standing {
+struct NetEffect {
     reserved: i8,
     effects: i8,
 }
 
-impl Standing {
-    const CLEAN: Standing = Standing { reserved: 0, effects: 0 };
-    const DONE: Standing = Standing { reserved: 0, effects: 1 };
+impl NetEffect {
+    const CLEAN: NetEffect = NetEffect { reserved: 0, effects: 0 };
+    const DONE: NetEffect = NetEffect { reserved: 0, effects: 1 };
 
     fn note(&mut self, posting: &Posting) {
         if posting.written.is_none() {
@@ -64,27 +63,27 @@ fn services<'a, P: Probe>(view: &'a View) -> impl Iterator<Item = NodeId> + use<
     view.nodes().filter(|node| P::books(view, *node).is_some())
 }
 
-/// What an order has left at each service that it touched.
+/// An order's net effect at each service that it touched.
 #[derive(Clone, Debug, Default, Serialize)]
-struct Order(SortedMap<NodeId, Standing>);
+struct Order(SortedMap<NodeId, NetEffect>);
 
 impl Order {
-    fn at(&self, node: NodeId) -> Standing {
+    fn at(&self, node: NodeId) -> NetEffect {
         self.0.get(&node).copied().unwrap_or_default()
     }
 
-    /// Whether all services have done their part, or nothing is left of it anywhere.
+    /// Whether the order is applied everywhere or nowhere.
     fn is_settled<P: Probe>(&self, view: &View) -> bool {
-        let all = |standing| services::<P>(view).all(|node| self.at(node) == standing);
-        all(Standing::CLEAN) || all(Standing::DONE)
+        let all = |effect| services::<P>(view).all(|node| self.at(node) == effect);
+        all(NetEffect::CLEAN) || all(NetEffect::DONE)
     }
 
     /// Why it is not settled.
     fn why<P: Probe>(&self, view: &View, transaction: Transaction) -> Text {
         let services = || services::<P>(view);
-        let odd = services().find(|node| ![Standing::CLEAN, Standing::DONE].contains(&self.at(*node)));
-        let done = services().find(|node| self.at(*node) == Standing::DONE);
-        let clean = services().find(|node| self.at(*node) == Standing::CLEAN);
+        let odd = services().find(|node| ![NetEffect::CLEAN, NetEffect::DONE].contains(&self.at(*node)));
+        let done = services().find(|node| self.at(*node) == NetEffect::DONE);
+        let clean = services().find(|node| self.at(*node) == NetEffect::CLEAN);
         match (odd, done, clean) {
             (Some(node), ..) if self.at(node).reserved > 0 => {
                 let here = service_name::<P>(view, node);
@@ -115,7 +114,7 @@ impl Order {
     }
 }
 
-/// Every order's standing, and which of them are not settled.
+/// Every order's net effects, and the unsettled orders.
 #[derive(Clone, Default, Serialize)]
 pub struct AllOrNothing {
     begun: bool,
@@ -124,7 +123,7 @@ pub struct AllOrNothing {
 }
 
 impl<P: Probe> Watch<P> for AllOrNothing {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let first = !std::mem::replace(&mut self.begun, true);
         for posting in postings {
             let order = self.orders.entry(posting.transaction).or_default();
@@ -145,12 +144,12 @@ impl<P: Probe> Watch<P> for AllOrNothing {
     }
 }
 
-/// What has taken effect where.
+/// The operations applied at each node.
 #[derive(Clone, Default, Serialize)]
 pub struct NoEffectTwice(SortedSet<(Transaction, NodeId, Operation)>);
 
 impl<P: Probe> Watch<P> for NoEffectTwice {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
@@ -171,7 +170,7 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
 pub struct NoLateEffect(SortedSet<(Transaction, NodeId)>);
 
 impl<P: Probe> Watch<P> for NoLateEffect {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let node = view.step.node;
         for Posting { transaction, operation, written } in postings {
             if operation.undoes() {
@@ -194,7 +193,7 @@ impl<P: Probe> Watch<P> for NoLateEffect {
 pub struct UndoesWhatWasDone(SortedSet<(Transaction, NodeId)>);
 
 impl<P: Probe> Watch<P> for UndoesWhatWasDone {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if operation.begins() {
@@ -220,7 +219,7 @@ pub struct OneWay {
 }
 
 impl<P: Probe> Watch<P> for OneWay {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         for Posting { transaction, operation, .. } in postings {
             match operation {
                 Operation::Confirm => self.confirmed.entry(*transaction).or_insert(view.step.node),
@@ -245,7 +244,7 @@ impl<P: Probe> Watch<P> for OneWay {
 pub struct NeverBelowZero;
 
 impl<P: Probe> Watch<P> for NeverBelowZero {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         for Posting { transaction, written, .. } in postings {
             let Some(Written { change, after, .. }) = written else { continue };
             if after.lowest() < 0 {
@@ -270,7 +269,7 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
 pub struct NoLostUpdate;
 
 impl<P: Probe> Watch<P> for NoLostUpdate {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         for Posting { transaction, operation, written } in postings {
             let Some(Written { change, before, after }) = written else { continue };
             let due = before.after(*operation, change.by);
@@ -288,7 +287,7 @@ impl<P: Probe> Watch<P> for NoLostUpdate {
     }
 }
 
-/// The rows that hold something for orders that are not finished.
+/// The rows with open reservations.
 #[derive(Clone, Default, Serialize)]
 pub struct NothingReserved {
     begun: bool,
@@ -296,7 +295,7 @@ pub struct NothingReserved {
 }
 
 impl<P: Probe> Watch<P> for NothingReserved {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let first = !std::mem::replace(&mut self.begun, true);
         for Written { change, after, .. } in postings.iter().filter_map(|posting| posting.written) {
             let place = (view.step.node, change.row);
@@ -329,34 +328,34 @@ impl<P: Probe> Watch<P> for NothingReserved {
 pub struct Conserved(Outstanding<i64>);
 
 impl<P: Probe> Watch<P> for Conserved {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         if self.0.has_begun() && postings.is_empty() {
             return Judgement::Unchanged;
         }
         let mut sites = view.nodes().filter_map(|node| P::books(view, node));
         let both = sites.next().zip(sites.next());
-        let imbalance_yuan = both.map(|(shelf, till)| imbalance_yuan(shelf, till));
+        let imbalance_yuan = both.map(|(stock, payments)| imbalance_yuan(stock, payments));
         self.0.judge(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {
             let yuan = imbalance_yuan.unsigned_abs();
             match imbalance_yuan {
                 ..0 => say!(
-                    "goods worth {yuan} yuan left the shelf and nobody has paid for them",
+                    "goods worth {yuan} yuan were shipped but not paid for",
                     "价值 {yuan} 元的货物已经出库，却没有收到钱"
                 ),
                 _ => {
-                    say!("{yuan} yuan were paid for goods that never left the shelf", "收了 {yuan} 元，货物却没有出库")
+                    say!("{yuan} yuan were paid for goods that were never shipped", "收了 {yuan} 元，货物却没有出库")
                 }
             }
         })
     }
 }
 
-/// The first order without an answer.
+/// The first order without a result.
 #[derive(Clone, Default, Serialize)]
 pub struct Answered(Outstanding<Transaction>);
 
 impl<P: Probe> Watch<P> for Answered {
-    fn judge(&mut self, view: &View, _postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, _postings: &[Posting]) -> Judgement {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return Judgement::Unchanged };
         self.0.judge(waiting, |transaction| {
@@ -365,18 +364,18 @@ impl<P: Probe> Watch<P> for Answered {
     }
 }
 
-/// What unfinished orders have left, and in which rows.
+/// The net effects and rows of unfinished orders.
 #[derive(Clone, Default, Serialize)]
 pub struct Intermediate(SortedMap<Transaction, (Order, SortedSet<(NodeId, RowNumber)>)>);
 
 impl<P: Probe> Watch<P> for Intermediate {
-    fn judge(&mut self, view: &View, postings: &[Posting]) -> Judgement {
+    fn check(&mut self, view: &View, postings: &[Posting]) -> Judgement {
         let node = view.step.node;
         for posting in postings {
             let Some(Written { change, .. }) = posting.written else { continue };
             let place = (node, change.row);
             let left_by_others = |(transaction, (order, rows)): (&Transaction, &(Order, SortedSet<_>))| {
-                *transaction != posting.transaction && rows.contains(&place) && order.at(node) != Standing::CLEAN
+                *transaction != posting.transaction && rows.contains(&place) && order.at(node) != NetEffect::CLEAN
             };
             if posting.operation.begins() && self.0.iter().any(left_by_others) {
                 return Judgement::Met;
