@@ -1,5 +1,5 @@
-//! A branch: one service with its own database. It checks and sets aside, and later uses or gives back what it has set
-//! aside; each in one local transaction with the guard that keeps it from doing so twice, too late, or for nothing.
+//! A branch: a service with its own database. Try, Confirm and Cancel each run in one local transaction, together with
+//! the guard against duplicate calls, empty rollbacks and suspension.
 
 use super::message::{Message, Timer};
 use super::settings::{Guard, Mistake, Settings};
@@ -13,20 +13,20 @@ use faultline_components::flexible::fence::{self, Answer, Status};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// How long Seata's queue of rows to be deleted waits before it deletes.
+/// The delay of Seata's asynchronous fence row deletion.
 const DELETE_AFTER: Span = Span::millis(1);
-/// A fence that is cleaned far too early; Seata's own period is a day.
+/// The retention under the `clean-early` mistake; Seata's is a day.
 const CLEAN_EARLY_AFTER: Span = Span::seconds(1);
 
-/// What the guard and the business together make of an operation that arrives.
+/// The result of an operation, after the guard and the business logic.
 enum Done {
-    /// It is, or was before, and the caller may go on once it is durable.
+    /// Applied now or earlier; the response is sent once it is durable.
     Yes,
-    /// It is not: the business refuses, or the guard throws an exception.
+    /// Rejected by the business logic or the guard.
     No,
 }
 
-/// The branch's memory.
+/// The branch's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Branch {
     #[serde(skip)]
@@ -35,9 +35,9 @@ pub struct Branch {
     schema: Schema,
     /// Which service it is, from 1.
     number: u8,
-    /// The database as it will be when all that is written is durable.
+    /// The database, including writes that are not yet durable.
     table: Table,
-    /// Orders whose confirm the business fails, since an operator broke it.
+    /// Orders whose Confirm fails because of an injected fault.
     failing: SortedSet<Transaction>,
 }
 
@@ -50,7 +50,7 @@ impl Branch {
         self.failing.contains(&transaction)
     }
 
-    /// Whether the business can set aside what a try asks for.
+    /// Whether the resources that a Try asks for are available.
     pub fn allows_try(&self, message: &Message) -> bool {
         match *message {
             Message::Try { transaction, order } => {
@@ -60,22 +60,22 @@ impl Branch {
         }
     }
 
-    /// Whether a row is written with each operation that remembers it.
+    /// Whether operations are recorded in a fence or barrier table.
     pub fn is_guarded(&self) -> bool {
         matches!(self.settings.guard, Guard::Seata | Guard::Dtm)
     }
 
-    /// Orders whose confirm the business fails.
+    /// Orders whose Confirm fails.
     pub fn failing(&self) -> &SortedSet<Transaction> {
         &self.failing
     }
 
-    fn try_it(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn try_reserve(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let early = self.settings.mistake == Mistake::ReplyBeforeFsync && self.would_reserve(transaction, order);
         if early {
             turn.send(from, Message::Tried { transaction });
         }
-        match self.carry_out(Operation::Try, transaction, order, turn) {
+        match self.execute(Operation::Try, transaction, order, turn) {
             Done::Yes if early => {}
             Done::Yes => turn.send(from, Message::Tried { transaction }),
             Done::No => turn.send(from, Message::Refused { transaction }),
@@ -88,32 +88,26 @@ impl Branch {
     }
 
     fn confirm(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        match self.carry_out(Operation::Confirm, transaction, order, turn) {
+        match self.execute(Operation::Confirm, transaction, order, turn) {
             Done::Yes => turn.send(from, Message::Confirmed { transaction }),
             Done::No => turn.send(from, Message::Failed { transaction }),
         }
     }
 
     fn cancel(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        match self.carry_out(Operation::Cancel, transaction, order, turn) {
+        match self.execute(Operation::Cancel, transaction, order, turn) {
             Done::Yes => turn.send(from, Message::Cancelled { transaction }),
             Done::No => turn.send(from, Message::Failed { transaction }),
         }
     }
 
-    /// One operation, as its guard allows.
-    fn carry_out(
-        &mut self,
-        operation: Operation,
-        transaction: Transaction,
-        order: Order,
-        turn: &mut Turn<Self>,
-    ) -> Done {
+    /// Executes an operation through the configured guard.
+    fn execute(&mut self, operation: Operation, transaction: Transaction, order: Order, turn: &mut Turn<Self>) -> Done {
         let change = self.change(order);
         match self.settings.guard {
-            Guard::Seata => self.behind_the_fence(operation, transaction, change, turn),
-            Guard::Dtm => self.behind_the_barrier(operation, transaction, change, turn),
-            Guard::Reservations => self.by_its_reservations(operation, transaction, change, turn),
+            Guard::Seata => self.with_fence(operation, transaction, change, turn),
+            Guard::Dtm => self.with_barrier(operation, transaction, change, turn),
+            Guard::Reservations => self.with_reservation_check(operation, transaction, change, turn),
             Guard::None => match self.business(operation, transaction, change) {
                 Some(posting) => self.commit(posting, None, Vec::new(), turn),
                 None => Done::No,
@@ -126,7 +120,7 @@ impl Branch {
         change
     }
 
-    /// What the business does, if it can: a try checks, a confirm may be broken, a cancel always can.
+    /// The business logic: Try checks availability, Confirm may fail by injection, Cancel always succeeds.
     fn business(&self, operation: Operation, transaction: Transaction, change: Change) -> Option<Posting> {
         let can = match operation {
             Operation::Try => self.table.books.allow(&self.schema, operation, change),
@@ -137,7 +131,7 @@ impl Branch {
     }
 
     /// Seata's fence: see [`fence::decide`].
-    fn behind_the_fence(
+    fn with_fence(
         &mut self,
         operation: Operation,
         transaction: Transaction,
@@ -171,8 +165,8 @@ impl Branch {
         }
     }
 
-    /// A mistake on purpose: a business that will refuse has already set something aside where no rollback reaches it, and
-    /// its fence row goes without it.
+    /// The `act-outside` mistake: a failing Try has already reserved outside the local transaction, so only its fence
+    /// row rolls back.
     fn act_outside(&mut self, transaction: Transaction, change: Change, turn: &mut Turn<Self>) {
         if self.business(Operation::Try, transaction, change).is_none() {
             let posting = self.table.books.posting(&self.schema, transaction, Operation::Try, change);
@@ -181,7 +175,7 @@ impl Branch {
     }
 
     /// dtm's barrier: see [`barrier::Barrier::arrives`].
-    fn behind_the_barrier(
+    fn with_barrier(
         &mut self,
         operation: Operation,
         transaction: Transaction,
@@ -201,9 +195,8 @@ impl Branch {
         self.commit(nothing(transaction, operation), None, passage.rows, turn)
     }
 
-    /// No guard but what the business knows of itself: whether something is set aside for the order. That is enough for
-    /// repeats and for cancelling nothing; it is not enough for a try that comes late.
-    fn by_its_reservations(
+    /// Checks only for an existing reservation. That handles duplicates and empty rollbacks, but not a late Try.
+    fn with_reservation_check(
         &mut self,
         operation: Operation,
         transaction: Transaction,
@@ -222,7 +215,7 @@ impl Branch {
         }
     }
 
-    /// One local transaction: durable before anybody hears of it.
+    /// Commits a local transaction, and responds once it is durable.
     fn commit(
         &mut self,
         posting: Posting,
@@ -244,7 +237,7 @@ impl Branch {
     }
 }
 
-/// A local transaction that finds nothing to do and commits all the same.
+/// A local transaction that changes no business data.
 fn nothing(transaction: Transaction, operation: Operation) -> Posting {
     Posting { transaction, operation, written: None }
 }
@@ -253,10 +246,10 @@ impl Role for Branch {
     type Message = Message;
     type Timer = Timer;
     type Durable = Table;
-    /// The parameters, and which service it is.
+    /// The settings and the service number.
     type Setup = (Settings, u8);
 
-    /// After a crash: the database knows all that was committed, and nobody needs to be asked anything.
+    /// Recovery needs no messages: the database has everything that was committed.
     fn start((settings, number): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
         Branch {
             settings: *settings,
@@ -269,7 +262,7 @@ impl Role for Branch {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Try { transaction, order } => self.try_it(INITIATOR, transaction, order, turn),
+            Message::Try { transaction, order } => self.try_reserve(INITIATOR, transaction, order, turn),
             Message::Confirm { transaction, order } => self.confirm(from, transaction, order, turn),
             Message::Cancel { transaction, order } => self.cancel(from, transaction, order, turn),
             _ => {}
@@ -282,7 +275,7 @@ impl Role for Branch {
         }
     }
 
-    /// `fail-confirm`: from now on the business fails an order's confirm; `mend`: no longer.
+    /// `fail-confirm` makes an order's Confirm fail; `mend` clears that.
     fn intervene(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("fail-confirm", [transaction]) => self.failing.insert(Transaction(*transaction)),

@@ -1,13 +1,12 @@
-//! The coordinator: keeps which branches an order has, decides once, and repeats the second phase for ever until every
-//! branch has carried it out.
+//! The coordinator: registers an order's branches, decides once, and retries the second phase until every branch
+//! acknowledges it.
 //!
-//! What it knows is in its log before anybody relies on it. An order whose initiator falls silent it calls off when its
-//! time is up; an order that is decided it never turns round, whatever a branch answers.
+//! State is logged before it is acted on. An undecided order is rolled back at the global timeout. A decision is final,
+//! whatever a branch responds.
 //!
-//! **The pair.** With a stand-by every record goes to its disk as well, and counts only then: where the stand-by has
-//! spoken, it has the last word. So it may take an order over whose coordinator is silent, dead or not: if the order is
-//! decided it repeats the decision, if not it calls the order off; and a coordinator that comes back with another decision
-//! in mind learns, when it wants to have it replicated, that there is one already.
+//! **The standby.** With a standby, a record takes effect only once it is replicated, and the standby's decision wins.
+//! It can therefore safely take over a stalled order: it resends an existing decision, or else rolls back. A primary
+//! that resumes with a different decision learns of the conflict when it replicates.
 
 use super::log::{Log, Record};
 use super::message::{Message, Timer};
@@ -18,7 +17,7 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// Which of the pair it is.
+/// Primary or standby.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Rank {
     First,
@@ -29,26 +28,26 @@ pub enum Rank {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Announcing {
     pub outcome: Outcome,
-    /// Who has not carried it out.
+    /// The branches that have not acknowledged.
     pub left: SortedSet<NodeId>,
-    /// How often it was repeated.
+    /// The number of retries so far.
     pub repeated: u8,
 }
 
-/// A coordinator's memory.
+/// A coordinator's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Coordinator {
     #[serde(skip)]
     settings: Settings,
     rank: Rank,
-    /// The log as it will be when all that is written is durable.
+    /// The log, including writes that are not yet durable.
     log: Log,
     announcing: SortedMap<Transaction, Announcing>,
-    /// Records that the stand-by has not acknowledged, by order and kind.
+    /// Records that the standby has not acknowledged, by order and kind.
     unreplicated: SortedMap<(Transaction, u8), Record>,
-    /// The stand-by: what the initiator has begun with it, because the other was silent.
+    /// At the standby: orders that the initiator began here because the primary did not respond.
     owned: SortedSet<Transaction>,
-    /// What it decided last, for its face.
+    /// The last decision, for display.
     last: Option<Outcome>,
 }
 
@@ -66,28 +65,28 @@ impl Coordinator {
         self.unreplicated.contains_key(&(transaction, DECIDED))
     }
 
-    /// The second phase of an order, while it lasts.
+    /// An order's second phase, while it is in progress.
     pub fn announcing(&self, transaction: Transaction) -> Option<&Announcing> {
         self.announcing.get(&transaction)
     }
 
-    /// The log, with what is being written.
+    /// The log, including writes that are not yet durable.
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// Whether somebody else must have a record before it counts.
+    /// Whether records must be replicated before they take effect.
     fn has_stand_by(&self) -> bool {
         self.rank == Rank::First && self.settings.stand_by().is_some()
     }
 
-    /// Makes a record durable, here and at the stand-by, and goes on when it is.
-    fn keep(&mut self, record: Record, turn: &mut Turn<Self>) {
+    /// Logs and replicates a record, then continues.
+    fn persist(&mut self, record: Record, turn: &mut Turn<Self>) {
         self.log.apply(&record);
         turn.write(record.clone());
         let decides = matches!(record, Record::Decided { .. });
         if decides && self.settings.mistake == Mistake::DecideBeforeFsync {
-            self.kept(record, turn);
+            self.on_persisted(record, turn);
             turn.fsync();
             return;
         }
@@ -97,20 +96,20 @@ impl Coordinator {
             self.replicate(record.clone(), turn);
         }
         if !self.has_stand_by() || alone {
-            self.kept(record, turn);
+            self.on_persisted(record, turn);
         }
     }
 
     fn replicate(&mut self, record: Record, turn: &mut Turn<Self>) {
         let Some(stand_by) = self.settings.stand_by() else { return };
         let transaction = Transaction::of(&record);
-        self.unreplicated.insert((transaction, place(&record)), record.clone());
+        self.unreplicated.insert((transaction, sequence(&record)), record.clone());
         turn.send_connected(stand_by, Message::Replicate { record });
         turn.set(Timer::Retry(transaction), self.settings.retry);
     }
 
-    /// A record counts: what waited for it is done.
-    fn kept(&mut self, record: Record, turn: &mut Turn<Self>) {
+    /// Continues after a record has taken effect.
+    fn on_persisted(&mut self, record: Record, turn: &mut Turn<Self>) {
         match record {
             Record::Opened { transaction, .. } => {
                 turn.send_connected(INITIATOR, Message::Begun { transaction });
@@ -125,52 +124,54 @@ impl Coordinator {
     }
 
     fn begin(&mut self, transaction: Transaction, order: Order, answered_below: Transaction, turn: &mut Turn<Self>) {
-        if self.tell_decision(transaction, turn) || self.log.is_over(transaction) {
+        if self.send_result(transaction, turn) || self.log.is_over(transaction) {
             return;
         }
         if self.log.open(transaction).is_none() {
             if self.rank == Rank::StandBy {
                 self.owned.insert(transaction);
             }
-            self.keep(Record::Opened { transaction, order, answered_below }, turn);
-        } else if self.leads(transaction) && self.counts(transaction, OPENED, turn.disk().open(transaction).is_some()) {
+            self.persist(Record::Opened { transaction, order, answered_below }, turn);
+        } else if self.leads(transaction)
+            && self.is_persisted(transaction, OPENED, turn.disk().open(transaction).is_some())
+        {
             turn.send_connected(INITIATOR, Message::Begun { transaction });
         }
     }
 
-    /// Only while it is not decided: a branch that comes later would never be told the end.
+    /// Only before the decision: a later branch would never get the second phase.
     fn register(&mut self, transaction: Transaction, branch: NodeId, turn: &mut Turn<Self>) {
-        if self.tell_decision(transaction, turn) || !self.leads(transaction) {
+        if self.send_result(transaction, turn) || !self.leads(transaction) {
             return;
         }
         let Some(entry) = self.log.open(transaction).filter(|entry| entry.decided.is_none()) else { return };
         let record = Record::Branch { transaction, branch };
         let durable = turn.disk().open(transaction).is_some_and(|entry| entry.branches.contains(&branch));
         if !entry.branches.contains(&branch) {
-            self.keep(record, turn);
-        } else if self.counts(transaction, place(&record), durable) {
+            self.persist(record, turn);
+        } else if self.is_persisted(transaction, sequence(&record), durable) {
             turn.send_connected(INITIATOR, Message::Registered { transaction, branch });
         }
     }
 
-    /// Whether this coordinator may take an order further: the stand-by only what it has begun itself.
+    /// Whether this coordinator may advance an order. The standby advances only its own.
     fn leads(&self, transaction: Transaction) -> bool {
         self.rank == Rank::First || self.owned.contains(&transaction)
     }
 
-    /// Whether the stand-by has begun an order itself, or has taken it over.
+    /// Whether the standby has begun an order itself, or has taken it over.
     fn drives(&self, transaction: Transaction) -> bool {
         self.owned.contains(&transaction) || self.announcing.contains_key(&transaction)
     }
 
-    /// Whether an earlier record is where it has to be.
-    fn counts(&self, transaction: Transaction, place: u8, durable: bool) -> bool {
+    /// Whether an earlier record has taken effect.
+    fn is_persisted(&self, transaction: Transaction, place: u8, durable: bool) -> bool {
         durable && !self.unreplicated.contains_key(&(transaction, place))
     }
 
-    /// The initiator wants it to end this way. It may come too late: then it is told what was decided.
+    /// Handles a commit or rollback request. A late one gets the existing decision.
     fn end(&mut self, transaction: Transaction, wants: Outcome, turn: &mut Turn<Self>) {
-        if self.tell_decision(transaction, turn) || self.log.outcome(transaction).is_some() {
+        if self.send_result(transaction, turn) || self.log.outcome(transaction).is_some() {
             return;
         }
         if self.leads(transaction) && self.log.open(transaction).is_some() {
@@ -178,10 +179,10 @@ impl Coordinator {
         }
     }
 
-    /// Tells the initiator a decision that counts, if there is one.
-    fn tell_decision(&self, transaction: Transaction, turn: &mut Turn<Self>) -> bool {
+    /// Sends the initiator the decision, if one has taken effect.
+    fn send_result(&self, transaction: Transaction, turn: &mut Turn<Self>) -> bool {
         match turn.disk().outcome(transaction) {
-            Some(outcome) if self.counts(transaction, DECIDED, true) => {
+            Some(outcome) if self.is_persisted(transaction, DECIDED, true) => {
                 turn.send_connected(INITIATOR, Message::Result { transaction, outcome });
                 true
             }
@@ -191,10 +192,10 @@ impl Coordinator {
 
     fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.cancel(Timer::Global(transaction));
-        self.keep(Record::Decided { transaction, outcome }, turn);
+        self.persist(Record::Decided { transaction, outcome }, turn);
     }
 
-    /// The second phase begins: the initiator has its answer, and every branch is told, again and again.
+    /// Starts the second phase: responds to the initiator and calls every branch.
     fn announce(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.open(transaction) else { return };
         let (order, left) = (entry.order, entry.branches.clone());
@@ -212,7 +213,7 @@ impl Coordinator {
         }
     }
 
-    /// Once more, whatever is outstanding: for ever.
+    /// Retries whatever is unacknowledged, without limit.
     fn repeat(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let outstanding = self.unreplicated.iter().filter(|((of, _), _)| *of == transaction);
         let outstanding: Vec<Record> = outstanding.map(|(_, record)| record.clone()).collect();
@@ -232,7 +233,7 @@ impl Coordinator {
         }
     }
 
-    fn carried_out(&mut self, transaction: Transaction, branch: NodeId, outcome: Outcome, turn: &mut Turn<Self>) {
+    fn acknowledged(&mut self, transaction: Transaction, branch: NodeId, outcome: Outcome, turn: &mut Turn<Self>) {
         let Some(announcing) = self.announcing.get_mut(&transaction) else { return };
         if announcing.outcome == outcome {
             announcing.left.remove(&branch);
@@ -242,7 +243,7 @@ impl Coordinator {
         }
     }
 
-    /// Everybody has carried it out. The record need not be durable: without it the second phase is merely repeated.
+    /// Ends the transaction. The record is not forced: losing it only repeats the second phase.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         self.announcing.remove(&transaction);
         self.owned.remove(&transaction);
@@ -255,7 +256,7 @@ impl Coordinator {
         }
     }
 
-    /// A branch cannot carry the second phase out. That changes nothing: it is asked again.
+    /// A failed second phase does not change the decision; it is retried.
     fn failed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let confirming = self.announcing.get(&transaction).is_some_and(|it| it.outcome == Outcome::Commit);
         if confirming && self.settings.mistake == Mistake::CancelAfterFailedConfirm {
@@ -264,8 +265,8 @@ impl Coordinator {
         }
     }
 
-    /// The stand-by: keeps a record of the first coordinator, unless the order is decided here otherwise.
-    fn keep_for_the_other(&mut self, from: NodeId, record: &Record, turn: &mut Turn<Self>) {
+    /// At the standby: logs a replicated record, unless it conflicts with a local decision.
+    fn accept_replica(&mut self, from: NodeId, record: &Record, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
         let decided = self.log.outcome(transaction);
         let news = match record {
@@ -274,7 +275,7 @@ impl Coordinator {
                 decided.is_none() && self.log.open(transaction).is_some_and(|entry| !entry.branches.contains(branch))
             }
             Record::Decided { .. } => decided.is_none() && self.log.open(transaction).is_some(),
-            // What it drives itself it ends itself: it may know of branches that the other does not.
+            // The standby ends its own orders: it may know of branches that the primary does not.
             Record::Ended { .. } => self.log.open(transaction).is_some() && !self.drives(transaction),
         };
         if news {
@@ -294,14 +295,14 @@ impl Coordinator {
         }
     }
 
-    /// The first: the stand-by has a record, or knows better.
+    /// At the primary: handles the standby's acknowledgement or conflicting decision.
     fn replicated(&mut self, record: &Record, decided: Option<Outcome>, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
-        if self.unreplicated.remove(&(transaction, place(record))).is_none() {
+        if self.unreplicated.remove(&(transaction, sequence(record))).is_none() {
             return;
         }
         match (decided, self.log.outcome(transaction)) {
-            // It has taken the order over meanwhile: what it decided counts.
+            // The standby has taken over, so its decision wins.
             (Some(theirs), ours) if ours != Some(theirs) && self.log.open(transaction).is_some() => {
                 self.unreplicated.retain(|(of, _), _| *of != transaction);
                 turn.cancel(Timer::Global(transaction));
@@ -309,10 +310,10 @@ impl Coordinator {
                 self.log.apply(&adopted);
                 turn.write(adopted.clone());
                 turn.fsync();
-                self.kept(adopted, turn);
+                self.on_persisted(adopted, turn);
             }
             _ if self.announcing.contains_key(&transaction) => {}
-            _ => self.kept(record.clone(), turn),
+            _ => self.on_persisted(record.clone(), turn),
         }
         let outstanding = self.unreplicated.keys().any(|(of, _)| *of == transaction);
         if !outstanding && !self.announcing.contains_key(&transaction) {
@@ -320,7 +321,7 @@ impl Coordinator {
         }
     }
 
-    /// The stand-by has heard nothing of an order for too long.
+    /// At the standby: takes over an order that has been idle for too long.
     fn take_over(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         match self.log.open(transaction).map(|entry| entry.decided) {
             Some(Some(outcome)) => self.announce(transaction, outcome, turn),
@@ -330,12 +331,12 @@ impl Coordinator {
     }
 }
 
-/// The places of an order's records: opened, then its branches by their node, then decided, then ended.
+/// The sequence of an order's records: opened, its branches by node, decided, ended.
 const OPENED: u8 = 0;
 const DECIDED: u8 = 254;
 const ENDED: u8 = 255;
 
-fn place(record: &Record) -> u8 {
+fn sequence(record: &Record) -> u8 {
     match record {
         Record::Opened { .. } => OPENED,
         Record::Branch { branch, .. } => 1 + branch.0,
@@ -348,10 +349,10 @@ impl Role for Coordinator {
     type Message = Message;
     type Timer = Timer;
     type Durable = Log;
-    /// The parameters, and which of the pair it is.
+    /// The settings and the rank.
     type Setup = (Settings, Rank);
 
-    /// After a crash: what is decided is announced again; for what is not, the time begins anew.
+    /// Recovery: resends logged decisions and restarts the timeouts of undecided orders.
     fn start((settings, rank): &(Settings, Rank), turn: &mut Turn<Self>) -> Self {
         let mut coordinator = Coordinator {
             settings: *settings,
@@ -385,10 +386,10 @@ impl Role for Coordinator {
             Message::Register { transaction, branch } => self.register(transaction, branch, turn),
             Message::Submit { transaction } => self.end(transaction, Outcome::Commit, turn),
             Message::GiveUp { transaction } => self.end(transaction, Outcome::Abort, turn),
-            Message::Confirmed { transaction } => self.carried_out(transaction, from, Outcome::Commit, turn),
-            Message::Cancelled { transaction } => self.carried_out(transaction, from, Outcome::Abort, turn),
+            Message::Confirmed { transaction } => self.acknowledged(transaction, from, Outcome::Commit, turn),
+            Message::Cancelled { transaction } => self.acknowledged(transaction, from, Outcome::Abort, turn),
             Message::Failed { transaction } => self.failed(transaction, turn),
-            Message::Replicate { ref record } => self.keep_for_the_other(from, record, turn),
+            Message::Replicate { ref record } => self.accept_replica(from, record, turn),
             Message::Replicated { ref record, decided } => self.replicated(record, decided, turn),
             _ => {}
         }
@@ -410,7 +411,7 @@ impl Role for Coordinator {
     fn face(&self, disk: &Log) -> Face {
         let deciding = self.log.all_open().any(|(transaction, entry)| {
             let durable = disk.outcome(transaction) == entry.decided;
-            entry.decided.is_some() && !self.counts(transaction, DECIDED, durable)
+            entry.decided.is_some() && !self.is_persisted(transaction, DECIDED, durable)
         });
         let announcing = self.announcing.first().map(|(_, announcing)| announcing.outcome);
         let undecided = self.log.all_open().any(|(_, entry)| entry.decided.is_none());

@@ -1,8 +1,8 @@
-//! The initiator: the main business. It opens a global transaction, registers each branch before it tries it, and says at
-//! the end whether to carry the order through or to call it off.
+//! The initiator (Seata's transaction manager): begins a global transaction, registers each branch before its Try, and
+//! requests a commit or a rollback.
 //!
-//! It keeps nothing on disk. If it dies, the coordinator's time-out calls its orders off; if it does not hear from a
-//! coordinator, it asks again, and the stand-by next.
+//! It has no durable state. If it crashes, the global timeout rolls back its undecided orders. If a coordinator does
+//! not respond, it retries, at the standby if there is one.
 
 use super::message::{Message, Timer};
 use super::settings::Settings;
@@ -13,33 +13,33 @@ use faultline_components::orders::{Orders, Tally};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// Where an order stands at the initiator.
+/// An order's stage at the initiator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// The coordinator has not yet said that the transaction is open.
+    /// Waiting for the coordinator to begin the transaction.
     Beginning,
-    /// Branches are registered, and tried as soon as they are.
+    /// Registering branches and sending each its Try.
     Trying { registered: SortedSet<NodeId>, tried: SortedSet<NodeId> },
-    /// The coordinator has not yet said what was decided.
+    /// Waiting for the decision.
     Ending { wants: Outcome },
 }
 
-/// An order that is under way.
+/// An order in flight.
 #[derive(Clone, Debug, Serialize)]
-struct UnderWay {
+struct InFlight {
     order: Order,
     stage: Stage,
 }
 
-/// The initiator's memory.
+/// The initiator's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Initiator {
     #[serde(skip)]
     settings: Settings,
-    orders: Orders<UnderWay>,
+    orders: Orders<InFlight>,
     /// The coordinator that it talks to.
     coordinator: NodeId,
-    /// What became of its last order.
+    /// The outcome of its last order.
     last: Option<Outcome>,
 }
 
@@ -59,16 +59,16 @@ impl Initiator {
     }
 
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
-        let begins = |order| UnderWay { order, stage: Stage::Beginning };
+        let begins = |order| InFlight { order, stage: Stage::Beginning };
         while let Some((transaction, _)) = self.orders.place(turn, begins) {
-            self.say(transaction, turn);
+            self.send_request(transaction, turn);
         }
     }
 
-    /// Says to the coordinator what has to be said at this stage, for the first time or again.
-    fn say(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Sends or resends the current stage's request to the coordinator.
+    fn send_request(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let answered_below = self.orders.answered_below();
-        let Some(UnderWay { order, stage }) = self.orders.waiting.get(&transaction) else { return };
+        let Some(InFlight { order, stage }) = self.orders.waiting.get(&transaction) else { return };
         match stage {
             Stage::Beginning => {
                 let order = *order;
@@ -90,15 +90,15 @@ impl Initiator {
     }
 
     fn begun(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if let Some(UnderWay { stage: stage @ Stage::Beginning, .. }) = self.orders.waiting.get_mut(&transaction) {
+        if let Some(InFlight { stage: stage @ Stage::Beginning, .. }) = self.orders.waiting.get_mut(&transaction) {
             *stage = Stage::Trying { registered: SortedSet::new(), tried: SortedSet::new() };
-            self.say(transaction, turn);
+            self.send_request(transaction, turn);
         }
     }
 
-    /// The coordinator will tell the branch the end: now it may be tried.
+    /// A registered branch is sure to get the second phase, so its Try can be sent.
     fn registered(&mut self, transaction: Transaction, branch: NodeId, turn: &mut Turn<Self>) {
-        let Some(UnderWay { order, stage: Stage::Trying { registered, .. } }) =
+        let Some(InFlight { order, stage: Stage::Trying { registered, .. } }) =
             self.orders.waiting.get_mut(&transaction)
         else {
             return;
@@ -109,7 +109,7 @@ impl Initiator {
     }
 
     fn tried(&mut self, transaction: Transaction, branch: NodeId, turn: &mut Turn<Self>) {
-        let Some(UnderWay { stage: Stage::Trying { tried, .. }, .. }) = self.orders.waiting.get_mut(&transaction)
+        let Some(InFlight { stage: Stage::Trying { tried, .. }, .. }) = self.orders.waiting.get_mut(&transaction)
         else {
             return;
         };
@@ -119,7 +119,7 @@ impl Initiator {
         }
     }
 
-    /// One branch that cannot is enough. An answer to a call that was answered before says nothing any more.
+    /// One failed Try rolls the order back. A duplicate response is ignored.
     fn refused(&mut self, transaction: Transaction, branch: NodeId, turn: &mut Turn<Self>) {
         match self.stage(transaction) {
             Some(Stage::Trying { tried, .. }) if !tried.contains(&branch) => {
@@ -132,11 +132,11 @@ impl Initiator {
     fn end(&mut self, transaction: Transaction, wants: Outcome, turn: &mut Turn<Self>) {
         if let Some(under_way) = self.orders.waiting.get_mut(&transaction) {
             under_way.stage = Stage::Ending { wants };
-            self.say(transaction, turn);
+            self.send_request(transaction, turn);
         }
     }
 
-    /// What it wanted, or what the coordinator's time-out made of it.
+    /// The outcome may differ from the request if the global timeout fired first.
     fn decided(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         if self.orders.answer(transaction, outcome) {
             turn.cancel(Timer::Call(transaction));
@@ -145,8 +145,8 @@ impl Initiator {
         }
     }
 
-    /// No answer. A branch's silence is a refusal; a coordinator's is not, and the other one may know more.
-    fn unanswered_call(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// A Try timeout counts as a failure. A coordinator timeout is retried, at the other coordinator if there is one.
+    fn call_timed_out(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(stage) = self.stage(transaction) else { return };
         let branches = usize::from(self.settings.branches());
         match stage {
@@ -155,7 +155,7 @@ impl Initiator {
             }
             _ => {
                 self.coordinator = self.settings.other_coordinator(self.coordinator);
-                self.say(transaction, turn);
+                self.send_request(transaction, turn);
             }
         }
     }
@@ -187,7 +187,7 @@ impl Role for Initiator {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         if let Timer::Call(transaction) = *timer {
-            self.unanswered_call(transaction, turn);
+            self.call_timed_out(transaction, turn);
         }
     }
 

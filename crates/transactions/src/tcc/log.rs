@@ -1,32 +1,32 @@
-//! A coordinator's log: which transactions are open, with which branches, and how each was decided.
+//! A coordinator's log: open transactions, their branches and their decisions.
 
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a coordinator logs.
+/// A coordinator's log record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// A log record: the transaction is open.
     ///
-    /// A global transaction is open (Seata: Begin; dtm: prepared). The initiator has the answers to all below.
+    /// Seata: Begin; dtm: prepared. Also records which results the initiator has received.
     #[word("opened", "已开启记录（opened）", "日志记录：事务已开启。")]
     Opened { transaction: Transaction, order: Order, answered_below: Transaction },
-    /// A log record: this branch must be told the end.
-    #[word("branch", "分支记录（branch）", "日志记录：最后必须通知这个分支。")]
+    /// A log record: this branch is registered.
+    #[word("branch", "分支记录（branch）", "日志记录：分支已注册。")]
     Branch { transaction: Transaction, branch: NodeId },
-    /// The log record from which on the order is only ever confirmed.
+    /// A log record: the decision to commit, which is final.
     ///
-    /// The log record from which on the order is only ever cancelled.
+    /// A log record: the decision to roll back, which is final.
     ///
-    /// Where it goes from here on: nothing turns it round (Seata: Committing, Rollbacking; dtm: submitted, aborting).
-    #[commit("decided-commit", "决定确认（decided-commit）", "日志记录：此后这个订单只会被确认。")]
-    #[abort("decided-abort", "决定取消（decided-abort）", "日志记录：此后这个订单只会被取消。")]
+    /// Seata: Committing, Rollbacking; dtm: submitted, aborting.
+    #[commit("decided-commit", "提交决定（decided-commit）", "日志记录：决定全局提交，不再更改。")]
+    #[abort("decided-abort", "回滚决定（decided-abort）", "日志记录：决定全局回滚，不再更改。")]
     Decided { transaction: Transaction, outcome: Outcome },
-    /// A log record: every branch has carried it out.
+    /// A log record: every branch has completed the second phase.
     ///
-    /// Every branch has carried it out (Seata: Committed, Rollbacked; dtm: succeed, failed). Never forced.
+    /// Seata: Committed, Rollbacked; dtm: succeed, failed. Never forced.
     #[word("ended", "结束（ended）", "日志记录：所有分支都已执行完毕。")]
     Ended { transaction: Transaction },
 }
@@ -37,7 +37,7 @@ impl About for Record {
     }
 }
 
-/// What the log says of a transaction that is not over.
+/// The logged state of an open transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     pub order: Order,
@@ -49,9 +49,9 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Log {
     open: SortedMap<Transaction, Entry>,
-    /// How those ended that the initiator may still ask about.
+    /// Outcomes that the initiator may still ask for.
     ended: SortedMap<Transaction, Outcome>,
-    /// The initiator has the answers to all below.
+    /// The initiator has the results of all lower transactions.
     answered_below: Transaction,
 }
 
@@ -62,23 +62,23 @@ impl Default for Log {
 }
 
 impl Log {
-    /// What is known of a transaction that is not over.
+    /// The state of an open transaction.
     pub fn open(&self, transaction: Transaction) -> Option<&Entry> {
         self.open.get(&transaction)
     }
 
-    /// All that are not over.
+    /// All open transactions.
     pub fn all_open(&self) -> impl Iterator<Item = (Transaction, &Entry)> + '_ {
         self.open.iter().map(|(transaction, entry)| (*transaction, entry))
     }
 
-    /// How a transaction was decided, over or not.
+    /// A transaction's decision, whether or not it has ended.
     pub fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
         let open = self.open.get(&transaction).and_then(|entry| entry.decided);
         open.or_else(|| self.ended.get(&transaction).copied())
     }
 
-    /// Whether it is over, remembered or not.
+    /// Whether it has ended, even if its outcome has been discarded.
     pub fn is_over(&self, transaction: Transaction) -> bool {
         let forgotten = transaction < self.answered_below && !self.open.contains_key(&transaction);
         forgotten || self.ended.contains_key(&transaction)
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_over_is_remembered_until_it_is_answered() {
+    fn an_outcome_is_kept_until_the_initiator_has_it() {
         let mut log = Log::default();
         let (t1, t2, order) = (Transaction(1), Transaction(2), Order { row: 0, units: 1 });
         log.apply(&Record::Opened { transaction: t1, order, answered_below: t1 });

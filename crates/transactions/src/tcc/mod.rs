@@ -1,24 +1,21 @@
-//! # Try, confirm, cancel
+//! # TCC (Try, Confirm, Cancel)
 //!
-//! **The problem.** Two-phase commit holds locks in every database until everybody knows the decision. Where services
-//! belong to different teams, or a payment takes seconds, nobody wants to be held that long by somebody else's crash.
+//! **The problem.** Two-phase commit holds locks in every database until the decision arrives. Across teams, or with a
+//! payment that takes seconds, one service's crash would block all the others.
 //!
-//! **The idea.** Let the business do what the database did. Every service offers three operations: *try* checks and sets
-//! aside what is needed, *confirm* uses what is set aside, *cancel* gives it back. Each is one local transaction that
-//! commits at once, so no lock outlives it; what lasts between the phases is the reservation, which others can see and
-//! work around. The initiator registers each branch with a coordinator and tries it; if all could, the coordinator
-//! confirms all, otherwise it cancels all. What was decided is repeated for ever: after a successful try, confirm must
-//! succeed sooner or later. It is never turned into a cancel.
+//! **The idea.** Move both phases into the application. *Try* checks and reserves resources, *Confirm* consumes the
+//! reservation, *Cancel* releases it. Each is one local transaction, so no lock is held between the phases. The
+//! initiator registers each branch with a coordinator and calls its Try. If all succeed, the coordinator confirms every
+//! branch; otherwise it cancels them. The second phase is retried until it succeeds, and a Confirm never becomes a
+//! Cancel.
 //!
-//! **What can go wrong.** The three operations arrive as the network brings them. A cancel may come to a branch that was
-//! never tried (*empty rollback*): it must succeed, do nothing, and leave a mark. The try may come after it (*suspension*,
-//! 悬挂): it must find the mark, or it reserves what nobody will ever give back. Any of them may come twice. Seata's
-//! [fence](faultline_components::flexible::fence) and dtm's [barrier](faultline_components::flexible::barrier) see to
-//! all three, with a row in the business's own local transaction.
+//! **Failure modes.** Calls can be dropped, duplicated and reordered, so all three must be idempotent. A Cancel without
+//! a Try (*empty rollback*) must succeed and be recorded. A Try after its Cancel (*suspension*, 悬挂) must be rejected,
+//! or its reservation leaks. Seata's [fence](faultline_components::flexible::fence) and dtm's
+//! [barrier](faultline_components::flexible::barrier) handle all three with a row written in the business transaction.
 //!
-//! **What it cannot do.** Isolation ends at the reservation: anybody may see that goods are set aside, and be refused for
-//! it, for an order that is then called off. And a service that has said yes to a try and then *cannot* confirm has no
-//! way out: nobody undoes the others.
+//! **Limits.** Reservations are the only isolation: an order can be refused because of a reservation that is later
+//! cancelled. If a Confirm fails permanently, nothing undoes the other branches.
 //!
 //! **Where to read.** [`initiator`], [`coordinator`] and [`branch`]; then [`settings`] for what can be varied.
 //!
@@ -53,7 +50,7 @@ use initiator::Initiator;
 use settings::{Guard, Settings};
 use table::Table;
 
-/// The protocol of this folder.
+/// The TCC protocol.
 pub struct TryConfirmCancel;
 
 faultline_protocol::scenarios!(TryConfirmCancel, "tcc");
@@ -74,9 +71,9 @@ static PROPERTY_LIST: [Property; 10] = [
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "fail-confirm",
-        name: Text::new("The business fails the confirm", "confirm 开始抛异常"),
+        name: Text::new("Confirm starts failing", "confirm 开始抛异常"),
         help: Text::new(
-            "From now on the service answers this order’s confirm with an exception, though it has tried it.",
+            "The service throws an exception on every Confirm of this order, although its Try succeeded.",
             "从现在起，该服务对这个订单的 confirm 一律抛异常，尽管 try 已经成功。",
         ),
         applies: is_participant,
@@ -91,7 +88,7 @@ static INTERVENTIONS: &[Intervention] = &[
     },
 ];
 
-/// The stand-by's name.
+/// The standby's node ID.
 const STAND_BY: &str = "c2";
 
 impl Definition for TryConfirmCancel {
@@ -143,11 +140,11 @@ impl Definition for TryConfirmCancel {
         narration::narrate(moment)
     }
 
-    /// What branches hold between the phases are reservations, no locks: nobody waits for them.
+    /// Reservations block nobody, so their duration is reported separately from lock time.
     fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
         let mut all = measures(trace, topology, faults, ending);
         if let Some(held) = all.iter_mut().find(|measure| measure.id == "locks-held") {
-            let name = Text::new("Time amounts were set aside, all added up", "资源预留时间合计");
+            let name = Text::new("Total reservation time", "资源预留时间合计");
             let set_aside = Measure { id: "set-aside".into(), name, ..held.clone() };
             (held.value, held.extent) = (Some(0), Extent::Over);
             all.push(set_aside);
@@ -189,7 +186,7 @@ fn journals(settings: &Settings, table: &Table) -> Vec<Journal> {
     match settings.guard {
         Guard::Seata => {
             let lines = table.fences().map(|(transaction, status)| line(transaction, status.word()));
-            vec![Journal { name: Text::new("fence", "fence 表"), lines: lines.collect() }]
+            vec![Journal { name: Text::new("fence", "事务控制表"), lines: lines.collect() }]
         }
         Guard::Dtm => vec![flexible::barrier_journal(&table.barrier)],
         Guard::Reservations | Guard::None => Vec::new(),

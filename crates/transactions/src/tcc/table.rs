@@ -1,4 +1,4 @@
-//! A branch's disk: the books of its business and, in the same database, the table that guards them.
+//! A branch's database: business data and the fence or barrier table.
 
 use faultline_components::database::Transaction;
 use faultline_components::flexible::barrier::{self, Barrier};
@@ -7,12 +7,12 @@ use faultline_components::flexible::fence::Status;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a branch logs: each record is one local transaction.
+/// A branch's log record: one local transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Record {
-    /// The business, and in the same local transaction the rows that guard it.
+    /// A business update with its guard rows.
     Business { posting: Posting, fence: Option<Status>, barrier: Vec<barrier::Row> },
-    /// A row of the fence alone: the business is another local transaction, which is a mistake.
+    /// A fence row committed separately from the business update, which is a mistake.
     Fence { transaction: Transaction, status: Status },
     /// The guard's rows of a transaction are deleted.
     Cleaned { transaction: Transaction },
@@ -65,7 +65,7 @@ pub struct Table {
     fence: SortedMap<Transaction, Status>,
     /// dtm's `barrier`.
     pub barrier: Barrier,
-    /// Orders for which something is set aside: what the business itself can know without a guard.
+    /// Orders with an open reservation: all that the business logic knows without a guard.
     reserved: SortedSet<Transaction>,
     last: Option<Outcome>,
 }
@@ -84,12 +84,12 @@ impl Table {
         self.reserved.contains(&transaction)
     }
 
-    /// Orders for which something is set aside.
+    /// Orders with an open reservation.
     pub fn reserved(&self) -> impl Iterator<Item = Transaction> + '_ {
         self.reserved.iter().copied()
     }
 
-    /// How the last second phase went here.
+    /// The outcome of the last second phase here.
     pub fn last_outcome(&self) -> Option<Outcome> {
         self.last
     }

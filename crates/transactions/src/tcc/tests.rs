@@ -1,4 +1,4 @@
-//! TCC, run: the catalogue's verdicts, the messages counted, the mistakes, and random faults.
+//! TCC tests: message counts, narration, retries and random faults.
 
 use super::TryConfirmCancel;
 use crate::tests::{self as trial, count, verdict};
@@ -18,7 +18,7 @@ fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
 }
 
 #[test]
-fn without_faults_an_order_costs_what_was_counted_by_hand() {
+fn a_fault_free_order_sends_the_expected_messages() {
     for services in 1..=8 {
         for guard in ["seata", "dtm", "reservations", "off"] {
             let run = run(&[("participants", &services.to_string()), ("guard", guard)], &[]);
@@ -47,7 +47,7 @@ fn a_reservation_is_frozen_between_the_phases_and_nothing_is_locked() {
         .filter_map(|scene| match scene.panels.first() {
             Some(Panel::Ledger(ledger)) => {
                 assert!(ledger.databases.iter().flat_map(|database| &database.rows).all(|row| row.locked_by.is_none()));
-                let sum = ledger.sum.as_ref().expect("there is a till");
+                let sum = ledger.sum.as_ref().expect("there is a Payments service");
                 assert_eq!(sum.parts.iter().map(|part| part.amount).sum::<i64>(), sum.now);
                 ledger.databases[0].rows[0].reserved
             }
@@ -58,25 +58,25 @@ fn a_reservation_is_frozen_between_the_phases_and_nothing_is_locked() {
     assert_eq!(seen.last(), Some(&Reserved { frozen: 0, pending: 0 }));
 }
 
-/// What is told of each event of a scenario.
-fn told(id: &str) -> Vec<String> {
+/// The English narration of each event of a scenario.
+fn narration(id: &str) -> Vec<String> {
     let run = Run::of(Catalogue(ONLY).entry(id).expect("an entry").scenario());
     run.scenes().map(|scene| scene.narration.en.into_owned()).collect()
 }
 
 #[test]
-fn a_guard_is_spoken_of_only_where_there_is_one_and_a_late_try_is_called_late() {
-    let speak_of = |id: &str, words: &str| told(id).iter().filter(|sentence| sentence.contains(words)).count();
-    assert_eq!(speak_of("tcc-all-tried", "guard’s row"), 3);
-    assert_eq!(speak_of("tcc-empty-rollback", "guard’s row"), 0);
-    assert_eq!(speak_of("tcc-empty-rollback", "what it never set aside"), 1);
+fn narration_mentions_guards_and_late_tries_only_where_they_occur() {
+    let mentions = |id: &str, words: &str| narration(id).iter().filter(|sentence| sentence.contains(words)).count();
+    assert_eq!(mentions("tcc-all-tried", "records the Try"), 3);
+    assert_eq!(mentions("tcc-empty-rollback", "records the Try"), 0);
+    assert_eq!(mentions("tcc-empty-rollback", "what it never reserved"), 1);
     for id in ["tcc-suspension", "tcc-mistake-clean-early", "tcc-mistake-delete-on-duplicate"] {
-        assert_eq!(speak_of(id, "This try is late"), 1, "{id}");
+        assert_eq!(mentions(id, "This Try is late"), 1, "{id}");
     }
 }
 
 #[test]
-fn with_a_stand_by_a_decision_counts_when_both_have_it() {
+fn confirm_waits_until_the_decision_is_replicated() {
     let run = run(&[("stand-by", "on")], &[]);
     let first = |kind: &str| {
         let named = |step: &&faultline_sim::trace::Step| match step.kind {
@@ -96,7 +96,7 @@ fn with_a_stand_by_a_decision_counts_when_both_have_it() {
 }
 
 #[test]
-fn the_coordinator_asks_for_ever_and_ever_more_seldom_if_told_so() {
+fn a_failed_confirm_is_retried_with_the_configured_backoff() {
     let until = Span::seconds(100);
     let fails = ["do=p2@8ms:fail-confirm.1"];
     let steady = Run::of(trial::scenario_with(ONLY[0], &[], &fails, until));
@@ -107,7 +107,7 @@ fn the_coordinator_asks_for_ever_and_ever_more_seldom_if_told_so() {
 }
 
 #[test]
-fn the_initiators_number_is_all_that_it_takes_to_ask_again() {
+fn the_initiator_gets_its_result_by_retrying() {
     let run = Run::of(Catalogue(ONLY).entry("tcc-asks-again").expect("an entry").scenario());
     let submits = run.trace.messages.iter().filter(|message| message.name.kind == "submit").count();
     let results =
@@ -115,7 +115,7 @@ fn the_initiators_number_is_all_that_it_takes_to_ask_again() {
     assert!(submits > 1 && results.count() > 1, "it asks twice and is told twice");
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in the first seconds, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     let messages = [
         "cl:try.1:p1",
@@ -132,8 +132,8 @@ fn any_fault() -> impl Strategy<Value = String> {
     trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
 }
 
-/// Faults at the stand-by and on the way to it.
-fn any_fault_of_the_pair() -> impl Strategy<Value = String> {
+/// Also faults at the standby and on its links.
+fn any_fault_with_standby() -> impl Strategy<Value = String> {
     let micros = || prop_oneof![0u32..30_000, 0u32..3_000_000];
     prop_oneof![
         4 => any_fault(),
@@ -144,15 +144,15 @@ fn any_fault_of_the_pair() -> impl Strategy<Value = String> {
     ]
 }
 
-const HASTE: [(&str, &str); 4] =
+const SHORT_TIMEOUTS: [(&str, &str); 4] =
     [("global-timeout", "50ms"), ("call-timeout", "40ms"), ("retry", "20ms"), ("take-over", "60ms")];
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn behind_a_guard_no_fault_breaks_a_safety_property(
-        faults in prop::collection::vec(any_fault_of_the_pair(), 0..8),
+    fn safety_holds_under_random_faults_with_a_guard(
+        faults in prop::collection::vec(any_fault_with_standby(), 0..8),
         seed in 0u64..1_000,
         orders in 1u32..5,
         refuse in prop::sample::select(vec!["none", "p1", "p2"]),
@@ -164,20 +164,20 @@ proptest! {
             ("orders", orders.as_str()), ("at-once", "3"), ("refuse", refuse), ("guard", guard),
             ("latency-model", latency), ("stand-by", "on"),
         ];
-        parameters.extend(HASTE);
+        parameters.extend(SHORT_TIMEOUTS);
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(5)))?;
     }
 
-    /// Once faults stop, nodes come back and the network is whole, every order has ended one way or the other.
+    /// Once all faults have healed, every order is confirmed or cancelled everywhere.
     #[test]
-    fn after_the_faults_everything_is_settled(
-        faults in prop::collection::vec(any_fault_of_the_pair(), 0..6),
+    fn every_order_settles_after_faults_heal(
+        faults in prop::collection::vec(any_fault_with_standby(), 0..6),
         seed in 0u64..1_000,
         guard in prop::sample::select(vec!["seata", "dtm"]),
         stand_by in prop::sample::select(vec!["on", "off"]),
     ) {
         let mut parameters = vec![("orders", "3"), ("at-once", "3"), ("guard", guard), ("stand-by", stand_by)];
-        parameters.extend(HASTE);
+        parameters.extend(SHORT_TIMEOUTS);
         let mut faults: Vec<&str> = faults
             .iter()
             .map(String::as_str)

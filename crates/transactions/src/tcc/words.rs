@@ -1,94 +1,85 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! The summary, the scope of the model and the glossary.
 
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Instead of locking rows until everybody knows the decision, every service sets aside what an order needs and commits \
-     that at once: try. When all have, a coordinator has each use its reservation: confirm. If one cannot, each gives it \
-     back: cancel. Calls may be lost, doubled and late, so confirm and cancel are repeated for ever, and a guard in each \
-     service’s own database sees that no repeat and no late call does harm.",
-    "不再锁住行等待决定，而是让每个服务先预留订单所需的资源并立即提交：try。全部成功后，由协调者让各服务使用预留：confirm；只要有一个做不到，就让各服务释放预留：cancel。调用可能丢失、重复、迟到，所以 confirm 与 cancel 会一直重试，各服务数据库里的防护记录保证重复和迟到的调用不造成损害。",
+    "Instead of holding row locks until the decision, each service reserves what an order needs and commits at once \
+     (Try). If every Try succeeds, the coordinator has each service consume its reservation (Confirm); otherwise each \
+     releases it (Cancel). Confirm and Cancel are retried until they succeed, and a fence table in each service’s \
+     database makes duplicate and late calls harmless.",
+    "各服务不持锁等待决定，而是先预留资源并立即提交（Try）。全部成功，协调者就让各服务使用预留（Confirm），否则全部释放（Cancel）。调用可能丢失、重复、迟到，所以二阶段会重试到成功，由各服务的事务控制表保证幂等，并处理空回滚和悬挂。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "Services with rows that are available, frozen and pending; each operation is one local transaction with its fence \
-         or barrier row.",
-        "服务的每一行都有可用、冻结、待入账三个量；每个操作连同 fence 或屏障行是一个本地事务。",
+        "Rows with available, frozen and pending amounts. Each operation is one local transaction that includes its \
+         fence or barrier row.",
+        "每行数据有可用、冻结、待入账三个量；每个操作与控制记录在同一个本地事务里提交。",
     ),
     Text::new(
-        "Seata’s fence and dtm’s barrier, as their sources have them (SpringFenceHandler, barrier.go). That Seata \
-         deletes the row after a doubled try is a mistake that can be switched on.",
-        "Seata 的 fence 表与 dtm 的屏障表，按各自的源码（SpringFenceHandler、barrier.go）实现。Seata 在 try 重复后删除 fence 行，这一点作为可以打开的错误提供。",
+        "Seata’s fence and dtm’s barrier, following their source (SpringFenceHandler, barrier.go). Seata’s deletion \
+         of the row after a duplicate Try is an optional mistake.",
+        "Seata 的事务控制表与 dtm 的子事务屏障，按源码（SpringFenceHandler、barrier.go）实现。Seata 在 Try 重复时删除控制记录，这是一个可选的错误。",
     ),
     Text::new(
-        "A coordinator that registers branches, times out, decides once and repeats for ever; and a stand-by that keeps \
-         every record too and takes over.",
-        "协调者：注册分支、超时取消、只决定一次、一直重试；备用协调者也保存每条记录，并可接管。",
+        "A coordinator that registers branches, times out, decides once and retries forever, and a standby that \
+         replicates its log and takes over.",
+        "协调者：注册分支、超时回滚、只决定一次、无限重试；备用协调者复制日志，并可接管。",
     ),
 ];
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A cluster that shares a database, as Seata and dtm have it: here two coordinators keep two logs, and while the \
-         stand-by is away the first decides nothing.",
-        "Seata 与 dtm 那样共享数据库的集群：这里两个协调者各有一份日志，备用协调者不在时，第一个不作任何决定。",
+        "Coordinators that share a database, as in Seata and dtm. Here each has its own log, and nothing is decided \
+         while the standby is unreachable.",
+        "Seata 与 dtm 那样共享数据库的集群：这里两个协调者各有一份日志，备用协调者不可达时，主协调者无法作出决定。",
     ),
     Text::new(
-        "Row locks inside a local transaction, nested transactions, a business that acts outside its database.",
+        "Row locks within a local transaction, nested transactions, side effects outside the database.",
         "本地事务内部的行锁、嵌套事务、在数据库之外产生副作用的业务。",
     ),
-    Text::new(
-        "Fence rows are never cleaned in a run: Seata cleans them after a day.",
-        "运行期间从不清理 fence 行：Seata 的清理周期是一天。",
-    ),
+    Text::new("Fence table cleanup, which Seata runs daily.", "事务控制表的定期清理：Seata 的清理周期是一天。"),
 ];
 
 pub static TERMS: &[Term] =
     terms![super::message::Message::TERMS, super::log::Record::TERMS, super::message::Timer::TERMS, OTHERS];
 
-/// Words of what several protocols share, and of interventions.
+/// Terms for a branch's records.
 const OTHERS: &[Term] = &[
     term(
         "reserved",
         Text::new("reserved", "预留（reserved）"),
         Text::new(
-            "One local transaction: the reservation, and the row that guards it.",
-            "一个本地事务：预留资源，连同防护行。",
+            "A local transaction that writes the reservation and its fence row.",
+            "本地事务：预留资源，并写入控制记录。",
         ),
     ),
     term(
         "used",
         Text::new("used", "使用（used）"),
-        Text::new("One local transaction: what was set aside is used.", "一个本地事务：使用已预留的资源。"),
+        Text::new("A local transaction that consumes the reservation.", "本地事务：使用预留的资源。"),
     ),
     term(
         "released",
         Text::new("released", "释放（released）"),
-        Text::new(
-            "One local transaction: what was set aside is available again.",
-            "一个本地事务：已预留的资源重新可用。",
-        ),
+        Text::new("A local transaction that releases the reservation.", "本地事务：释放预留的资源。"),
     ),
     term(
         "empty-rollback",
         Text::new("empty-rollback", "空回滚（empty-rollback）"),
         Text::new(
-            "One local transaction that finds nothing to give back; with a guard it leaves a mark.",
-            "一个本地事务：没有可释放的资源；若有防护，则留下标记。",
+            "A Cancel with nothing to release. A guard records it.",
+            "没有资源可释放的 Cancel；有防护时会写入控制记录。",
         ),
     ),
     term(
         "fence-row",
-        Text::new("fence-row", "fence 行（fence-row）"),
-        Text::new(
-            "The guard’s row, in a local transaction of its own: a mistake.",
-            "防护行单独一个本地事务：这是错误。",
-        ),
+        Text::new("fence-row", "控制记录（fence-row）"),
+        Text::new("The fence row, written in a separate transaction: a mistake.", "控制记录单独提交：这是错误写法。"),
     ),
     term(
         "cleaned",
         Text::new("cleaned", "清理（cleaned）"),
-        Text::new("The guard’s rows of an order are deleted.", "订单的防护行被删除。"),
+        Text::new("An order’s fence rows are deleted.", "删除订单的控制记录。"),
     ),
 ];

@@ -1,4 +1,4 @@
-//! What events at a branch mean.
+//! Narration of events at a branch.
 
 use super::Event;
 use crate::tcc::branch::Branch;
@@ -12,105 +12,98 @@ use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn at_branch(&self, message: &Message) -> Option<Text> {
-        let (here, transaction) = (self.here, Transaction::of(message));
+        let (here, transaction) = (&self.here, Transaction::of(message));
         let (before, _) = self.moment.ran::<Branch>()?;
         let number = participant_number(self.node).unwrap_or(1);
-        let name = Business::name(number);
-        let (en, zh) = (&name.en, &name.zh);
         let had_reserved = before.table().has_reserved(transaction);
         Some(match message {
             Message::Try { .. } if self.moment.sends("tried") && self.writes() => say!(
-                "{here} ({en}) says that it has set its part of {transaction} aside before that is on disk: if the power \
-                 fails now, it has promised what it does not have",
-                "{here}（{zh}）的预留尚未落盘，就答复 {transaction} 成功：此刻若断电，预留就没了"
+                "{here} reports success for order {transaction:#} before the reservation is on disk: a power failure \
+                 now would lose it",
+                "{here:#}在预留落盘之前就返回订单 {transaction:#} 的 Try 成功：此刻断电就会丢失预留"
             ),
             Message::Try { .. } if self.writes() && !before.allows_try(message) => say!(
-                "{here} ({en}) sets something aside outside its local transaction, and then throws: the guard’s row is \
-                 rolled back, the side effect is not",
-                "{here}（{zh}）在本地事务之外做了预留，随后抛异常：防护行回滚了，外部的预留没有"
+                "{here} reserves outside its local transaction and then throws: the fence row rolls back, but the \
+                 side effect remains",
+                "{here:#}在本地事务之外做了预留，随后抛出异常：控制记录回滚了，副作用还在"
             ),
             Message::Try { .. } if self.writes() && self.was_cancelled(transaction) => say!(
-                "This try is late: {here} ({en}) has cancelled {transaction}, keeps no record of that, and sets its part \
-                 aside for an order that is over",
-                "这次 try 迟到了：{here}（{zh}）已取消 {transaction}，却没有记录，于是为已结束的订单做了预留"
+                "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves for a \
+                 finished order",
+                "Try 迟到了：{here:#}没有记录订单 {transaction:#} 已取消，于是为已结束的订单预留资源，造成悬挂"
             ),
             Message::Try { .. } if self.writes() && before.is_guarded() => say!(
-                "{here} ({en}) checks what is available and sets its part of {transaction} aside, in one local \
-                 transaction with its guard’s row",
-                "{here}（{zh}）检查可用量，为 {transaction} 预留资源，与防护行在同一个本地事务里"
+                "{here} reserves resources for order {transaction:#} and records the Try in the same local \
+                 transaction",
+                "{here:#}为订单 {transaction:#} 预留资源，并在同一个本地事务里写入控制记录"
             ),
             Message::Try { .. } if self.writes() => say!(
-                "{here} ({en}) checks what is available and sets its part of {transaction} aside, in one local transaction",
-                "{here}（{zh}）检查可用量，在一个本地事务里为 {transaction} 预留资源"
+                "{here} checks the available amount and reserves resources for order {transaction:#}",
+                "{here:#}检查可用量，为订单 {transaction:#} 预留资源"
             ),
-            Message::Try { .. } if self.moment.sends("refused") && self.guarded(transaction) => say!(
-                "{here} finds a row of {transaction} already: this try is late or doubled, and the fence turns it \
-                 down",
-                "{here} 查到 {transaction} 已有防护行：这次 try 迟到或重复，被 fence 拒绝"
+            Message::Try { .. } if self.moment.sends("refused") && self.had_fence_row(transaction) => say!(
+                "{here} finds a fence row for order {transaction:#} and rejects the Try as late or duplicated",
+                "{here:#}查到订单 {transaction:#} 已有控制记录，拒绝这次迟到或重复的 Try"
             ),
             Message::Try { .. } if self.moment.sends("refused") => {
                 let why = Business::refusal(number);
-                let (why, why_zh) = (&why.en, &why.zh);
-                say!(
-                    "{here} ({en}) cannot: {why}. Nothing is set aside, and its local transaction is rolled back",
-                    "{here}（{zh}）做不到：{why_zh}。没有预留任何资源，本地事务回滚"
-                )
+                say!("{here} rejects the Try and reserves nothing: {why}", "{here:#}的 Try 失败，没有预留资源：{why:#}")
             }
             Message::Try { .. } => say!(
-                "{here} finds that {transaction} was here before: it does nothing and reports success",
-                "{here} 查到 {transaction} 来过：不再执行，返回成功"
+                "{here} has already seen order {transaction:#}, so it skips the Try and returns success",
+                "{here:#}已处理过订单 {transaction:#}，跳过 Try，直接返回成功"
             ),
             Message::Confirm { .. } if self.moment.sends("failed") && before.is_failing(transaction) => say!(
-                "{here} cannot confirm {transaction}, although it has set its part aside: its local transaction rolls \
-                 back, and it will be asked again",
-                "{here} 虽已预留，却确认不了 {transaction}：本地事务回滚，之后会再次收到请求"
+                "{here} fails to confirm order {transaction:#}: its local transaction rolls back, and the Confirm \
+                 will be retried",
+                "{here:#}确认订单 {transaction:#} 失败：本地事务回滚，等待重试"
             ),
             Message::Confirm { .. } if self.moment.sends("failed") => say!(
-                "{here} is told to confirm {transaction} and finds no try to go on from: it reports a failure",
-                "{here} 收到 {transaction} 的 confirm，却没有对应的 try，只能报告失败"
+                "{here} has no reservation to confirm for order {transaction:#} and returns an error",
+                "{here:#}没有订单 {transaction:#} 的预留可确认，返回失败"
             ),
             Message::Confirm { .. } if self.writes() && !had_reserved => say!(
-                "{here} uses what it has not set aside for {transaction}: no guard stops it",
-                "{here} 没有为 {transaction} 预留，却照样使用：没有防护拦住它"
+                "{here} consumes a reservation that order {transaction:#} doesn’t hold: no guard stops it",
+                "{here:#}没有订单 {transaction:#} 的预留，却照样执行 Confirm：没有防护拦截"
             ),
             Message::Confirm { .. } if self.writes() => say!(
-                "{here} ({en}) uses what it had set aside for {transaction}",
-                "{here}（{zh}）使用为 {transaction} 预留的资源"
+                "{here} consumes the reservation for order {transaction:#}",
+                "{here:#}使用为订单 {transaction:#} 预留的资源"
             ),
             Message::Confirm { .. } => say!(
-                "{here} has confirmed {transaction} before; it says so again and changes nothing",
-                "{here} 早已确认 {transaction}，再答复一次"
+                "{here} has already confirmed order {transaction:#} and just returns success",
+                "{here:#}已确认过订单 {transaction:#}，幂等返回成功"
             ),
             Message::Cancel { .. } if self.moment.sends("failed") => say!(
-                "{here} has confirmed {transaction} and is told to cancel it: it reports a failure",
-                "{here} 已经确认 {transaction}，却被要求取消，只能报告失败"
+                "{here} has already confirmed order {transaction:#}, so the Cancel fails",
+                "{here:#}已确认订单 {transaction:#}，Cancel 返回失败"
             ),
             Message::Cancel { .. } if self.writes() && had_reserved => say!(
-                "{here} ({en}) gives back what it had set aside for {transaction}: others may have it now",
-                "{here}（{zh}）释放为 {transaction} 预留的资源：其他订单可以用了"
+                "{here} releases the reservation for order {transaction:#}",
+                "{here:#}释放为订单 {transaction:#} 预留的资源"
             ),
             Message::Cancel { .. } if self.moment.writes("released") => say!(
-                "{here} ({en}) gives back for {transaction} what it never set aside: no guard stops it",
-                "{here}（{zh}）为 {transaction} 释放了从未预留的资源：没有防护拦住它"
+                "{here} releases what it never reserved for order {transaction:#}: no guard stops it",
+                "{here:#}释放了从未为订单 {transaction:#} 预留的资源：没有防护拦截"
             ),
-            Message::Cancel { .. } if self.writes() && self.guarded_after(transaction) => say!(
-                "{here} has set nothing aside for {transaction}: an empty rollback. It leaves a mark, which a late \
-                 try would find",
-                "{here} 没有为 {transaction} 预留过：这是空回滚。它留下标记，迟到的 try 会碰到它"
+            Message::Cancel { .. } if self.writes() && self.has_guard_row(transaction) => say!(
+                "{here} has no reservation for order {transaction:#}: it records an empty rollback, which blocks a \
+                 late Try",
+                "{here:#}没有为订单 {transaction:#} 预留过：执行空回滚，并写入控制记录防止悬挂"
             ),
             Message::Cancel { .. } if self.writes() => say!(
-                "{here} has set nothing aside for {transaction}, and keeps no record of this cancel",
-                "{here} 没有为 {transaction} 预留过，也没有记下这次取消"
+                "{here} has no reservation for order {transaction:#} and keeps no record of the Cancel",
+                "{here:#}没有为订单 {transaction:#} 预留过，也不记录这次 Cancel"
             ),
             Message::Cancel { .. } => say!(
-                "{here} has cancelled {transaction} before; it says so again and changes nothing",
-                "{here} 早已取消 {transaction}，再答复一次"
+                "{here} has already cancelled order {transaction:#} and just returns success",
+                "{here:#}已取消过订单 {transaction:#}，幂等返回成功"
             ),
             _ => return None,
         })
     }
 
-    /// Whether a cancel of the order was here before.
+    /// Whether a Cancel of the order has already arrived here.
     fn was_cancelled(&self, transaction: Transaction) -> bool {
         let trace = self.moment.trace;
         let now = trace.events[self.moment.event as usize];
@@ -122,13 +115,13 @@ impl Event<'_> {
         })
     }
 
-    /// Whether the guard had a row of the order.
-    fn guarded(&self, transaction: Transaction) -> bool {
+    /// Whether the order had a fence row before this event.
+    fn had_fence_row(&self, transaction: Transaction) -> bool {
         self.moment.ran::<Branch>().is_some_and(|(branch, _)| branch.table().fence(transaction).is_some())
     }
 
-    /// Whether the guard has one now.
-    fn guarded_after(&self, transaction: Transaction) -> bool {
+    /// Whether it has a fence or barrier row after this event.
+    fn has_guard_row(&self, transaction: Transaction) -> bool {
         self.moment.runs::<Branch>().is_some_and(|(branch, _)| {
             let table = branch.table();
             table.fence(transaction).is_some() || table.barrier.reason(transaction, Operation::Cancel).is_some()
@@ -137,11 +130,11 @@ impl Event<'_> {
 
     /// A local transaction of a branch is durable.
     pub(super) fn committed(&self, record: &Record) -> Text {
-        let (here, transaction) = (self.here, record.transaction());
+        let (here, transaction) = (&self.here, record.transaction());
         match record {
             Record::Business { posting: Posting { written: None, .. }, .. } => say!(
-                "The empty rollback of {transaction} is on disk at {here}: no row of the business has changed",
-                "{transaction} 的空回滚已在 {here} 落盘：业务数据没有任何变化"
+                "{here} commits the empty rollback of order {transaction:#}: no business data changes",
+                "{here:#}提交订单 {transaction:#} 的空回滚：业务数据不变"
             ),
             Record::Business { posting: Posting { operation, written: Some(written), .. }, .. } => {
                 let Written { change, after, .. } = written;
@@ -149,32 +142,35 @@ impl Event<'_> {
                 let row = change.row + 1;
                 match (operation, after.lowest() < 0) {
                     (_, true) => say!(
-                        "Row #{row} of {here} is below zero: {available} available, {frozen} frozen, {pending} \
-                         pending. More was used or given back than was ever set aside",
-                        "{here} 第 {row} 行出现负数：可用 {available}，冻结 {frozen}，待入账 {pending}。用掉或释放的，比预留过的还多"
+                        "Row {row} at {here} goes negative ({available} available, {frozen} frozen, {pending} \
+                         pending): more was consumed or released than reserved",
+                        "{here:#}第 {row} 行出现负数（可用 {available}，冻结 {frozen}，待入账 {pending}）：使用或释放的比预留的多"
                     ),
                     (Operation::Try, _) => say!(
-                        "The reservation stands: row #{row} of {here} has {available} available, {frozen} frozen, \
-                         {pending} pending, and no lock is held",
-                        "预留生效：{here} 第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}，没有持有任何锁"
+                        "{here} commits the reservation and holds no lock: row {row} has {available} available, \
+                         {frozen} frozen, {pending} pending",
+                        "{here:#}的预留生效，不持有锁：第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}"
                     ),
                     (Operation::Confirm, _) => say!(
-                        "{here} has done its part of {transaction}: {available} available in row #{row}",
-                        "{here} 已完成 {transaction} 中自己的部分：第 {row} 行可用 {available}"
+                        "{here} has confirmed order {transaction:#}: row {row} has {available} available",
+                        "{here:#}已确认订单 {transaction:#}：第 {row} 行可用 {available}"
                     ),
                     _ => say!(
-                        "{here} has undone {transaction}: {available} available in row #{row}",
-                        "{here} 已撤销 {transaction}：第 {row} 行可用 {available}"
+                        "{here} has cancelled order {transaction:#}: row {row} has {available} available",
+                        "{here:#}已取消订单 {transaction:#}：第 {row} 行可用 {available}"
                     ),
                 }
             }
             Record::Fence { .. } => say!(
-                "The fence of {here} says that {transaction} has been here, and the business has done nothing yet: if it \
-                 dies now, they disagree for ever",
-                "{here} 的 fence 行已落盘，{transaction} 的业务数据还没有写：此刻若宕机，两者就永远不一致"
+                "{here} commits the fence row for order {transaction:#} before the business data: a crash now leaves \
+                 them inconsistent",
+                "{here:#}已提交订单 {transaction:#} 的控制记录，业务数据还没写：此刻宕机，两者就不一致"
             ),
             Record::Cleaned { .. } => {
-                say!("{here} has no record of {transaction} any more", "{here} 不再有 {transaction} 的任何记录")
+                say!(
+                    "{here} no longer has a record of order {transaction:#}",
+                    "{here:#}不再有订单 {transaction:#} 的记录"
+                )
             }
         }
     }

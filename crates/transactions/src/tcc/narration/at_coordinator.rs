@@ -1,4 +1,4 @@
-//! What events at a coordinator mean.
+//! Narration of events at a coordinator.
 
 use super::Event;
 use crate::tcc::coordinator::{Coordinator, Rank};
@@ -9,50 +9,50 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
-    pub(super) fn at_coordinator(&self, from: &'static str, message: &Message) -> Option<Text> {
-        let (here, transaction) = (self.here, Transaction::of(message));
+    pub(super) fn at_coordinator(&self, from: &Text, message: &Message) -> Option<Text> {
+        let (here, transaction) = (&self.here, Transaction::of(message));
         let (after, _) = self.moment.runs::<Coordinator>()?;
         let (before, _) = self.moment.ran::<Coordinator>()?;
         Some(match message {
             Message::Begin { order, .. } if self.writes() => {
                 let what = Business::describe(*order);
-                let (en, zh) = (what.en, what.zh);
                 say!(
-                    "{here} opens {transaction} ({en}): from now on it answers for its end, even if the initiator does not",
-                    "{here} 开启 {transaction}（{zh}）：从此由它负责了结，即使发起方不再出现"
+                    "{here} begins a global transaction for order {transaction:#} ({what})",
+                    "{here:#}为订单 {transaction:#}（{what:#}）开启全局事务"
                 )
             }
             Message::Register { branch, .. } if self.writes() => {
-                let branch = self.moment.name(*branch);
+                let branch = self.moment.display_name(*branch);
                 say!(
-                    "{here} writes down that {branch} takes part, before anybody asks {branch} for anything",
-                    "{here} 先记下 {branch} 参与了事务，之后才会对它执行 try"
+                    "{here} registers {branch} as a branch before its Try is sent",
+                    "{here:#}先把{branch:#}注册为分支，之后才会调用它的 Try"
                 )
             }
             Message::Submit { .. } | Message::GiveUp { .. } if self.writes() => match message {
                 Message::Submit { .. } => say!(
-                    "Every branch has tried: {here} writes the decision down before it tells anybody",
-                    "所有分支都 try 成功：{here} 先写下决定，再通知各分支"
+                    "Every Try has succeeded: {here} logs the commit decision before sending Confirm",
+                    "Try 全部成功：{here:#}先记录提交决定，再通知各分支"
                 ),
                 _ => say!(
-                    "{here} writes down that {transaction} is called off, and will cancel every branch that is \
-                     registered, tried or not",
-                    "{here} 写下取消 {transaction} 的决定，随后通知每个已注册的分支，不管 try 过没有"
+                    "{here} logs the decision to roll back order {transaction:#}",
+                    "{here:#}记录回滚订单 {transaction:#} 的决定"
                 ),
             },
             Message::Begin { .. } | Message::Register { .. } | Message::Submit { .. } | Message::GiveUp { .. } => {
                 match after.log().outcome(transaction) {
                     Some(_) if self.moment.sends("result") => say!(
-                        "It comes too late or for a second time: {transaction} is decided, and the initiator is told how",
-                        "请求来晚了，或是重复的：{transaction} 已有决定，答复发起方"
+                        "The request is late or duplicated: order {transaction:#} is already decided, so {here} \
+                         returns the result",
+                        "请求迟到或重复：订单 {transaction:#} 已有决定，{here:#}直接返回结果"
                     ),
                     None if after.rank() == Rank::StandBy => say!(
-                        "{here} keeps {transaction} for the other coordinator, who may still drive it: it says nothing yet",
-                        "{here} 替另一个协调者保存着 {transaction}，对方可能仍在推进：它暂不答复"
+                        "{here} doesn’t respond yet: the primary coordinator may still be running order \
+                         {transaction:#}",
+                        "{here:#}暂不响应：主协调者可能仍在处理订单 {transaction:#}"
                     ),
                     _ => say!(
-                        "{here} knows of {transaction} already; a repeat changes nothing",
-                        "{here} 早已知道 {transaction}；重复请求不改变任何事"
+                        "{here} already knows about order {transaction:#}, so the duplicate changes nothing",
+                        "{here:#}已有订单 {transaction:#} 的记录，重复请求没有影响"
                     ),
                 }
             }
@@ -60,65 +60,71 @@ impl Event<'_> {
                 let waited = before.announcing(transaction).is_some_and(|announcing| !announcing.left.is_empty());
                 match (waited, after.announcing(transaction)) {
                     (true, Some(announcing)) => {
-                        let Text { en: left, zh: left_zh } = self.moment.names(announcing.left.iter());
+                        let left = self.moment.names(announcing.left.iter());
                         say!(
-                            "{from} is done with {transaction}; an answer is still missing from {left}",
-                            "{from} 已处理 {transaction}；还缺 {left_zh} 的答复"
+                            "{from} has finished order {transaction:#}; {here} is still waiting for {left}",
+                            "{from:#}已处理完订单 {transaction:#}；还在等待{left:#}的响应"
                         )
                     }
                     (true, None) => match before.announcing(transaction)?.outcome {
                         Outcome::Commit => {
-                            say!("{transaction} is confirmed at every branch", "{transaction} 已在所有分支确认")
+                            say!(
+                                "Every branch has confirmed order {transaction:#}",
+                                "所有分支都已确认订单 {transaction:#}"
+                            )
                         }
                         Outcome::Abort => {
-                            say!("{transaction} is cancelled at every branch", "{transaction} 已在所有分支取消")
+                            say!(
+                                "Every branch has cancelled order {transaction:#}",
+                                "所有分支都已取消订单 {transaction:#}"
+                            )
                         }
                     },
-                    (false, _) => say!(
-                        "{from} answers a repeat: {here} knew that it is done",
-                        "{from} 答复的是重复的请求：{here} 早已知道它完成了"
-                    ),
+                    (false, _) => {
+                        say!("{here} ignores a duplicate response from {from}", "{here:#}忽略{from:#}的重复响应")
+                    }
                 }
             }
             Message::Failed { .. } if self.writes() => say!(
-                "{from} cannot confirm, and {here} turns to cancel: who has confirmed cannot give anything back",
-                "{from} 无法确认，{here} 竟改为取消：已确认的服务还不回来了"
+                "{from} fails to confirm, and {here} switches to Cancel, but confirmed branches cannot roll back",
+                "{from:#}确认失败，{here:#}改发 Cancel，但已确认的分支无法回滚"
             ),
             Message::Failed { .. } => say!(
-                "{from} cannot carry {transaction} out now. That is no reason to decide anew: {here} will ask again, for \
-                 ever",
-                "{from} 现在执行不了 {transaction}。决定不变：{here} 会一直重试"
+                "{from} fails the second phase of order {transaction:#}. The decision is final, so {here} keeps \
+                 retrying",
+                "{from:#}执行订单 {transaction:#} 的二阶段失败。决定不变，{here:#}会一直重试"
             ),
             Message::Replicate { record } => match (record, after.log().outcome(transaction)) {
                 (Record::Decided { outcome, .. }, Some(ours)) if ours != *outcome => say!(
-                    "Too late: {here} has taken {transaction} over and decided otherwise, and its word counts",
-                    "太晚了：{here} 已接管 {transaction} 并作出相反的决定，以它为准"
+                    "{here} has already taken over order {transaction:#} and decided the opposite, and its decision \
+                     wins",
+                    "{here:#}已接管订单 {transaction:#} 并作出相反的决定，以它为准"
                 ),
                 (Record::Decided { .. }, _) => say!(
-                    "Once {here} has the decision on its disk too, {transaction} can be finished by either of them",
-                    "决定在 {here} 也落盘之后，两个协调者都能把 {transaction} 执行到底"
+                    "{here} logs the decision too, so either coordinator can finish order {transaction:#}",
+                    "{here:#}也记录决定，此后两个协调者都能完成订单 {transaction:#}"
                 ),
                 (Record::Ended { .. }, _) => {
-                    say!("{here} need no longer watch over {transaction}", "{here} 不必再关注 {transaction}")
+                    say!("{here} stops tracking order {transaction:#}", "{here:#}不再跟踪订单 {transaction:#}")
                 }
                 _ => say!(
-                    "{here} keeps the record too: should {from} fall silent, it knows whom to tell",
-                    "{here} 也保存这条记录：万一 {from} 没有消息，它知道该通知谁"
+                    "{here} replicates the record so that it can take over if {from} fails",
+                    "{here:#}复制这条记录，以便在{from:#}故障时接管"
                 ),
             },
             Message::Replicated { decided, record } => match (decided, before.log().outcome(transaction)) {
                 (Some(theirs), ours) if ours != Some(*theirs) && self.writes() => say!(
-                    "{here} learns that {from} has decided {transaction} meanwhile, and does as it did",
-                    "{here} 得知 {from} 已经对 {transaction} 作出决定，于是照办"
+                    "{here} learns that {from} has already decided order {transaction:#} and adopts that decision",
+                    "{here:#}得知{from:#}已对订单 {transaction:#} 作出决定，以对方为准"
                 ),
                 _ => match record {
                     Record::Decided { .. } => say!(
-                        "The decision is on both disks: only now it counts, and the branches are told",
-                        "决定已在两块磁盘上，从此生效，可以通知各分支"
+                        "The decision is on both disks, so it takes effect and the second phase can start",
+                        "决定已在两个协调者落盘，正式生效，可以进入二阶段"
                     ),
                     _ => say!(
-                        "Both have the record: {transaction} would survive the loss of either",
-                        "两边都有这条记录：失去任何一个协调者，{transaction} 都不会丢"
+                        "Both coordinators have the record, so order {transaction:#} survives the loss of either",
+                        "两个协调者都有这条记录，任何一个故障都不会丢失订单 {transaction:#}"
                     ),
                 },
             },
@@ -127,85 +133,89 @@ impl Event<'_> {
     }
 
     pub(super) fn logged(&self, record: &Record) -> Text {
-        let (here, transaction) = (self.here, Transaction::of(record));
+        let (here, transaction) = (&self.here, Transaction::of(record));
         match record {
             Record::Decided { outcome: Outcome::Commit, .. } if self.moment.sends("confirm") => say!(
-                "{transaction} is decided: every branch will confirm, however often it has to be asked",
-                "{transaction} 决定确认：通知每个分支，直到全部完成"
+                "The commit decision for order {transaction:#} is durable: {here} sends Confirm to every branch",
+                "订单 {transaction:#} 的提交决定已落盘：{here:#}向所有分支发送 Confirm"
             ),
             Record::Decided { outcome: Outcome::Abort, .. } if self.moment.sends("cancel") => say!(
-                "{transaction} is called off: every registered branch is told to cancel, whether it was tried or not",
-                "{transaction} 决定取消：通知每个已注册的分支，不管 try 过没有"
+                "The rollback decision for order {transaction:#} is durable: {here} sends Cancel to every registered \
+                 branch, tried or not",
+                "订单 {transaction:#} 的回滚决定已落盘：{here:#}向所有已注册的分支发送 Cancel，无论是否执行过 Try"
             ),
             Record::Opened { .. } if self.moment.sends("begun") => say!(
-                "{transaction} is in the log of {here}: it has an end from now on, whoever dies",
-                "{transaction} 已写入 {here} 的日志：无论谁宕机，它都会被了结"
+                "{here} has logged order {transaction:#} and can finish it even after a crash",
+                "{here:#}已把订单 {transaction:#} 写入日志，宕机重启后也能继续处理"
             ),
             Record::Branch { branch, .. } if self.moment.sends("registered") => {
-                let branch = self.moment.name(*branch);
+                let branch = self.moment.display_name(*branch);
                 say!(
-                    "{branch} is in the log: it will be told the end, even if its try never arrives",
-                    "{branch} 已在日志中：即使 try 从未到达，它也会收到最后的通知"
+                    "{branch} is registered: it will get the second phase even if its Try never arrives",
+                    "{branch:#}已注册：即使 Try 没有到达，也会收到二阶段调用"
                 )
             }
             _ if self.moment.sends("replicate") => say!(
-                "{here} has the record of {transaction} on disk, and sends it to the stand-by",
-                "{transaction} 的记录已在 {here} 落盘，接着复制给备用协调者"
+                "{here} has the record for order {transaction:#} on disk and replicates it to Standby",
+                "{here:#}已把订单 {transaction:#} 的记录落盘，接着复制给备用协调者"
             ),
             _ if self.moment.sends("replicated") => say!(
-                "The stand-by has the record of {transaction} on disk, and says so",
-                "{transaction} 的记录已在备用协调者 {here} 落盘，这才应答"
+                "{here} has the record for order {transaction:#} on disk and acknowledges it",
+                "{here:#}把订单 {transaction:#} 的记录落盘后返回确认"
             ),
             Record::Decided { outcome: Outcome::Commit, .. } => say!(
-                "That {transaction} will be confirmed is on the disk of {here}",
-                "{transaction} 决定确认，已在 {here} 落盘"
+                "{here} has the commit decision for order {transaction:#} on disk",
+                "{here:#}已把订单 {transaction:#} 的提交决定落盘"
             ),
             Record::Decided { outcome: Outcome::Abort, .. } => say!(
-                "That {transaction} is called off is on the disk of {here}",
-                "{transaction} 决定取消，已在 {here} 落盘"
+                "{here} has the rollback decision for order {transaction:#} on disk",
+                "{here:#}已把订单 {transaction:#} 的回滚决定落盘"
             ),
-            _ => say!("The record of {transaction} is on the disk of {here}", "{transaction} 的记录已在 {here} 落盘"),
+            _ => say!(
+                "{here} has the record for order {transaction:#} on disk",
+                "{here:#}已把订单 {transaction:#} 的记录落盘"
+            ),
         }
     }
 
-    pub(super) fn repeats(&self, transaction: Transaction) -> Option<Text> {
-        let here = self.here;
+    pub(super) fn retries(&self, transaction: Transaction) -> Option<Text> {
+        let here = &self.here;
         let (after, _) = self.moment.runs::<Coordinator>()?;
         match after.announcing(transaction) {
             Some(announcing) => {
-                let Text { en: left, zh: left_zh } = self.moment.names(announcing.left.iter());
+                let left = self.moment.names(announcing.left.iter());
                 Some(match announcing.outcome {
                     Outcome::Commit => say!(
-                        "{left} has not confirmed: {here} asks again. It may ask for ever, and may never cancel instead",
-                        "{left_zh} 还没有确认：{here} 再次请求。可以一直重试，不能改为取消"
+                        "{here} retries Confirm at {left}: it may retry forever, but must never switch to Cancel",
+                        "{here:#}向{left:#}重试 Confirm：可以一直重试，不能改为 Cancel"
                     ),
                     Outcome::Abort => say!(
-                        "{left} has not cancelled: {here} asks again, because whatever is set aside there must come free",
-                        "{left_zh} 还没有取消：{here} 再次请求，释放那里的预留"
+                        "{here} retries Cancel at {left}, so that no reservation is left behind",
+                        "{here:#}向{left:#}重试 Cancel，确保预留被释放"
                     ),
                 })
             }
             None => Some(say!(
-                "The stand-by has not acknowledged: {here} may not go on with {transaction} alone, and sends the record \
-                 again",
-                "备用协调者没有应答：{here} 不能独自推进 {transaction}，重发记录"
+                "Standby has not acknowledged: {here} cannot continue order {transaction:#} alone and resends the \
+                 record",
+                "备用协调者没有确认：{here:#}不能独自推进订单 {transaction:#}，重发记录"
             )),
         }
     }
 
     pub(super) fn takes_over(&self, transaction: Transaction) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         let (after, _) = self.moment.runs::<Coordinator>()?;
         Some(match after.announcing(transaction) {
             Some(_) => say!(
-                "{here} has heard nothing of {transaction} for too long and takes it over: it is decided, so it only has \
-                 to be carried out",
-                "{here} 太久没有收到 {transaction} 的消息，于是接管：已有决定，只需执行"
+                "{here} times out and takes over order {transaction:#}: it is already decided, so only the second \
+                 phase remains",
+                "{here:#}等待超时，接管订单 {transaction:#}：已有决定，只需执行二阶段"
             ),
             None => say!(
-                "{here} has heard nothing of {transaction} for too long and takes it over: nothing is decided, so it is \
-                 called off, and the other coordinator can no longer decide otherwise",
-                "{here} 太久没有收到 {transaction} 的消息，于是接管：尚无决定，所以取消，另一个协调者不能再作相反的决定"
+                "{here} times out and takes over order {transaction:#}: it is undecided, so {here} rolls it back, and \
+                 that decision is final",
+                "{here:#}等待超时，接管订单 {transaction:#}：尚无决定，于是回滚，主协调者不能再改"
             ),
         })
     }
