@@ -1,4 +1,4 @@
-//! The client: places orders, a few at once, and waits to be told what became of each.
+//! The client: places orders, several at a time, and waits for their results.
 
 use super::message::{Message, Timer};
 use super::settings::Settings;
@@ -7,7 +7,7 @@ use faultline_components::database::Transaction;
 use faultline_components::orders::Orders;
 use faultline_protocol::prelude::*;
 
-/// The client's memory.
+/// The client's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Client {
     #[serde(skip)]
@@ -31,7 +31,7 @@ impl Client {
         }
     }
 
-    /// Asking again is placing the same order again: its number says that it is the same.
+    /// A retry resends the order with the same ID, which makes it idempotent.
     fn ask(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(order) = self.orders.waiting.get(&transaction) {
             turn.send_connected(self.settings.first_to_ask(), Message::Order { transaction, order: *order });

@@ -1,21 +1,21 @@
-//! The orchestrator's log: how far each saga has come, and which way it goes.
+//! The orchestrator's log: each saga's progress and direction.
 
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What the orchestrator logs.
+/// The orchestrator's log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// A log record: a saga begins.
     #[word("opened", "已开启（opened）", "日志记录：一个 Saga 开始。")]
     Opened { transaction: Transaction, order: Order },
-    /// A log record: the step has answered that it is done.
-    #[word("step-done", "步骤完成（step-done）", "日志记录：这一步已答复完成。")]
+    /// A log record: the step has committed.
+    #[word("step-done", "步骤完成（step-done）", "日志记录：这一步已提交。")]
     StepDone { transaction: Transaction, step: u8 },
-    /// A log record: from here on the saga only goes back.
-    #[abort("turned", "转向（turned）", "日志记录：从此这个 Saga 只会回退。")]
+    /// A log record: the saga starts compensating.
+    #[abort("turned", "开始补偿（turned）", "日志记录：Saga 开始补偿，不再向前执行。")]
     Turned { transaction: Transaction, step: u8 },
     /// A log record: the step is compensated.
     #[word("step-undone", "步骤撤销（step-undone）", "日志记录：这一步已补偿。")]
@@ -23,25 +23,25 @@ pub enum Record {
     /// A log record: all steps are done, or all that were begun are compensated.
     #[decision("ended", "结束（ended）", "日志记录：所有步骤已完成，或开始过的步骤都已补偿。")]
     Ended { transaction: Transaction, outcome: Outcome },
-    /// A log record: nobody has to be told anything any more.
+    /// A log record: all semantic locks are released.
     ///
-    /// All have let go of their semantic locks. Never forced.
-    #[word("closed", "关闭（closed）", "日志记录：不再需要通知任何人。")]
+    /// Never forced.
+    #[word("closed", "关闭（closed）", "日志记录：语义锁已全部释放。")]
     Closed { transaction: Transaction },
 }
 
-/// Which way a saga goes.
+/// A saga's direction and progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Course {
     /// This step, from 1, is to be done next.
     Forward(u8),
-    /// These steps are to be compensated: from `from` down to 1, of which so many are.
+    /// Compensating from step `from` down to 1, with a count of those already compensated.
     Back { from: u8, undone: u8 },
-    /// It is over; with semantic locks the services are still to be told.
+    /// Ended; semantic locks may still have to be released.
     Over(Outcome),
 }
 
-/// What is known of a saga.
+/// The logged state of a saga.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     pub order: Order,
@@ -60,7 +60,7 @@ impl Log {
         self.open.get(&transaction)
     }
 
-    /// Every saga that is not over, or of which somebody has still to be told.
+    /// Every saga that is running or still holds semantic locks.
     pub fn all_open(&self) -> impl Iterator<Item = (Transaction, &Entry)> + '_ {
         self.open.iter().map(|(transaction, entry)| (*transaction, entry))
     }

@@ -1,4 +1,4 @@
-//! What the cast says to each other, and what it sets timers for.
+//! The saga's messages and timers.
 
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
@@ -7,67 +7,67 @@ use faultline_protocol::prelude::*;
 /// A message. Orders and their results travel on connections, everything else in datagrams.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// The client wants all steps done, or none left standing.
+    /// Requests that all steps complete, or all are compensated.
     #[request("order", "下单（order）", "客户端要求：所有步骤都完成，或者都撤销。")]
     Order { transaction: Transaction, order: Order },
-    /// What became of the order.
+    /// The order’s outcome.
     #[decision("result", "结果（result）", "订单的结果。")]
     Result { transaction: Transaction, outcome: Outcome },
-    /// Do your step now, for all to see.
-    #[request("action", "执行（action）", "现在执行你的那一步，立即对所有人可见。")]
+    /// Runs a step and commits it at once.
+    #[request("action", "执行（action）", "执行一个步骤并立即提交。")]
     Action { transaction: Transaction, order: Order },
-    /// Make up for your step, whether you know of it or not.
-    #[abort("compensate", "补偿（compensate）", "补偿你的那一步，不管你是否有它的记录。")]
+    /// Compensates a step, whether or not it ran.
+    #[abort("compensate", "补偿（compensate）", "补偿一个步骤，无论它是否执行过。")]
     Compensate { transaction: Transaction, order: Order },
-    /// The step is done, and cannot be undone except by another one.
-    #[word("done", "完成（done）", "这一步已完成，只能靠另一步来抵消。")]
+    /// The step has committed; only a compensation can undo it.
+    #[word("done", "完成（done）", "这一步已提交，只能靠补偿撤销。")]
     Done { transaction: Transaction },
-    /// The business cannot do the step.
+    /// The step failed a business check.
     ///
-    /// The step cannot be done: the business refuses (dtm: FAILURE, 409).
-    #[word("refused", "拒绝（refused）", "业务做不了这一步。")]
+    /// dtm: FAILURE, 409.
+    #[word("refused", "拒绝（refused）", "这一步没有通过业务检查。")]
     Refused { transaction: Transaction },
-    /// The row is flagged by another saga: ask again later.
+    /// Another saga holds the row’s semantic lock: retry later.
     ///
-    /// Not now: another order that is not finished has the row (dtm: ONGOING, 425).
-    #[word("busy", "忙（busy）", "该行被另一个 Saga 标记：稍后再来。")]
+    /// dtm: ONGOING, 425.
+    #[word("busy", "忙（busy）", "该行的语义锁被另一个 Saga 持有，稍后重试。")]
     Busy { transaction: Transaction },
-    /// The step is made up for, or was never done.
+    /// The step is compensated, or never ran.
     #[word("compensated", "已补偿（compensated）", "这一步已补偿，或从未执行。")]
     Compensated { transaction: Transaction },
-    /// The compensation threw an exception: it will be asked for again.
+    /// The compensation threw an exception and will be retried.
     #[word("failed", "失败（failed）", "补偿抛出异常，之后会重试。")]
     Failed { transaction: Transaction },
-    /// The saga is over: take the flag off the row.
-    #[request("finish", "了结（finish）", "Saga 已结束：去掉行上的标记。")]
+    /// The saga has ended: releases the semantic lock.
+    #[request("finish", "解锁（finish）", "Saga 已结束，释放语义锁。")]
     Finish { transaction: Transaction },
-    /// The row is free.
-    #[word("finished", "已了结（finished）", "该行已空出。")]
+    /// The semantic lock is released.
+    #[word("finished", "已解锁（finished）", "语义锁已释放。")]
     Finished { transaction: Transaction },
-    /// An event: this step has happened, and the next may react.
-    #[request("happened", "已发生（happened）", "事件：这一步已发生，下一个服务可以作出反应。")]
+    /// An event: this step has committed, which triggers the next.
+    #[request("happened", "步骤完成（happened）", "事件：这一步已提交，触发下一步。")]
     Happened { transaction: Transaction, order: Order },
-    /// An event: the saga goes back, and this step stands no more.
-    #[abort("unwound", "已回退（unwound）", "事件：Saga 在回退，这一步已撤销。")]
+    /// An event: this step is rolled back, which triggers the previous compensation.
+    #[abort("unwound", "回滚（unwound）", "事件：这一步已回滚，触发前一步的补偿。")]
     Unwound { transaction: Transaction, order: Order },
-    /// The event is in the receiver’s database and need not be published again.
-    #[word("noted", "已记下（noted）", "事件已进入接收方的数据库，不必再发布。")]
+    /// Acknowledges an event, so that it is not republished.
+    #[word("noted", "确认（noted）", "事件已被接收方持久化，不必重发。")]
     Noted { transaction: Transaction, unwound: bool },
-    /// A text message to the customer’s phone: your order is on its way. Nothing unsends it.
-    #[word("text", "短信（text）", "发到顾客手机的短信：订单已在路上。它无法收回。")]
+    /// An SMS telling the customer that the order is on its way. It cannot be compensated.
+    #[word("text", "短信（text）", "通知顾客已发货的短信，无法补偿。")]
     Text { transaction: Transaction },
 }
 
-/// What a node waits for.
+/// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// The client asks what became of its order.
-    #[word("answer" = "answer time-out", "答复超时", "客户端询问订单结果。")]
+    /// The client has no result and retries.
+    #[word("answer" = "response timeout", "响应超时", "客户端没有收到结果，重试。")]
     Answer(Transaction),
-    /// The saga has gone forward for too long.
-    #[word("global" = "saga time-out", "Saga 超时", "Saga 向前推进得太久。")]
+    /// The saga has not completed in time.
+    #[word("global" = "saga timeout", "Saga 超时", "Saga 没有在时限内完成。")]
     Global(Transaction),
-    /// What was not answered is asked for, or published, again.
-    #[word("retry", "重试", "没有得到答复的，再请求或再发布一次。")]
+    /// Retries an unanswered call or an unacknowledged event.
+    #[word("retry", "重试", "重试没有响应的调用，或重发未确认的事件。")]
     Retry(Transaction),
 }

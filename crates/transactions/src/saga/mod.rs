@@ -1,23 +1,20 @@
 //! # Sagas
 //!
-//! **The problem.** Some transactions take so long, or touch so many services, that nobody can keep anything locked or even
-//! reserved until their end.
+//! **The problem.** A long-lived transaction across many services cannot hold locks or reservations until it ends.
 //!
-//! **The idea.** Split the transaction into steps T₁ … Tₙ, each a local transaction that commits at once, for all to see;
-//! and give each step a *compensation* C that makes up for it. Either all steps happen, or the first j do and are then
-//! compensated, the last first: T₁ … Tⱼ, Cⱼ … C₁ (*backward recovery*). Or a step that fails is asked for again until it
-//! succeeds (*forward recovery*). Many sagas have a *pivot*: the one step that cannot be compensated. What comes before it
-//! can be; what comes after it must succeed in the end.
+//! **The idea.** Split it into local transactions T₁ … Tₙ that commit at once, each with a *compensation* C. Either all
+//! steps run, or the first j run and are compensated in reverse order: T₁ … Tⱼ, Cⱼ … C₁ (*backward recovery*).
+//! Alternatively a failed step is retried until it succeeds (*forward recovery*). The *pivot* is the first step that
+//! cannot be compensated; the steps after it must eventually succeed.
 //!
-//! **Who leads.** An *orchestrator* calls the steps and keeps a log; or there is none, and each service publishes what it
-//! has done, in the same local transaction, for the next to react to: *choreography*.
+//! **Coordination.** With *orchestration*, one node calls the steps and keeps a log. With *choreography*, each service
+//! commits an event with its step, and that event triggers the next service.
 //!
-//! **What can go wrong.** A step that has not answered may have been done: it is compensated too, so a compensation must
-//! bear finding nothing; and the step may come after it (a *dangling action*), so it must then do nothing. dtm's
-//! [barrier](faultline_components::flexible::barrier) sees to both. A compensation may fail; it is asked for again for
-//! ever. And between the steps there is no isolation at all: others read what may yet be taken back, and a compensation
-//! that puts an old value back wipes out what they have written. Countermeasures: updates that commute, a *semantic lock*
-//! (a flag on the row while the saga lasts), a comparison before an old value is put back.
+//! **Failure modes.** A step that timed out may have run, so it is compensated too. The compensation may then find
+//! nothing to undo (a *null compensation*), and the step may arrive after it (a *dangling action*). dtm's
+//! [barrier](faultline_components::flexible::barrier) handles both. A failed compensation is retried forever. There is
+//! no isolation, so dirty reads and lost updates are possible. The countermeasures are commutative updates, a *semantic
+//! lock* (a flag on the row until the saga ends) and rereading the value before restoring it.
 //!
 //! **Where to read.** [`orchestrator`] and [`service`]; then [`settings`] for what can be varied.
 //!
@@ -50,7 +47,7 @@ use service::Service;
 use settings::Settings;
 use store::{Event, Store};
 
-/// The protocol of this folder.
+/// The saga protocol.
 pub struct Saga;
 
 faultline_protocol::scenarios!(Saga, "saga");
@@ -58,9 +55,9 @@ faultline_protocol::scenarios!(Saga, "saga");
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "fail-compensation",
-        name: Text::new("The business fails the compensation", "补偿开始抛异常"),
+        name: Text::new("Compensation starts failing", "补偿开始抛异常"),
         help: Text::new(
-            "From now on the service answers this order’s compensation with an exception.",
+            "The service throws an exception on every compensation of this order.",
             "从现在起，该服务对这个订单的补偿一律抛异常。",
         ),
         applies: is_participant,
@@ -75,10 +72,11 @@ static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: "spend",
-        name: Text::new("The money is spent", "订单带来的钱被花掉"),
+        name: Text::new("The money is spent", "入账的钱被花掉"),
         help: Text::new(
-            "All that orders have added to this row is used up, as by a payment to a supplier. Flagged rows are left alone.",
-            "该行中订单增加的部分全部被用掉，例如付给供应商。有标记的行不会被动用。",
+            "Everything that orders credited to this row is spent, for example on a supplier. A semantic lock \
+             prevents this.",
+            "订单在该行入账的钱全部被花掉，例如付给供应商。有语义锁的行不受影响。",
         ),
         applies: is_participant,
         arguments: ROW,
@@ -150,7 +148,7 @@ impl Definition for Saga {
             }
             if let Some((service, store)) = look::<Service>(&**node) {
                 open |= store.outbox().next().is_some();
-                // The second service is the till: what it took and then paid out is part of the sum.
+                // The second service is Payments: what it has paid out still counts towards the sum.
                 spent += if sites.len() == 1 { store.spent() } else { 0 };
                 sites.push(Site {
                     node: NodeId(index),
@@ -161,13 +159,13 @@ impl Definition for Saga {
                 });
             }
         }
-        let elsewhere = Elsewhere { name: Text::new("paid out by the till", "已从收款中付出"), yuan: spent };
+        let elsewhere = Elsewhere { name: Text::new("paid out", "已支出"), yuan: spent };
         let elsewhere = if spent == 0 { Vec::new() } else { vec![elsewhere] };
         vec![flexible::panel(Account::Direct, &sites, elsewhere, open)]
     }
 }
 
-/// What a service keeps besides its rows, as the ledger shows it.
+/// A service's auxiliary tables, for the ledger.
 fn journals(settings: &Settings, store: &Store) -> Vec<Journal> {
     let mut journals = Vec::new();
     if settings.guarded {
@@ -177,16 +175,17 @@ fn journals(settings: &Settings, store: &Store) -> Vec<Journal> {
         let line = |(row, by): (u16, _)| {
             (format!("#{}", row + 1), Text { en: format!("{by}").into(), zh: format!("{by}").into() })
         };
-        journals.push(Journal { name: Text::new("flags", "标记"), lines: store.flags().map(line).collect() });
+        journals
+            .push(Journal { name: Text::new("semantic locks", "语义锁"), lines: store.flags().map(line).collect() });
     }
     if !settings.is_orchestrated() {
         let word = |event: Event| match event {
-            Event::Happened(_) => Text::same("happened"),
-            Event::Unwound(_) | Event::Over(Outcome::Abort) => Text::same("unwound"),
-            Event::Over(Outcome::Commit) => Text::same("over"),
+            Event::Happened(_) => Text::same("step done"),
+            Event::Unwound(_) | Event::Over(Outcome::Abort) => Text::same("roll back"),
+            Event::Over(Outcome::Commit) => Text::same("completed"),
         };
         let lines = store.outbox().map(|(transaction, event)| (transaction.to_string(), word(event))).collect();
-        journals.push(Journal { name: Text::new("outbox", "发件箱"), lines });
+        journals.push(Journal { name: Text::new("outbox", "本地消息表"), lines });
     }
     journals
 }

@@ -1,6 +1,5 @@
-//! The orchestrator: calls one step after the other, and writes each answer down before it goes on. If a step refuses, it
-//! turns round and compensates what was begun, the last first; the step that refused too, and one that never answered,
-//! because nobody can know what it did.
+//! The orchestrator: calls the steps in turn and logs each response before continuing. If a step fails or the saga
+//! times out, it compensates in reverse order, including the step whose effect is unknown.
 
 use super::log::{Course, Log, Record};
 use super::message::{Message, Timer};
@@ -10,27 +9,27 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// The orchestrator's memory.
+/// The orchestrator's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Orchestrator {
     #[serde(skip)]
     settings: Settings,
-    /// The log as it will be when all that is written is durable.
+    /// The log, including writes that are not yet durable.
     log: Log,
-    /// Sagas that are over, and who has still to let go of a semantic lock.
+    /// For each ended saga, the services that have yet to release a semantic lock.
     finishing: SortedMap<Transaction, SortedSet<NodeId>>,
-    /// How often the call that is under way was repeated.
+    /// The number of retries of the current call.
     repeated: SortedMap<Transaction, u8>,
     last: Option<Outcome>,
 }
 
 impl Orchestrator {
-    /// The log, with what is being written.
+    /// The log, including writes that are not yet durable.
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// Where a saga stands, if it is not over.
+    /// The progress of an open saga.
     pub fn course(&self, transaction: Transaction) -> Option<Course> {
         self.log.open(transaction).map(|entry| entry.course)
     }
@@ -53,7 +52,7 @@ impl Orchestrator {
         self.last
     }
 
-    /// The step to be compensated when so many are: the last first.
+    /// The next step to compensate, in reverse order.
     fn back(&self, from: u8, undone: u8) -> u8 {
         match self.settings.mistake {
             Mistake::CompensateInOrder => undone + 1,
@@ -61,24 +60,24 @@ impl Orchestrator {
         }
     }
 
-    fn keep(&mut self, record: Record, turn: &mut Turn<Self>) {
+    fn persist(&mut self, record: Record, turn: &mut Turn<Self>) {
         self.log.apply(&record);
         turn.write(record);
         turn.fsync();
     }
 
-    /// The client's order, for the first time or again.
+    /// Handles a new or retried order.
     fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if let Some(outcome) = turn.disk().outcome(transaction) {
             turn.send_connected(self.settings.client(), Message::Result { transaction, outcome });
         } else if self.log.open(transaction).is_none() && self.log.outcome(transaction).is_none() {
-            self.keep(Record::Opened { transaction, order }, turn);
+            self.persist(Record::Opened { transaction, order }, turn);
             turn.set(Timer::Global(transaction), self.settings.saga_timeout);
             self.call(transaction, turn);
         }
     }
 
-    /// Calls what is to be done next, for the first time or again.
+    /// Sends or resends the current call.
     fn call(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.open(transaction) else { return };
         let order = entry.order;
@@ -100,8 +99,8 @@ impl Orchestrator {
         turn.set(Timer::Retry(transaction), self.settings.pause_before_repeat(repeated));
     }
 
-    /// The next call is a first one.
-    fn go_on(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Moves on to the next call and resets the retry count.
+    fn advance(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         self.repeated.remove(&transaction);
         self.call(transaction, turn);
     }
@@ -114,37 +113,36 @@ impl Orchestrator {
         if step == self.settings.steps() {
             self.end(transaction, Outcome::Commit, turn);
         } else {
-            self.keep(Record::StepDone { transaction, step }, turn);
-            self.go_on(transaction, turn);
+            self.persist(Record::StepDone { transaction, step }, turn);
+            self.advance(transaction, turn);
         }
     }
 
-    /// The business refuses. Before the pivot the saga turns back; after it, and with forward recovery, it asks again.
+    /// A rejected step starts compensation. After the pivot, or with forward recovery, it is retried instead.
     fn refused(&mut self, transaction: Transaction, from: NodeId, turn: &mut Turn<Self>) {
         let Some(Course::Forward(step)) = self.course(transaction) else { return };
         if from == self.settings.service(step) && self.settings.may_turn_back_when_refused(step) {
-            self.turn_back(transaction, step, turn);
+            self.start_compensation(transaction, step, turn);
         }
     }
 
-    /// Its time is up. A step without an answer may have been done: it is compensated too, unless it is the pivot, which
-    /// cannot be.
+    /// An unanswered step may have run, so it is compensated too, unless it is the pivot.
     fn timed_out(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(Course::Forward(step)) = self.course(transaction)
             && self.settings.may_turn_back_in_doubt(step)
         {
-            self.turn_back(transaction, step, turn);
+            self.start_compensation(transaction, step, turn);
         }
     }
 
-    fn turn_back(&mut self, transaction: Transaction, step: u8, turn: &mut Turn<Self>) {
+    fn start_compensation(&mut self, transaction: Transaction, step: u8, turn: &mut Turn<Self>) {
         turn.cancel(Timer::Global(transaction));
         let from = if self.settings.is_pivot(step) { step - 1 } else { step };
-        self.keep(Record::Turned { transaction, step: from }, turn);
+        self.persist(Record::Turned { transaction, step: from }, turn);
         if from == 0 {
             self.end(transaction, Outcome::Abort, turn);
         } else {
-            self.go_on(transaction, turn);
+            self.advance(transaction, turn);
         }
     }
 
@@ -157,27 +155,27 @@ impl Orchestrator {
         if undone + 1 == from {
             self.end(transaction, Outcome::Abort, turn);
         } else {
-            self.keep(Record::StepUndone { transaction, step }, turn);
-            self.go_on(transaction, turn);
+            self.persist(Record::StepUndone { transaction, step }, turn);
+            self.advance(transaction, turn);
         }
     }
 
-    /// The saga is over; with semantic locks every service is told so.
+    /// Ends the saga and releases any semantic locks.
     fn end(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.cancel(Timer::Global(transaction));
         turn.cancel(Timer::Retry(transaction));
         self.repeated.remove(&transaction);
         self.last = Some(outcome);
-        self.keep(Record::Ended { transaction, outcome }, turn);
+        self.persist(Record::Ended { transaction, outcome }, turn);
         turn.send_connected(self.settings.client(), Message::Result { transaction, outcome });
         if outcome == Outcome::Commit && self.settings.text_message == TextMessage::WhenItIsOver {
             turn.send(self.settings.client(), Message::Text { transaction });
         }
-        self.tell_the_end(transaction, outcome, turn);
+        self.release_locks(transaction, outcome, turn);
     }
 
-    /// What was compensated has let go already.
-    fn tell_the_end(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    /// Compensated steps have already released their locks.
+    fn release_locks(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         if self.settings.has_semantic_locks() && outcome == Outcome::Commit {
             self.finishing.insert(transaction, self.settings.services().collect());
             self.call(transaction, turn);
@@ -209,7 +207,7 @@ impl Role for Orchestrator {
     type Durable = Log;
     type Setup = Settings;
 
-    /// After a crash: every saga goes on with the step that is not written down. It may have been called, and done.
+    /// Recovery: resumes each saga at its first unlogged step, which may already have run.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let mut orchestrator = Orchestrator {
             settings: *settings,
@@ -224,7 +222,7 @@ impl Role for Orchestrator {
             match course {
                 Course::Over(outcome) => {
                     turn.send_connected(settings.client(), Message::Result { transaction, outcome });
-                    orchestrator.tell_the_end(transaction, outcome, turn);
+                    orchestrator.release_locks(transaction, outcome, turn);
                 }
                 Course::Back { from, undone } if undone == from => {
                     orchestrator.end(transaction, Outcome::Abort, turn);
@@ -246,7 +244,7 @@ impl Role for Orchestrator {
             Message::Refused { transaction } => self.refused(transaction, from, turn),
             Message::Compensated { transaction } => self.compensated(transaction, from, turn),
             Message::Finished { transaction } => self.finished(transaction, from, turn),
-            // Not now: asked again when its time comes.
+            // The retry timer sends the call again.
             _ => {}
         }
     }

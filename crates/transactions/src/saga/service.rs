@@ -1,7 +1,7 @@
-//! A service: does its step in one local transaction, for all to see, and makes up for it in another if it must.
+//! A service: runs its step in one local transaction and, if necessary, compensates it in another.
 //!
-//! Orchestrated, it does as it is called. Choreographed, it reacts to what the one before it has published, and publishes
-//! what it has done in the same local transaction: the event waits in its database until somebody has it.
+//! With orchestration it responds to calls. With choreography it reacts to its neighbours' events and commits its own
+//! event to an outbox, where it stays until acknowledged.
 
 use super::message::{Message, Timer};
 use super::settings::{Isolation, Settings, TextMessage};
@@ -13,14 +13,14 @@ use faultline_components::flexible::books::{Levels, Operation, Posting, Written}
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// What becomes of a call.
-enum Outcomes {
+/// The result of a call.
+enum CallResult {
     Done,
     Refused,
     Busy,
 }
 
-/// The service's memory.
+/// The service's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Service {
     #[serde(skip)]
@@ -29,9 +29,9 @@ pub struct Service {
     schema: Schema,
     /// Which service it is, from 1.
     number: u8,
-    /// The database as it will be when all that is written is durable.
+    /// The database, including writes that are not yet durable.
     store: Store,
-    /// Orders whose compensation the business fails, since an operator broke it.
+    /// Orders whose compensation fails because of an injected fault.
     failing: SortedSet<Transaction>,
 }
 
@@ -44,12 +44,12 @@ impl Service {
         self.number
     }
 
-    /// Orders whose compensation the business fails.
+    /// Orders whose compensation fails.
     pub fn failing(&self) -> &SortedSet<Transaction> {
         &self.failing
     }
 
-    /// Which step is its, from 1.
+    /// Its step, from 1.
     pub fn step(&self) -> u8 {
         self.settings.step(self.number)
     }
@@ -59,7 +59,7 @@ impl Service {
         self.settings.is_pivot(self.step())
     }
 
-    /// Whether somebody has spent what the step would have to take back.
+    /// Whether the amount that a compensation would refund is already spent.
     pub fn lacks(&self, order: Order) -> bool {
         self.store.spent() > 0 && !self.store.books.allow(&self.schema, Operation::Compensate, self.change(order))
     }
@@ -69,7 +69,7 @@ impl Service {
         change
     }
 
-    /// What the guard makes of an operation; without a guard everything runs.
+    /// The barrier's decision on an operation; without a guard everything runs.
     fn passage(&self, operation: Operation, transaction: Transaction) -> Passage {
         if self.settings.guarded {
             self.store.barrier.arrives(transaction, operation)
@@ -78,31 +78,37 @@ impl Service {
         }
     }
 
-    /// Does the step, once.
-    fn act(&mut self, transaction: Transaction, order: Order, event: Option<Event>, turn: &mut Turn<Self>) -> Outcomes {
+    /// Runs the step, at most once.
+    fn act(
+        &mut self,
+        transaction: Transaction,
+        order: Order,
+        event: Option<Event>,
+        turn: &mut Turn<Self>,
+    ) -> CallResult {
         let passage = self.passage(Operation::Action, transaction);
         if !passage.runs {
-            return Outcomes::Done;
+            return CallResult::Done;
         }
         let change = self.change(order);
         let flagged_by = self.store.flag(change.row).filter(|by| *by != transaction);
         if self.settings.has_semantic_locks() && flagged_by.is_some() {
-            return Outcomes::Busy;
+            return CallResult::Busy;
         }
         if !self.store.books.allow(&self.schema, Operation::Action, change) {
-            return Outcomes::Refused;
+            return CallResult::Refused;
         }
         let posting = self.store.books.posting(&self.schema, transaction, Operation::Action, change);
         let flags = self.settings.has_semantic_locks().then_some(change.row);
         self.commit(transaction, Some(posting), passage.rows, event, flags, turn);
-        if self.texts() {
+        if self.sends_sms() {
             turn.send(self.settings.client(), Message::Text { transaction });
         }
-        Outcomes::Done
+        CallResult::Done
     }
 
-    /// Whether the customer gets a text message when this step is done. With an orchestrator, only that knows the end.
-    fn texts(&self) -> bool {
+    /// Whether this step sends the SMS. With orchestration, only the orchestrator knows when the saga ends.
+    fn sends_sms(&self) -> bool {
         match self.settings.text_message {
             TextMessage::Never => false,
             TextMessage::WithTheFirstStep => self.step() == 1,
@@ -110,8 +116,8 @@ impl Service {
         }
     }
 
-    /// Makes up for the step, once, and only if there was one. It cannot refuse; it can fail: if the business throws an
-    /// exception, or if what would have to be taken back is gone.
+    /// Compensates the step at most once, and only if it ran. Fails if the business logic throws or the credited amount
+    /// is spent.
     fn undo(&mut self, transaction: Transaction, order: Order, event: Option<Event>, turn: &mut Turn<Self>) -> bool {
         if self.failing.contains(&transaction) {
             return false;
@@ -130,14 +136,14 @@ impl Service {
         true
     }
 
-    /// How a compensation writes: by taking the difference back, or by putting back what the action had found.
+    /// The compensating write: the inverse change, or the before-image.
     fn compensation(&self, transaction: Transaction, change: Change) -> Posting {
         let posting = self.store.books.posting(&self.schema, transaction, Operation::Compensate, change);
         let before = self.store.books.levels(&self.schema, change.row);
         let put_back = |to: Levels| Posting { written: Some(Written { change, before, after: to }), ..posting };
         match (self.settings.isolation, self.store.found(transaction)) {
             (Isolation::Overwrite, Some((found, _))) => put_back(found),
-            // Only if nobody has written since; otherwise it works out anew what to write.
+            // Restores the before-image only if the row is unchanged since the action.
             (Isolation::Reread, Some((found, left))) if left == before => put_back(found),
             _ => posting,
         }
@@ -163,18 +169,18 @@ impl Service {
         turn.write(record);
     }
 
-    // Orchestrated: as it is called.
+    // Orchestration.
 
-    fn called(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn on_action(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let answer = match self.act(transaction, order, None, turn) {
-            Outcomes::Done => Message::Done { transaction },
-            Outcomes::Refused => Message::Refused { transaction },
-            Outcomes::Busy => Message::Busy { transaction },
+            CallResult::Done => Message::Done { transaction },
+            CallResult::Refused => Message::Refused { transaction },
+            CallResult::Busy => Message::Busy { transaction },
         };
         turn.send(from, answer);
     }
 
-    fn called_back(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn on_compensate(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let answer = if self.undo(transaction, order, None, turn) {
             Message::Compensated { transaction }
         } else {
@@ -183,7 +189,7 @@ impl Service {
         turn.send(from, answer);
     }
 
-    fn let_go(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn unlock(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         if self.store.flags().any(|(_, by)| by == transaction) {
             self.write(Record::Unflagged { transaction }, turn);
             turn.fsync();
@@ -191,31 +197,31 @@ impl Service {
         turn.send(from, Message::Finished { transaction });
     }
 
-    // Choreographed: as events come.
+    // Choreography.
 
-    /// The step before has happened, or the order has been placed: this step's turn.
+    /// Runs this step after the previous step's event, or the client's order.
     fn react(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let event =
             if self.step() == self.settings.steps() { Event::Over(Outcome::Commit) } else { Event::Happened(order) };
         match self.act(transaction, order, Some(event), turn) {
-            Outcomes::Done => self.note(from, transaction, false, turn),
-            Outcomes::Refused if self.settings.may_turn_back_when_refused(self.step()) => {
+            CallResult::Done => self.note(from, transaction, false, turn),
+            CallResult::Refused if self.settings.may_turn_back_when_refused(self.step()) => {
                 self.refuse(transaction, order, turn);
                 self.note(from, transaction, false, turn);
             }
-            // After the pivot there is only forward: the event will come again, since nobody has taken it.
-            Outcomes::Refused | Outcomes::Busy => {}
+            // No rollback after the pivot: the event stays unacknowledged and is redelivered.
+            CallResult::Refused | CallResult::Busy => {}
         }
     }
 
-    /// The saga turns back here. The barrier's rows see that the step is not done after all when its event comes again.
+    /// Starts the rollback. The barrier rows stop a redelivered event from running the step.
     fn refuse(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let rows = self.passage(Operation::Compensate, transaction).rows;
         let event = self.back(order);
         self.commit(transaction, None, rows, Some(event), None, turn);
     }
 
-    /// The step after is back: this step makes up for its own.
+    /// Compensates this step after the next one has rolled back.
     fn unwind(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let event = self.back(order);
         if self.undo(transaction, order, Some(event), turn) {
@@ -223,7 +229,7 @@ impl Service {
         }
     }
 
-    /// What it publishes when its own step is back.
+    /// The event to publish once this step is rolled back.
     fn back(&self, order: Order) -> Event {
         if self.step() == 1 { Event::Over(Outcome::Abort) } else { Event::Unwound(order) }
     }
@@ -234,7 +240,7 @@ impl Service {
         }
     }
 
-    /// Sends an event that nobody has acknowledged, and will do so again.
+    /// Sends an unacknowledged event and schedules its retry.
     fn publish(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         match self.store.unpublished(transaction) {
             Some(Event::Happened(order)) => {
@@ -254,7 +260,7 @@ impl Service {
         turn.set(Timer::Retry(transaction), self.settings.retry);
     }
 
-    /// Somebody has the event. One about the way back is not meant by an acknowledgement of the way forward.
+    /// Handles an acknowledgement. One for the forward event does not cover the rollback event.
     fn noted(&mut self, transaction: Transaction, unwound: bool, turn: &mut Turn<Self>) {
         let meant = match self.store.unpublished(transaction) {
             Some(Event::Happened(_) | Event::Over(Outcome::Commit)) => !unwound,
@@ -267,8 +273,7 @@ impl Service {
         }
     }
 
-    /// Somebody who is no order uses up what orders have brought to a row, for example to pay a supplier. Everybody heeds
-    /// flags.
+    /// Spends what orders credited to a row, for example on a supplier. Respects semantic locks.
     fn spend(&mut self, row: RowNumber, turn: &mut Turn<Self>) -> bool {
         let amount = self.store.books.levels(&self.schema, row).available - self.schema.initially;
         let spends = amount > 0 && self.store.flag(row).is_none();
@@ -284,10 +289,10 @@ impl Role for Service {
     type Message = Message;
     type Timer = Timer;
     type Durable = Store;
-    /// The parameters, and which service it is.
+    /// The settings and the service number.
     type Setup = (Settings, u8);
 
-    /// After a crash: what was not published is published again.
+    /// Recovery: republishes the outbox.
     fn start((settings, number): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
         let service = Service {
             settings: *settings,
@@ -305,9 +310,9 @@ impl Role for Service {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Action { transaction, order } => self.called(from, transaction, order, turn),
-            Message::Compensate { transaction, order } => self.called_back(from, transaction, order, turn),
-            Message::Finish { transaction } => self.let_go(from, transaction, turn),
+            Message::Action { transaction, order } => self.on_action(from, transaction, order, turn),
+            Message::Compensate { transaction, order } => self.on_compensate(from, transaction, order, turn),
+            Message::Finish { transaction } => self.unlock(from, transaction, turn),
             Message::Order { transaction, order } | Message::Happened { transaction, order } => {
                 self.react(from, transaction, order, turn);
             }
@@ -323,8 +328,7 @@ impl Role for Service {
         }
     }
 
-    /// `fail-compensation`: from now on the business fails an order's compensation; `mend`: no longer; `spend`: somebody
-    /// uses up what orders have brought to a row.
+    /// `fail-compensation` makes an order's compensation fail; `mend` clears that; `spend` spends a row's credits.
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("fail-compensation", [transaction]) => self.failing.insert(Transaction(*transaction)),

@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! The saga's settings, with their defaults and sources.
 
 use crate::saga::properties;
 use faultline_components::atomic_commitment::{
@@ -10,7 +10,7 @@ use faultline_components::flexible::{claim, parameters as flexible};
 use faultline_protocol::prelude::*;
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The settings of one run, in form order.
     pub struct Settings {
         participants: u8 = flexible::SERVICES,
         orders: u32 = shared::ORDERS,
@@ -21,23 +21,22 @@ settings! {
             word("orchestrated", "orchestrated", "编排式"),
             word("choreographed", "choreographed", "协同式"),
         ] })
-            .named("Style", "方式")
+            .named("Coordination", "协调方式")
             .help(
-                "Orchestrated: one node calls every step and keeps the log. Choreographed: each service reacts to \
-                 what the one before it has published.",
-                "编排（orchestration）：由一个节点调用每一步并记日志。协同（choreography）：各服务对前一个服务发布的事\
-                 件作出反应。",
+                "Orchestrated: one node calls every step and keeps the log. Choreographed: each service reacts to the \
+                 previous service’s event.",
+                "编排式（orchestration）：由一个节点调用每一步并记日志。协同式（choreography）：各服务由前一个服务的事件触发。",
             )
             .source("dtm and Seata orchestrate", "dtm 与 Seata 都是编排式"),
-        /// Steps that fail are asked for until they can be done; otherwise the others are compensated.
+        /// Whether a failed step is retried instead of starting compensation.
         forward: bool = either("recovery", const { &[
             word("backward", "backward", "向后恢复"),
             word("forward", "forward", "向前恢复"),
         ] })
             .named("Recovery", "恢复方向")
             .help(
-                "What a step that cannot be done leads to: compensating what was done, or asking again until it can.",
-                "某一步做不了时：补偿已做的步骤，还是一直重试到成功。",
+                "When a step fails: compensate the earlier steps (backward), or retry until it succeeds (forward).",
+                "某一步失败时：补偿已完成的步骤（向后），还是重试到成功（向前）。",
             )
             .source(
                 "Garcia-Molina, Salem 1987; Seata: RecoverStrategy Compensate, Forward",
@@ -47,24 +46,23 @@ settings! {
         pivot: u8 = number("pivot", 0..=8, 0)
             .named("Pivot", "关键步骤")
             .help(
-                "The step that cannot be compensated: once it is done the saga can only go forward. With 0 every step \
-                 can be.",
+                "The step that cannot be compensated: once it commits, the saga can only go forward. 0 means no \
+                 pivot.",
                 "无法补偿的那一步（pivot）：一旦完成，就只能向前。取 0 表示每一步都可补偿。",
             )
             .source(
                 "Richardson, Microservices Patterns, 2018, §4.3.2",
                 "Richardson《微服务架构设计模式》2018，§4.3.2",
             ),
-        /// Steps that bring what others can spend come last.
+        /// Whether steps that credit a spendable amount come last.
         credits_last: bool = either("steps", const { &[
             word("as-listed", "as listed", "按列出的顺序"),
             word("credits-last", "credits last", "入账放最后"),
         ] })
             .named("Order of steps", "步骤顺序")
             .help(
-                "As the services are listed, or with those last that bring something which others can spend: money, \
-                 points.",
-                "按服务列出的顺序；或者把带来钱、积分等可花费资源的步骤放到最后。",
+                "Run the services in listed order, or move steps that credit money or points to the end.",
+                "按服务列出的顺序执行，或把钱、积分等入账步骤放到最后。",
             )
             .source("Richardson 2018, §4.3: reordering the steps", "Richardson 2018，§4.3：调整步骤的顺序"),
         guarded: bool = unless("guard", const { &[
@@ -73,24 +71,21 @@ settings! {
         ] })
             .named("Guard", "防护")
             .help(
-                "What keeps a service from doing its step twice, after its compensation, or from compensating what it \
-                 never did.",
-                "靠什么防止服务重复执行、补偿之后又执行，或补偿从未做过的步骤。",
+                "How a service handles duplicate calls, null compensations and dangling actions.",
+                "服务如何处理幂等、空补偿和悬挂。",
             )
             .source("dtm: client/dtmcli/barrier.go", "dtm：client/dtmcli/barrier.go"),
         isolation: Isolation = choice("isolation")
             .named("Countermeasure", "隔离对策")
             .help(
-                "What makes up for the isolation that a saga lacks: updates that add and subtract, a flag on each row \
-                 that an unfinished saga has changed, or a comparison before an old value is put back.",
-                "用什么弥补 Saga 缺失的隔离性：只做加减的可交换更新、给未完成的 Saga 改过的行加标记（语义锁），或写回\
-                 旧值之前先比较。",
+                "How the saga makes up for its lack of isolation: commutative updates, a semantic lock on each \
+                 changed row, or rereading a value before restoring it.",
+                "如何弥补 Saga 缺失的隔离性：可交换更新、给改过的行加语义锁，或写回旧值之前先比较。",
             )
             .source(
                 "Frank, Zahle 1998; Richardson 2018, §4.3. His “reread value” is stricter: the saga aborts, and may \
                  start again.",
-                "Frank、Zahle 1998；Richardson 2018，§4.3。书中的“重读值”（reread value）更严格：发现变化就中止 Saga，\
-                 之后可以重新开始。",
+                "Frank、Zahle 1998；Richardson 2018，§4.3。书中的“重读值”（reread value）更严格：发现变化就回滚 Saga，之后可以重新开始。",
             ),
         text_message: TextMessage = choice("text-message")
             .named("Text message", "短信")
@@ -104,10 +99,11 @@ settings! {
                 "Richardson 2018，§4.3：无法补偿的步骤排在关键步骤之后",
             ),
         saga_timeout: Span = time("saga-timeout", Span::millis(1)..=Span::seconds(7_200), Span::seconds(1_800))
-            .named("Saga time-out", "Saga 超时")
+            .named("Saga timeout", "Saga 超时")
             .help(
-                "How long the orchestrator goes forward before it turns back, even without knowing what a step did.",
-                "编排者向前推进的时限，超过就回退，即使不知道某一步是否执行过。",
+                "How long the orchestrator goes forward before it starts compensating, even if a step’s outcome is \
+                 unknown.",
+                "编排者向前执行的时限，超时就开始补偿，即使某一步的结果未知。",
             )
             .source(
                 "Seata saga: transOperationTimeout, 30 min (dtm: none)",
@@ -123,7 +119,7 @@ settings! {
     }
 }
 
-/// What makes up for the lack of isolation.
+/// The countermeasure for the lack of isolation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Isolation {
     /// commutative updates
@@ -132,12 +128,12 @@ pub enum Isolation {
     /// semantic lock
     #[word("semantic-lock", "语义锁")]
     SemanticLock,
-    /// compare before putting back
+    /// reread before restoring
     #[word("reread", "写回前先比较")]
     Reread,
-    /// none: put the old value back
+    /// none: restore the old value
     ///
-    /// Nothing: a compensation puts back what its action had found.
+    /// A compensation restores the value that its action read.
     #[mistake("overwrite", "无：写回旧值", claim::NO_LOST_UPDATE)]
     Overwrite,
 }
@@ -148,7 +144,7 @@ pub enum TextMessage {
     /// none
     #[word("off", "不发")]
     Never,
-    /// when it is over
+    /// at the end
     #[word("late", "结束时发")]
     WhenItIsOver,
     /// with the first step
@@ -156,7 +152,7 @@ pub enum TextMessage {
     WithTheFirstStep,
 }
 
-/// What is not so by default: one line of the protocol, written wrongly.
+/// An optional implementation mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
@@ -165,13 +161,13 @@ pub enum Mistake {
     /// compensate the first step first
     #[mistake("compensate-in-order", "先补偿第一步", properties::LAST_FIRST)]
     CompensateInOrder,
-    /// turn back after the pivot
-    #[mistake("compensate-after-pivot", "越过关键步骤后仍回退", properties::NO_WAY_BACK)]
+    /// compensate after the pivot
+    #[mistake("compensate-after-pivot", "越过关键步骤后仍补偿", properties::NO_WAY_BACK)]
     CompensateAfterPivot,
 }
 
 impl Settings {
-    /// The shop.
+    /// The workload.
     pub fn business(&self) -> Business {
         Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
     }
@@ -193,7 +189,7 @@ impl Settings {
         CLIENT
     }
 
-    /// Whom the client asks.
+    /// The node that receives the client's orders.
     pub fn first_to_ask(&self) -> NodeId {
         if self.is_orchestrated() { COORDINATOR } else { self.service(1) }
     }
@@ -231,29 +227,29 @@ impl Settings {
         self.pivot != 0 && step == self.pivot
     }
 
-    /// A step that refuses has done nothing: even the pivot may still be turned back from.
+    /// A rejected step had no effect, so the saga can still roll back when the pivot itself is rejected.
     pub fn may_turn_back_when_refused(&self, step: u8) -> bool {
         let before_pivot = self.pivot == 0 || step <= self.pivot;
         !self.forward && (before_pivot || self.mistake == Mistake::CompensateAfterPivot)
     }
 
-    /// A step that has not answered may have been done: from the pivot on there is no turning back.
+    /// A step that timed out may have run, so the saga cannot roll back once it has called the pivot.
     pub fn may_turn_back_in_doubt(&self, step: u8) -> bool {
         let before_pivot = self.pivot == 0 || step < self.pivot;
         !self.forward && (before_pivot || self.mistake == Mistake::CompensateAfterPivot)
     }
 
-    /// How long until a call is repeated once more.
+    /// The delay before the next retry.
     pub fn pause_before_repeat(&self, repeated: u8) -> Span {
         flexible::pause(self.retry, self.doubling, repeated)
     }
 
-    /// Why these values do not go together, if they do not.
+    /// Why these settings conflict, if they do.
     pub fn conflict(&self) -> Option<Text> {
         if self.choreographed && self.has_semantic_locks() {
             return Some(say!(
-                "semantic locks need somebody who says that a saga is over: style=orchestrated",
-                "语义锁需要有人宣布 Saga 已结束：style=orchestrated"
+                "semantic locks need an orchestrator to release them: style=orchestrated",
+                "语义锁需要由编排者释放：style=orchestrated"
             ));
         }
         let (pivot, steps) = (self.pivot, self.steps());

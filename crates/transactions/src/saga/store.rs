@@ -1,5 +1,4 @@
-//! A service's disk: the books of its business and, in the same database, the barrier's table, what an action found, which
-//! rows are flagged, and the events that are still to be published.
+//! A service's database: business data, the barrier table, before-images, semantic locks and the outbox.
 
 use faultline_components::business::Order;
 use faultline_components::database::{RowNumber, Transaction};
@@ -8,36 +7,36 @@ use faultline_components::flexible::books::{Books, Levels, Operation, Posting, W
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What a service publishes about its own step, in the same local transaction.
+/// An event that a service commits together with its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Event {
-    /// It is done: to the next service.
+    /// The step has committed. Sent to the next service.
     Happened(Order),
-    /// It is back: to the service before.
+    /// The step is rolled back. Sent to the previous service.
     Unwound(Order),
-    /// The saga is over: to the client.
+    /// The saga has ended. Sent to the client.
     Over(Outcome),
 }
 
-/// What a service logs: each record is one local transaction.
+/// A service's log record: one local transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Record {
-    /// A step, or what makes up for it, with the guard's rows and the event that tells of it.
+    /// A step or compensation, with its barrier rows and its event.
     Local {
         transaction: Transaction,
         posting: Option<Posting>,
         barrier: Vec<barrier::Row>,
         event: Option<Event>,
-        /// The row is flagged until the saga is over.
+        /// Takes the row's semantic lock until the saga ends.
         flags: Option<RowNumber>,
-        /// What the action found is kept for its compensation.
+        /// Keeps the row's before-image for the compensation.
         remembers: bool,
     },
-    /// Somebody has the event: it need not be published again. Never forced.
+    /// The event is acknowledged and leaves the outbox. Never forced.
     Published { transaction: Transaction },
-    /// The saga is over: its flag comes off.
+    /// Releases the saga's semantic lock.
     Unflagged { transaction: Transaction },
-    /// Somebody who is no order has used up what orders had brought.
+    /// An unrelated transaction has spent what orders credited.
     Spent { row: RowNumber, amount: i64 },
 }
 
@@ -90,13 +89,13 @@ impl Named for Record {
 pub struct Store {
     pub books: Books,
     pub barrier: Barrier,
-    /// What each saga's action found in its row, and left there.
+    /// The row's value before and after each saga's action.
     found: SortedMap<Transaction, (Levels, Levels)>,
-    /// Rows that a saga which is not over has changed.
+    /// Semantic locks, by row.
     flags: SortedMap<RowNumber, Transaction>,
     outbox: SortedMap<Transaction, Event>,
     last: Option<Outcome>,
-    /// What was used up by others, in all rows. Left out of the state while nothing was, as links remember it.
+    /// The amount spent by other transactions. Not serialised while zero, which keeps existing digests valid.
     #[serde(skip_serializing_if = "is_nothing")]
     spent: i64,
 }
@@ -106,32 +105,32 @@ fn is_nothing(amount: &i64) -> bool {
 }
 
 impl Store {
-    /// What the saga's action found in its row, and what it left there.
+    /// The row's value before and after the saga's action.
     pub fn found(&self, transaction: Transaction) -> Option<(Levels, Levels)> {
         self.found.get(&transaction).copied()
     }
 
-    /// Which saga has flagged the row.
+    /// The holder of the row's semantic lock.
     pub fn flag(&self, row: RowNumber) -> Option<Transaction> {
         self.flags.get(&row).copied()
     }
 
-    /// The rows that are flagged.
+    /// All semantic locks.
     pub fn flags(&self) -> impl Iterator<Item = (RowNumber, Transaction)> + '_ {
         self.flags.iter().map(|(row, transaction)| (*row, *transaction))
     }
 
-    /// The event about a saga that nobody has acknowledged.
+    /// A saga's unacknowledged event.
     pub fn unpublished(&self, transaction: Transaction) -> Option<Event> {
         self.outbox.get(&transaction).copied()
     }
 
-    /// The events that nobody has acknowledged.
+    /// All unacknowledged events.
     pub fn outbox(&self) -> impl Iterator<Item = (Transaction, Event)> + '_ {
         self.outbox.iter().map(|(transaction, event)| (*transaction, *event))
     }
 
-    /// What was used up by others, in all rows.
+    /// The amount spent by other transactions, over all rows.
     pub fn spent(&self) -> i64 {
         self.spent
     }

@@ -1,4 +1,4 @@
-//! Sagas, run: the catalogue's verdicts, the messages counted, the mistakes, and random faults.
+//! Saga tests: message counts, step order, countermeasures and random faults.
 
 use super::Saga;
 use crate::tests::{self as trial, count, verdict};
@@ -17,7 +17,7 @@ fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
 }
 
 #[test]
-fn without_faults_every_step_is_one_call_and_one_answer() {
+fn a_fault_free_step_is_one_request_and_one_response() {
     for services in 1..=8 {
         let services_word = services.to_string();
         let run = run(&[("participants", &services_word)], &[]);
@@ -29,7 +29,7 @@ fn without_faults_every_step_is_one_call_and_one_answer() {
 }
 
 #[test]
-fn without_an_orchestrator_half_the_calls_suffice_and_every_event_is_acknowledged() {
+fn choreography_acknowledges_every_event() {
     for services in 1..=8 {
         let run = run(&[("participants", &services.to_string()), ("style", "choreographed")], &[]);
         assert_eq!(run.ending, Ending::Quiescent);
@@ -40,7 +40,7 @@ fn without_an_orchestrator_half_the_calls_suffice_and_every_event_is_acknowledge
     }
 }
 
-/// The steps that were done and taken back, in the order in which they became durable: "1 2 -2 -1".
+/// Steps and compensations in commit order: "1 2 -2 -1".
 fn history(run: &Run) -> String {
     let durable = run.trace.steps.iter().filter_map(|step| match step.kind {
         StepKind::Durable(record) => Some((step.node, run.trace.local(record).name.kind)),
@@ -60,7 +60,7 @@ fn history(run: &Run) -> String {
 
 /// Garcia-Molina, Salem 1987: T1 … Tn, or T1 … Tj, Cj … C1; and what refused is compensated too, without effect (dtm).
 #[test]
-fn steps_happen_in_order_and_are_taken_back_in_reverse() {
+fn steps_run_in_order_and_are_compensated_in_reverse() {
     assert_eq!(history(&run(&[("participants", "4")], &[])), "1 2 3 4");
     assert_eq!(history(&run(&[("participants", "4"), ("refuse", "p4")], &[])), "1 2 3 (4) -3 -2 -1");
     assert_eq!(history(&run(&[("participants", "4"), ("refuse", "p1")], &[])), "(1)");
@@ -71,12 +71,11 @@ fn steps_happen_in_order_and_are_taken_back_in_reverse() {
     assert_eq!(history(&run(&wrong, &[])), "1 2 3 -1 -2 -3 (4)");
 }
 
-/// steps are ordered so that credits come last, however many there are and whoever leads.
 #[test]
-fn what_others_can_spend_comes_last() {
+fn credits_last_moves_credit_steps_to_the_end() {
     for style in ["orchestrated", "choreographed"] {
         let five = run(&[("participants", "5"), ("steps", "credits-last"), ("style", style)], &[]);
-        assert_eq!(history(&five), "1 3 4 2 5", "the till and the points are credits");
+        assert_eq!(history(&five), "1 3 4 2 5", "payments and points are credits");
         let refused = run(&[("participants", "5"), ("steps", "credits-last"), ("style", style), ("refuse", "p5")], &[]);
         let order = if style == "orchestrated" { "1 3 4 2 (5) -2 -4 -3 -1" } else { "1 3 4 2 -2 -4 -3 -1" };
         assert_eq!(history(&refused), order);
@@ -85,7 +84,7 @@ fn what_others_can_spend_comes_last() {
 }
 
 #[test]
-fn what_is_spent_cannot_be_taken_back_and_flags_keep_others_from_spending_it() {
+fn spending_blocks_compensation_unless_a_semantic_lock_prevents_it() {
     let refused = [("rows", "1"), ("refuse", "p3")];
     for (style, fault) in [("orchestrated", "do=p2@7ms:spend.1"), ("choreographed", "do=p2@3.5ms:spend.1")] {
         let spent =
@@ -103,19 +102,19 @@ fn what_is_spent_cannot_be_taken_back_and_flags_keep_others_from_spending_it() {
 }
 
 #[test]
-fn what_the_till_paid_out_is_a_part_of_the_sum() {
+fn spent_money_counts_towards_the_conserved_sum() {
     let run = Run::of(Catalogue(ONLY).entry("saga-money-spent").expect("an entry").scenario());
     let scene = run.scene(run.len() - 1);
     let Some(Panel::Ledger(ledger)) = scene.panels.first() else { panic!("{:?}", scene.panels) };
-    let sum = ledger.sum.as_ref().expect("there is a till");
+    let sum = ledger.sum.as_ref().expect("there is a Payments service");
     assert_eq!(sum.now, sum.expected);
     assert_eq!(sum.parts.iter().map(|part| part.amount).sum::<i64>(), sum.now);
-    assert_eq!(ledger.databases[1].rows[0].committed, 0, "the till is empty");
+    assert_eq!(ledger.databases[1].rows[0].committed, 0, "Payments is empty");
 }
 
-/// Whoever sends it knows the end: it is sent once, and only for an order that stands.
+/// A late SMS is sent once, and only for a completed order.
 #[test]
-fn a_text_message_at_the_end_is_true() {
+fn an_sms_sent_at_the_end_is_never_false() {
     for style in ["orchestrated", "choreographed"] {
         for (refuse, texts) in [("none", 1), ("p3", 0)] {
             let run = run(&[("text-message", "late"), ("style", style), ("refuse", refuse)], &[]);
@@ -128,16 +127,16 @@ fn a_text_message_at_the_end_is_true() {
 }
 
 #[test]
-fn a_step_that_may_have_been_done_is_taken_back_unless_it_is_the_pivot() {
+fn a_timed_out_step_is_compensated_unless_it_is_the_pivot() {
     let unknown = ["delay=c:action.1:p2+60s"];
-    let patience = [("saga-timeout", "2s"), ("retry", "100s")];
-    assert_eq!(history(&run(&patience, &unknown)), "1 (2) -1");
+    let timeouts = [("saga-timeout", "2s"), ("retry", "100s")];
+    assert_eq!(history(&run(&timeouts, &unknown)), "1 (2) -1");
     let at_the_pivot = [("saga-timeout", "2s"), ("retry", "100s"), ("pivot", "2")];
     assert_eq!(history(&run(&at_the_pivot, &unknown)), "1 2 3", "it waits for the pivot, however late");
 }
 
 #[test]
-fn a_semantic_lock_is_seen_and_comes_off() {
+fn a_semantic_lock_blocks_other_orders_and_is_released() {
     let run = run(&[("isolation", "semantic-lock"), ("orders", "3"), ("at-once", "3"), ("rows", "1")], &[]);
     assert!(count(&run, "busy") > 0);
     assert_eq!(count(&run, "finish"), 9, "three orders, three services");
@@ -147,7 +146,7 @@ fn a_semantic_lock_is_seen_and_comes_off() {
     }));
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in the first seconds, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     let messages = [
         "c:action.1:p1",
@@ -178,13 +177,13 @@ fn any_fault_among_services() -> impl Strategy<Value = String> {
     trial::any_fault(&["p1", "p2", "p3"], &messages, &["cut=cl,p1/p2,p3"])
 }
 
-const HASTE: [(&str, &str); 3] = [("saga-timeout", "50ms"), ("retry", "20ms"), ("answer-timeout", "200ms")];
+const SHORT_TIMEOUTS: [(&str, &str); 3] = [("saga-timeout", "50ms"), ("retry", "20ms"), ("answer-timeout", "200ms")];
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn behind_the_barrier_no_fault_breaks_a_safety_property(
+    fn orchestration_is_safe_under_random_faults(
         faults in prop::collection::vec(any_fault(), 0..8),
         seed in 0u64..1_000,
         orders in 1u32..5,
@@ -198,12 +197,12 @@ proptest! {
             ("orders", orders.as_str()), ("at-once", "3"), ("refuse", refuse), ("pivot", pivot),
             ("isolation", isolation), ("latency-model", latency),
         ];
-        parameters.extend(HASTE);
+        parameters.extend(SHORT_TIMEOUTS);
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(5)))?;
     }
 
     #[test]
-    fn nor_without_an_orchestrator(
+    fn choreography_is_safe_under_random_faults(
         faults in prop::collection::vec(any_fault_among_services(), 0..8),
         seed in 0u64..1_000,
         orders in 1u32..5,
@@ -215,13 +214,13 @@ proptest! {
             ("orders", orders.as_str()), ("at-once", "3"), ("refuse", refuse), ("pivot", pivot),
             ("style", "choreographed"),
         ];
-        parameters.extend(HASTE);
+        parameters.extend(SHORT_TIMEOUTS);
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(5)))?;
     }
 
-    /// Once faults stop, nodes come back and the network is whole, every saga has ended one way or the other.
+    /// Once all faults have healed, every saga is completed or fully compensated.
     #[test]
-    fn after_the_faults_everything_is_settled(
+    fn every_saga_settles_after_faults_heal(
         faults in prop::collection::vec(any_fault(), 0..6),
         among_services in prop::collection::vec(any_fault_among_services(), 0..6),
         choreographed in any::<bool>(),
@@ -230,7 +229,7 @@ proptest! {
     ) {
         let style = if choreographed { "choreographed" } else { "orchestrated" };
         let mut parameters = vec![("orders", "3"), ("at-once", "3"), ("refuse", refuse), ("style", style)];
-        parameters.extend(HASTE);
+        parameters.extend(SHORT_TIMEOUTS);
         let faults = if choreographed { among_services } else { faults };
         let mut faults: Vec<&str> =
             faults.iter().map(String::as_str).filter(|fault| !fault.contains("=cl@")).collect();

@@ -1,4 +1,4 @@
-//! What events at a service mean.
+//! Narration of events at a service.
 
 use super::Event;
 use crate::saga::message::Message;
@@ -10,84 +10,78 @@ use faultline_components::flexible::books::{Posting, Written};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
-    pub(super) fn at_service(&self, from: &'static str, message: &Message) -> Option<Text> {
-        let (here, transaction) = (self.here, Transaction::of(message));
+    pub(super) fn at_service(&self, from: &Text, message: &Message) -> Option<Text> {
+        let (here, transaction) = (&self.here, Transaction::of(message));
         let (before, _) = self.moment.ran::<Service>()?;
-        let name = Business::name(before.number());
-        let (en, zh) = (&name.en, &name.zh);
         let why = Business::refusal(before.number());
-        let (why, why_zh) = (&why.en, &why.zh);
         let wrote = self.writes();
         Some(match message {
             Message::Action { .. } | Message::Order { .. } | Message::Happened { .. } => match wrote {
                 Some("step") => say!(
-                    "{here} ({en}) does its step of {transaction} and commits it at once: anybody may see it and build \
-                     on it, although {transaction} is not over",
-                    "{here}（{zh}）执行 {transaction} 的那一步并立即提交：{transaction} 还没结束，别人就能看到并依赖它"
+                    "{here} commits its step of order {transaction:#} at once, so the change is visible before the \
+                     saga ends",
+                    "{here:#}执行订单 {transaction:#} 的步骤并立即提交：Saga 还没结束，改动就已可见"
                 ),
                 Some("refusal") => say!(
-                    "{here} ({en}) cannot: {why}. The saga turns back here, and it publishes that for the one before it",
-                    "{here}（{zh}）做不了：{why_zh}。Saga 从这里回退，它发布事件通知前一个服务"
+                    "{here} rejects its step ({why}) and publishes an event that starts the rollback",
+                    "{here:#}执行失败（{why:#}），发布事件，Saga 开始回滚"
                 ),
                 _ if self.moment.sends("busy") => say!(
-                    "{here} ({en}) finds its row flagged by a saga that is not over, and does not build on what may be \
-                     taken back",
-                    "{here}（{zh}）发现该行被一个未结束的 Saga 标记，先不执行"
+                    "{here} finds the row locked by an unfinished saga and doesn’t run the step yet",
+                    "{here:#}发现该行被未结束的 Saga 加了语义锁，暂不执行"
                 ),
                 _ if self.moment.sends("refused") => say!(
-                    "{here} ({en}) cannot do its step of {transaction}: {why}",
-                    "{here}（{zh}）做不了 {transaction} 的那一步：{why_zh}"
+                    "{here} rejects its step of order {transaction:#}: {why}",
+                    "{here:#}执行订单 {transaction:#} 的步骤失败：{why:#}"
                 ),
                 _ if self.moment.sends("done") || self.moment.sends("noted") => say!(
-                    "{here} finds {transaction} in its barrier: the step is done or was compensated before it came, and \
-                     nothing happens twice",
-                    "{here} 在屏障表里查到 {transaction}：这一步已做过，或在到达之前已补偿，不再执行"
+                    "{here} finds order {transaction:#} in its barrier table and skips the step: it is already \
+                     applied or compensated",
+                    "{here:#}在屏障表里查到订单 {transaction:#}：这一步已执行或已补偿，直接跳过"
                 ),
                 _ => say!(
-                    "{here} ({en}) cannot do its step of {transaction}, and past the pivot there is no way back: the event \
-                     will come again until it can",
-                    "{here}（{zh}）做不了 {transaction} 的那一步，而关键步骤之后不能回退：事件会一再到来，直到成功"
+                    "{here} rejects its step of order {transaction:#}, but the saga can only go forward: the event is \
+                     redelivered until it succeeds",
+                    "{here:#}执行订单 {transaction:#} 的步骤失败，但只能向前恢复：事件会重投到成功为止"
                 ),
             },
             Message::Compensate { .. } | Message::Unwound { .. } => match wrote {
                 Some("step-taken-back") => say!(
-                    "{here} ({en}) makes up for its step of {transaction} with another local transaction; in between, \
-                     anybody may have seen it",
-                    "{here}（{zh}）用另一个本地事务抵消 {transaction} 的那一步；在此期间别人可能看到过它"
+                    "{here} compensates its step of order {transaction:#} in a new local transaction",
+                    "{here:#}用新的本地事务补偿订单 {transaction:#} 的步骤"
                 ),
                 Some(_) => say!(
-                    "{here} has done no step of {transaction}: there is nothing to make up for, and it leaves a \
-                     mark, which a late call would find",
-                    "{here} 没有执行过 {transaction} 的步骤，没有可补偿的；它留下标记，迟到的调用会碰到它"
+                    "{here} never ran its step of order {transaction:#}: it records a null compensation, which blocks \
+                     a late action",
+                    "{here:#}没有执行过订单 {transaction:#} 的步骤：执行空补偿，并写入记录防止悬挂"
                 ),
                 None if before.failing().contains(&transaction) => say!(
-                    "{here} tries to make up for its step of {transaction} and throws an exception: its local transaction \
-                     rolls back, and the step stands",
-                    "{here} 补偿 {transaction} 的那一步时抛出异常：本地事务回滚，那一步仍然存在"
+                    "{here} throws an exception while compensating order {transaction:#}, so the step remains in \
+                     effect",
+                    "{here:#}补偿订单 {transaction:#} 时抛出异常：本地事务回滚，原步骤仍然生效"
                 ),
                 None if self.lacks(message) => say!(
-                    "{here} ({en}) cannot take back what {transaction} brought: it has been spent since. A \
-                     compensation has no compensation",
-                    "{here}（{zh}）无法退回 {transaction} 带来的钱：已经被花掉了。补偿本身没有补偿"
+                    "{here} cannot compensate order {transaction:#}: the credited amount has already been spent",
+                    "{here:#}无法补偿订单 {transaction:#}：入账的钱已被花掉"
                 ),
                 None => say!(
-                    "{here} has made up for its step of {transaction} before, and only says so",
-                    "{here} 早已补偿过 {transaction} 的那一步，再答复一次"
+                    "{here} has already compensated order {transaction:#} and just returns success",
+                    "{here:#}已补偿过订单 {transaction:#}，幂等返回成功"
                 ),
             },
             Message::Finish { .. } => say!(
-                "{transaction} is over: {here} takes its flag off, and what it wrote may be built on",
-                "{transaction} 已结束：{here} 去掉标记，其他订单可以改这一行了"
+                "Order {transaction:#} has finished, so {here} releases its semantic lock",
+                "订单 {transaction:#} 已结束，{here:#}释放语义锁"
             ),
             Message::Noted { .. } => say!(
-                "{from} has the event about {transaction} in its own database: {here} need not publish it again",
-                "{from} 已把关于 {transaction} 的事件存进自己的数据库：{here} 不必再发布"
+                "{from} acknowledges the event for order {transaction:#}, so {here} stops publishing it",
+                "{from:#}已确认订单 {transaction:#} 的事件，{here:#}不再重发"
             ),
             _ => return None,
         })
     }
 
-    /// Whether a compensation fails because what it would take back is gone.
+    /// Whether a compensation fails because the credited amount is spent.
     fn lacks(&self, message: &Message) -> bool {
         let (Message::Compensate { order, .. } | Message::Unwound { order, .. }) = message else { return false };
         let answers = self.moment.sends("compensated") || self.moment.sends("noted");
@@ -96,12 +90,12 @@ impl Event<'_> {
 
     /// A local transaction of a service is durable.
     pub(super) fn committed(&self, record: &Record) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         let Some(transaction) = record.transaction() else { return self.spent(record) };
         Some(match record {
             Record::Local { posting: Some(Posting { written: None, .. }), .. } => say!(
-                "The mark is on disk at {here}: a step of {transaction} that comes late will find it and do nothing",
-                "标记已在 {here} 落盘：{transaction} 迟到的步骤会碰到它，不再执行"
+                "{here} commits the null compensation: a late action for order {transaction:#} will be skipped",
+                "{here:#}已提交空补偿：订单 {transaction:#} 迟到的正向操作会被跳过"
             ),
             Record::Local { posting: Some(Posting { operation, written: Some(written), .. }), .. } => {
                 let Written { change, before, after } = written;
@@ -109,24 +103,24 @@ impl Event<'_> {
                 let lost = before.after(*operation, change.by).available - now;
                 match (operation.undoes(), lost != 0) {
                     (true, true) => say!(
-                        "{here} has put back what it found before {transaction}, {now} in row #{row}: what others wrote \
-                         meanwhile is wiped out",
-                        "{here} 写回了 {transaction} 之前看到的值，第 {row} 行为 {now}：覆盖了别人在此期间写入的改动"
+                        "{here} restores the value from before order {transaction:#} ({now} in row {row}), \
+                         overwriting other orders’ updates",
+                        "{here:#}写回订单 {transaction:#} 之前的旧值（第 {row} 行为 {now}），覆盖了其他订单的更新"
                     ),
                     (true, _) => say!(
-                        "The step of {transaction} at {here} is made up for: {now} in row #{row}",
-                        "{transaction} 在 {here} 的那一步已抵消：第 {row} 行为 {now}"
+                        "{here} has compensated order {transaction:#}: row {row} is now {now}",
+                        "{here:#}已补偿订单 {transaction:#}：第 {row} 行为 {now}"
                     ),
                     (false, _) => say!(
-                        "The step of {transaction} at {here} stands: {now} in row #{row}, and only another step can make \
-                         up for it",
-                        "{transaction} 在 {here} 的那一步已生效：第 {row} 行为 {now}，只能用补偿来抵消"
+                        "{here} has committed its step of order {transaction:#}: row {row} is now {now}, and only a \
+                         compensation can undo that",
+                        "{here:#}已提交订单 {transaction:#} 的步骤：第 {row} 行为 {now}，只能靠补偿撤销"
                     ),
                 }
             }
             Record::Local { posting: None, .. } => say!(
-                "That {here} refuses {transaction} is on disk, with the event that says so: it cannot change its mind",
-                "{here} 对 {transaction} 的拒绝已落盘，连同通知此事的事件，不能再改"
+                "{here} commits its rejection of order {transaction:#} together with the event that announces it",
+                "{here:#}把订单 {transaction:#} 的失败记录与事件一起提交"
             ),
             Record::Published { .. } | Record::Unflagged { .. } | Record::Spent { .. } => return None,
         })
@@ -134,10 +128,10 @@ impl Event<'_> {
 
     fn spent(&self, record: &Record) -> Option<Text> {
         let Record::Spent { row, amount } = record else { return None };
-        let (here, row) = (self.here, row + 1);
+        let (here, row) = (&self.here, row + 1);
         Some(say!(
-            "{amount} that orders brought to row #{row} of {here} are spent: whoever would take them back comes too late",
-            "{here} 第 {row} 行由订单带来的 {amount} 已被花掉：补偿再也退不回来"
+            "The {amount} credited to row {row} at {here} is spent, so a compensation cannot refund it",
+            "{here:#}第 {row} 行入账的 {amount} 已被花掉，补偿无法退回"
         ))
     }
 }

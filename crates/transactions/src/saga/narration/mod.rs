@@ -1,4 +1,4 @@
-//! The protocol's words: what it is, what is modelled, its terms, and what each event means.
+//! Narration of a saga's events.
 
 mod at_orchestrator;
 mod at_service;
@@ -11,15 +11,15 @@ use super::store;
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
-/// What happened at an event, and why it matters; none where the words for any protocol do.
+/// The narration of an event; `None` falls back to the generic one.
 pub fn narrate(moment: &Moment) -> Option<Text> {
     let step = moment.step();
-    let event = Event { moment, here: moment.name(step.node) };
+    let event = Event { moment, here: moment.display_name(step.node) };
     match step.kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
             let message = moment.trace.message(message);
-            let (from, payload) = (moment.name(message.name.from), message.payload.get()?);
+            let (from, payload) = (&moment.display_name(message.name.from), message.payload.get()?);
             if event.moment.ran::<Service>().is_some() {
                 event.at_service(from, payload)
             } else if event.moment.ran::<Orchestrator>().is_some() {
@@ -36,7 +36,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
             }
         }
         StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
-        StepKind::Strike(_) => event.strike(),
+        StepKind::Strike(_) => event.fault(),
         _ => None,
     }
 }
@@ -44,7 +44,7 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
 /// An event at its node.
 struct Event<'a> {
     moment: &'a Moment<'a>,
-    here: &'static str,
+    here: Text,
 }
 
 impl Event<'_> {
@@ -54,25 +54,26 @@ impl Event<'_> {
     }
 
     fn start(&self) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         if self.moment.step().at == Instant::START {
             return (self.moment.runs::<Client>().is_some()).then(|| {
                 Text::new(
-                    "An order needs goods and money from different services, one step after the other; what is done \
-                     stays done unless another step makes up for it",
-                    "一个订单要依次用到不同服务的货和钱；每一步立即提交，之后只能用补偿来抵消",
+                    "An order runs through several services in turn. Each step commits at once, and only a \
+                     compensation can undo it",
+                    "一个订单依次经过多个服务；每一步立即提交，之后只能靠补偿撤销",
                 )
             });
         }
         if let Some((_, disk)) = self.moment.runs::<Service>() {
             return Some(match disk.outbox().next() {
                 Some((transaction, _)) => say!(
-                    "{here} is back and finds an event about {transaction} that nobody may have: it publishes it again",
-                    "{here} 重启，查到关于 {transaction} 的事件可能还没人收到：再发布一次"
+                    "{here} restarts, finds an unacknowledged event for order {transaction:#} in its outbox and \
+                     republishes it",
+                    "{here:#}重启，发现订单 {transaction:#} 的事件还没被确认，重新发布"
                 ),
                 None => say!(
-                    "{here} is back: its step is in its database or it is not, and nobody waits for a lock",
-                    "{here} 重启：它的那一步要么已提交，要么已回滚，没有谁在等锁"
+                    "{here} restarts: each local transaction has committed or rolled back",
+                    "{here:#}重启：本地事务要么已提交，要么已回滚"
                 ),
             });
         }
@@ -80,16 +81,16 @@ impl Event<'_> {
             let open = disk.all_open().next().map(|(transaction, _)| transaction);
             return Some(match open {
                 Some(transaction) => say!(
-                    "{here} is back and goes on with the step of {transaction} that its log does not have: it may have \
-                     been called before, and done",
-                    "{here} 重启，从日志里没有记录的那一步继续 {transaction}：那一步可能已经调用过，并且做完了"
+                    "{here} restarts and resumes order {transaction:#} at the first unlogged step, which may already \
+                     have run",
+                    "{here:#}重启，从日志里没有记录的那一步继续订单 {transaction:#}：这一步可能已经执行过"
                 ),
-                None => say!("{here} is back and has no saga to go on with", "{here} 重启，没有需要继续的 Saga"),
+                None => say!("{here} restarts with no saga to resume", "{here:#}重启，没有需要恢复的 Saga"),
             });
         }
         Some(say!(
-            "{here} is back and remembers none of its orders; they go on without it",
-            "{here} 重启，不记得任何订单；订单照样继续"
+            "{here} restarts with no memory of its orders, which continue without it",
+            "{here:#}重启，订单状态全部丢失；Saga 照常执行"
         ))
     }
 
@@ -98,75 +99,75 @@ impl Event<'_> {
             Message::Result { transaction, outcome } => (transaction, outcome),
             Message::Text { transaction } => {
                 return Some(say!(
-                    "The customer reads that {transaction} is on its way",
-                    "顾客读到短信：{transaction} 已在路上"
+                    "The customer gets an SMS saying that order {transaction:#} is on its way",
+                    "顾客收到短信：订单 {transaction:#} 已发货"
                 ));
             }
             _ => return None,
         };
         Some(match outcome {
             Outcome::Commit => say!(
-                "The client knows that every step of {transaction} is done; others have seen them one by one",
-                "客户端得知 {transaction} 的每一步都已完成；此前别人已能逐步看到"
+                "Client learns that every step of order {transaction:#} has committed",
+                "客户端得知订单 {transaction:#} 的所有步骤都已提交"
             ),
             Outcome::Abort => say!(
-                "The client knows that {transaction} was taken back; others may have seen it meanwhile",
-                "客户端得知 {transaction} 已被撤销；此前别人可能看到过它"
+                "Client learns that order {transaction:#} was rolled back",
+                "客户端得知订单 {transaction:#} 已回滚"
             ),
         })
     }
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (self.here, Transaction::of(&timer));
+        let (here, transaction) = (&self.here, Transaction::of(&timer));
         Some(match timer {
             Timer::Answer(_) => say!(
-                "The client has no answer for {transaction} and asks again, with the same number",
-                "客户端没有收到 {transaction} 的答复，用同一个编号再问一次"
+                "Client times out waiting for order {transaction:#} and retries with the same ID",
+                "客户端等待订单 {transaction:#} 超时，用同一个 ID 重试"
             ),
             Timer::Global(_) if self.writes() == Some("turned") => say!(
-                "{here} has gone forward with {transaction} for long enough and turns back; the step that has not \
-                 answered may have been done, so it is compensated too",
-                "{here} 推进 {transaction} 超时，开始回退；没有答复的那一步可能已经执行，所以也要补偿"
+                "Order {transaction:#} times out, so {here} starts compensating, including the unanswered step, which \
+                 may have run",
+                "订单 {transaction:#} 超时，{here:#}开始补偿；没有响应的那一步可能已执行，也要补偿"
             ),
             Timer::Global(_) => say!(
-                "The time of {transaction} is up, but there is no turning back from where it stands: {here} goes on asking",
-                "{transaction} 已超时，但走到这一步已不能回退：{here} 继续重试"
+                "Order {transaction:#} times out but can no longer roll back, so {here} keeps retrying",
+                "订单 {transaction:#} 超时，但已不能回滚，{here:#}继续重试"
             ),
             Timer::Retry(_) if self.moment.runs::<Service>().is_some() => say!(
-                "Nobody has acknowledged the event about {transaction}: {here} publishes it again",
-                "关于 {transaction} 的事件没有收到确认：{here} 再发布一次"
+                "The event for order {transaction:#} is unacknowledged, so {here} republishes it",
+                "订单 {transaction:#} 的事件没有收到确认，{here:#}重新发布"
             ),
-            Timer::Retry(_) => self.repeats(transaction)?,
+            Timer::Retry(_) => self.retries(transaction)?,
         })
     }
 
-    /// What a fault means to this protocol, where it means more than to any other.
-    fn strike(&self) -> Option<Text> {
-        let here = self.here;
+    /// Narration of faults with a saga-specific consequence.
+    fn fault(&self) -> Option<Text> {
+        let here = &self.here;
         if let (Some((before, _)), None) = (self.moment.ran::<Orchestrator>(), self.moment.runs::<Orchestrator>()) {
             let (transaction, _) = before.log().all_open().next()?;
             return Some(say!(
-                "{here} dies in the middle of {transaction}: what is done stays for all to see until {here} is back",
-                "{here} 在 {transaction} 中途宕机：重启之前，已做的步骤一直有效，谁都能看到"
+                "{here} crashes during order {transaction:#}: the committed steps stay visible while it is down",
+                "{here:#}在处理订单 {transaction:#} 时宕机：已提交的步骤在此期间一直可见"
             ));
         }
         if self.writes() == Some("spent") {
             return Some(say!(
-                "Somebody spends the money that orders have brought to {here}: no protocol can stop that",
-                "有人花掉了 {here} 里订单带来的钱：协议拦不住"
+                "Another transaction spends the money credited to {here}",
+                "另一个事务花掉了{here:#}已入账的钱"
             ));
         }
         let ((before, _), (after, _)) = (self.moment.ran::<Service>()?, self.moment.runs::<Service>()?);
         if let Some(broken) = after.failing().difference(before.failing()).next() {
             return Some(say!(
-                "{here} can no longer compensate {broken}: from now on its business throws an exception",
-                "{here} 无法再补偿 {broken}：它的业务从此抛异常"
+                "{here} starts throwing an exception on every compensation of order {broken:#}",
+                "{here:#}对订单 {broken:#} 的补偿开始抛异常"
             ));
         }
-        let mended = before.failing().difference(after.failing()).next()?;
+        let fixed = before.failing().difference(after.failing()).next()?;
         Some(say!(
-            "Somebody has mended {here}: the next attempt to compensate {mended} will succeed",
-            "有人修好了 {here}：下一次补偿 {mended} 会成功"
+            "{here} is fixed and can compensate order {fixed:#} again",
+            "{here:#}已修复，可以补偿订单 {fixed:#} 了"
         ))
     }
 }
