@@ -1,4 +1,4 @@
-//! State cards that all locks share: the clients, the storage, the token counter, and a server that stores the lock as a key.
+//! State cards that all locks share: the clients, the storage, the token counter and key-based lock servers.
 
 use super::client::Client;
 use super::counter::Counter;
@@ -27,7 +27,7 @@ impl Grant {
     }
 }
 
-/// The cards of all nodes. `grants` says who really holds the lock; `None` while the service cannot tell.
+/// The cards of all nodes. `grants` has the real holders; `None` while the service is unavailable.
 pub fn cards<R: Recipe>(
     moment: &Moment,
     grants: Option<&[Grant]>,
@@ -100,7 +100,7 @@ fn holder(holding: Holding, grant: Option<Grant>, now: Instant, believes: &dyn F
                 Text::new("thinks it's held", "自以为持有"),
             ),
             (false, _, Some(_)) => {
-                (BandKind::Waiting, Text::new("its lease has run out", "租期已过"), Text::new("expired", "已过期"))
+                (BandKind::Waiting, Text::new("its lease has expired", "租期已过"), Text::new("expired", "已过期"))
             }
             (false, _, None) => {
                 (BandKind::Waiting, Text::new("session in doubt", "会话状态不明"), Text::new("in doubt", "不确定"))

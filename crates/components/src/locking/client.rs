@@ -1,9 +1,8 @@
-//! A client of a lock, whatever the lock: it comes, asks, works under the lock, writes to the resource, lets go, and comes
-//! again until it has had all its turns.
+//! The client of any lock. In each round it acquires the lock, works, writes to the storage and releases the lock.
 //!
-//! How it takes the lock and gives it back is its [`Recipe`]'s, which says [how it goes](Progress); the rest is here, so
-//! that all locks are used alike. Where the lock has no fencing token of its own, the client draws one from the
-//! [`counter`] once it has the lock, and then has its recipe look whether it has it still.
+//! A [`Recipe`] implements acquisition and release, and reports its [`Progress`]. Everything else is here, so that all
+//! locks get the same workload. If the lock has no fencing token of its own, the client gets one from the [`counter`]
+//! after acquiring the lock, and then rechecks ownership.
 
 use super::message::{Message, Timer as TimerOf};
 use super::recipe::{Load, Progress, Recipe};
@@ -12,7 +11,7 @@ use super::{Hold, counter, resource};
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 
-/// How often a release or a write is sent before a client goes on without an answer (Redisson: `retryAttempts`, 3).
+/// How many times a release or a write is sent before the client gives up (Redisson: `retryAttempts`, 3).
 pub const ATTEMPTS_MAX: u32 = 3;
 
 /// One event of a client that follows the recipe.
@@ -25,9 +24,9 @@ pub struct Client<R: Recipe> {
     load: Load,
     recipe: R,
     stage: Stage,
-    /// The attempt under way, or the last one.
+    /// The current or last attempt.
     hold: Hold,
-    /// Turns that it has had.
+    /// Completed rounds.
     turns: u32,
     /// For display only: whether it has had to wait since it last held the lock, and whether its work hangs.
     #[serde(skip)]
@@ -49,7 +48,7 @@ impl<R: Recipe> Client<R> {
         self.hold
     }
 
-    /// The attempt for which it wants the lock and does not have it.
+    /// The hold that it is trying to acquire.
     pub fn wants(&self) -> Option<Hold> {
         let wants = matches!(self.stage, Stage::Asking | Stage::Waiting | Stage::Drawing(_) | Stage::LookingAgain(_));
         wants.then_some(self.hold)
@@ -68,10 +67,12 @@ impl<R: Recipe> Client<R> {
         self.stage == Stage::Done
     }
 
-    /// What it believes to hold at that reading of its clock.
+    /// The hold that it believes it has at this local time.
     pub fn belief(&self, now: LocalTime) -> Option<Hold> {
         match self.stage {
-            Stage::Holding(holding) => (!self.is_over(holding, now) && !self.recipe.doubts(now)).then_some(self.hold),
+            Stage::Holding(holding) => {
+                (!self.is_lease_expired(holding, now) && !self.recipe.doubts(now)).then_some(self.hold)
+            }
             _ => None,
         }
     }
@@ -84,8 +85,8 @@ impl<R: Recipe> Client<R> {
         }
     }
 
-    /// Whether its lease is over and it heeds that.
-    fn is_over(&self, holding: Holding, now: LocalTime) -> bool {
+    /// Whether the client checks its lease and finds it expired.
+    fn is_lease_expired(&self, holding: Holding, now: LocalTime) -> bool {
         self.load.heeds_lease && holding.until.is_some_and(|until| now >= until)
     }
 
@@ -97,7 +98,7 @@ impl<R: Recipe> Client<R> {
         turn.cancel(TimerOf::Common(timer));
     }
 
-    // -- Asking ------------------------------------------------------------------------------------------------------
+    // -- Acquiring ---------------------------------------------------------------------------------------------------
 
     fn acquire(&mut self, turn: &mut Turn<R>) {
         self.hold.number += 1;
@@ -110,17 +111,21 @@ impl<R: Recipe> Client<R> {
         self.recipe.retry(&mut self.hold, turn);
     }
 
-    fn goes(&mut self, progress: Progress, turn: &mut Turn<R>) {
+    fn on_progress(&mut self, progress: Progress, turn: &mut Turn<R>) {
         match (progress, self.stage) {
             (Progress::Granted(until), Stage::Asking) if self.load.counter.is_some() => {
                 self.stage = Stage::Drawing(until);
-                self.draw(turn);
+                self.request_token(turn);
             }
-            (Progress::Granted(until), Stage::Asking) => self.begin(until, self.recipe.fencing_token(), turn),
-            (Progress::Granted(until), Stage::LookingAgain(token)) => self.begin(until, Some(token), turn),
+            (Progress::Granted(until), Stage::Asking) => {
+                self.enter_critical_section(until, self.recipe.fencing_token(), turn)
+            }
+            (Progress::Granted(until), Stage::LookingAgain(token)) => {
+                self.enter_critical_section(until, Some(token), turn)
+            }
             (Progress::Granted(until), Stage::Holding(holding)) => {
                 self.stage = Stage::Holding(Holding { until, ..holding });
-                self.await_lease_end(until, turn);
+                self.schedule_expiry(until, turn);
             }
             (Progress::Refused, Stage::Asking | Stage::LookingAgain(_)) => self.poll(turn),
             (Progress::Queued(at_most), Stage::Asking) => self.wait(at_most, turn),
@@ -129,36 +134,36 @@ impl<R: Recipe> Client<R> {
                 self.retry(turn);
             }
             (Progress::GivenUp, _) => self.give_up(turn),
-            (Progress::Suspended, Stage::Holding(_)) => self.rest(turn),
-            (Progress::Resumed, Stage::Holding(_)) => self.work(turn),
+            (Progress::Suspended, Stage::Holding(_)) => self.stop_work(turn),
+            (Progress::Resumed, Stage::Holding(_)) => self.start_work(turn),
             (Progress::Lost, Stage::Holding(_) | Stage::Releasing) if self.load.releases_lost => self.release(turn),
             (Progress::Lost, Stage::Asking | Stage::Waiting | Stage::Holding(_)) => {
-                self.rest(turn);
+                self.stop_work(turn);
                 self.acquire(turn);
             }
-            (Progress::Released | Progress::Lost, Stage::Releasing) => self.end(turn),
+            (Progress::Released | Progress::Lost, Stage::Releasing) => self.finish_round(turn),
             _ => {}
         }
     }
 
-    fn draw(&mut self, turn: &mut Turn<R>) {
+    fn request_token(&mut self, turn: &mut Turn<R>) {
         let Some(counter) = self.load.counter else { return };
         turn.send(counter, Message::Counter(counter::Message::Draw { hold: self.hold }));
         Self::set(Timer::Redraw(self.hold.number), self.load.patience, turn);
     }
 
-    fn drawn(&mut self, token: u64, turn: &mut Turn<R>) {
+    fn on_token(&mut self, token: u64, turn: &mut Turn<R>) {
         let Stage::Drawing(until) = self.stage else { return };
         Self::cancel(Timer::Redraw(self.hold.number), turn);
         if self.load.looks_again {
             self.stage = Stage::LookingAgain(token);
             self.recipe.look_again(self.hold, turn);
         } else {
-            self.begin(until, Some(token), turn);
+            self.enter_critical_section(until, Some(token), turn);
         }
     }
 
-    /// Waits for a while before it tries again.
+    /// Schedules a retry after the polling delay.
     fn poll(&mut self, turn: &mut Turn<R>) {
         let name = [u64::from(turn.me().0), u64::from(self.recipe.attempt(self.hold))];
         let delay = self.load.retry.sample(turn.draw("retry", &name));
@@ -175,20 +180,20 @@ impl<R: Recipe> Client<R> {
 
     // -- Holding -----------------------------------------------------------------------------------------------------
 
-    fn begin(&mut self, until: Until, fencing_token: Option<u64>, turn: &mut Turn<R>) {
+    fn enter_critical_section(&mut self, until: Until, fencing_token: Option<u64>, turn: &mut Turn<R>) {
         self.stage = Stage::Holding(Holding { until, fencing_token, writes: 0 });
         self.has_waited = false;
         self.recipe.holds(self.hold, turn);
-        self.work(turn);
-        self.await_lease_end(until, turn);
+        self.start_work(turn);
+        self.schedule_expiry(until, turn);
     }
 
-    fn work(&mut self, turn: &mut Turn<R>) {
+    fn start_work(&mut self, turn: &mut Turn<R>) {
         Self::set(Timer::Work(self.hold.number), self.load.work, turn);
         self.recipe.works(self.hold, turn);
     }
 
-    fn rest(&mut self, turn: &mut Turn<R>) {
+    fn stop_work(&mut self, turn: &mut Turn<R>) {
         self.is_hung = false;
         Self::cancel(Timer::Work(self.hold.number), turn);
         Self::cancel(Timer::Resend(self.hold.number), turn);
@@ -196,7 +201,7 @@ impl<R: Recipe> Client<R> {
         Self::cancel(Timer::LeaseEnd(self.hold.number), turn);
     }
 
-    fn await_lease_end(&self, until: Until, turn: &mut Turn<R>) {
+    fn schedule_expiry(&self, until: Until, turn: &mut Turn<R>) {
         if let Some(until) = until.filter(|_| self.load.heeds_lease) {
             Self::set(Timer::LeaseEnd(self.hold.number), until.since(turn.now()), turn);
         }
@@ -204,7 +209,7 @@ impl<R: Recipe> Client<R> {
 
     fn write(&mut self, turn: &mut Turn<R>) {
         let Stage::Holding(holding) = self.stage else { return };
-        if self.is_over(holding, turn.now()) {
+        if self.is_lease_expired(holding, turn.now()) {
             return self.give_up(turn);
         }
         if !self.recipe.doubts(turn.now()) {
@@ -218,21 +223,20 @@ impl<R: Recipe> Client<R> {
         Self::set(Timer::Resend(self.hold.number), self.load.patience, turn);
     }
 
-    /// The lease is over and the work is not: somebody else may have the lock, so the client asks anew.
+    /// The lease expired before the work finished. Another client may hold the lock, so this one starts again.
     fn give_up(&mut self, turn: &mut Turn<R>) {
-        self.rest(turn);
+        self.stop_work(turn);
         self.recipe.give_up(&mut self.hold, turn);
         self.poll(turn);
     }
 
     fn release(&mut self, turn: &mut Turn<R>) {
-        self.rest(turn);
+        self.stop_work(turn);
         self.stage = Stage::Releasing;
         self.recipe.release(self.hold, turn);
     }
 
-    /// The turn is over.
-    fn end(&mut self, turn: &mut Turn<R>) {
+    fn finish_round(&mut self, turn: &mut Turn<R>) {
         self.turns += 1;
         if self.turns < self.load.turns {
             self.think(Span::ZERO, turn);
@@ -244,14 +248,14 @@ impl<R: Recipe> Client<R> {
 
     fn think(&mut self, at_least: Span, turn: &mut Turn<R>) {
         self.stage = Stage::Thinking;
-        let most = Distribution::Uniform { from: Span::ZERO, to: self.load.think };
+        let think_time = Distribution::Uniform { from: Span::ZERO, to: self.load.think };
         let name = [u64::from(turn.me().0), u64::from(self.turns)];
-        let delay = at_least + most.sample(turn.draw("think", &name));
+        let delay = at_least + think_time.sample(turn.draw("think", &name));
         Self::set(Timer::Want(self.turns + 1), delay, turn);
     }
 }
 
-/// The first number that no earlier process of this client had: numbers start from the clock.
+/// An initial sequence number, derived from the clock so that it is unique across restarts.
 pub fn first_number(now: LocalTime) -> u32 {
     u32::try_from(now.as_micros() / 1_000).unwrap_or(u32::MAX / 4).saturating_mul(4)
 }
@@ -280,9 +284,11 @@ impl<R: Recipe> Role for Client<R> {
         match message {
             Message::Service(message) => {
                 let progress = self.recipe.receive(from, message, self.hold, turn);
-                self.goes(progress, turn);
+                self.on_progress(progress, turn);
             }
-            Message::Counter(counter::Message::Token { hold, token }) if *hold == self.hold => self.drawn(*token, turn),
+            Message::Counter(counter::Message::Token { hold, token }) if *hold == self.hold => {
+                self.on_token(*token, turn)
+            }
             Message::Resource(resource::Message::Accepted { hold } | resource::Message::Refused { hold }) => {
                 if *hold == self.hold && matches!(self.stage, Stage::Holding(_)) {
                     self.release(turn);
@@ -296,11 +302,11 @@ impl<R: Recipe> Role for Client<R> {
         match timer {
             TimerOf::Own(timer) => {
                 let progress = self.recipe.fire(timer, self.hold, turn);
-                self.goes(progress, turn);
+                self.on_progress(progress, turn);
             }
             TimerOf::Common(Timer::Want(_)) => self.acquire(turn),
             TimerOf::Common(Timer::Retry(_)) => self.retry(turn),
-            TimerOf::Common(Timer::Redraw(_)) => self.draw(turn),
+            TimerOf::Common(Timer::Redraw(_)) => self.request_token(turn),
             TimerOf::Common(Timer::Work(_) | Timer::Resend(_)) => self.write(turn),
             TimerOf::Common(Timer::LeaseEnd(_)) => self.give_up(turn),
         }
@@ -308,10 +314,10 @@ impl<R: Recipe> Role for Client<R> {
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<R>) {
         let progress = self.recipe.disconnected(peer, self.hold, turn);
-        self.goes(progress, turn);
+        self.on_progress(progress, turn);
     }
 
-    /// `hang`: the work never ends, and the process lives on.
+    /// `hang`: the worker thread never finishes, but the process stays alive.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<R>) -> bool {
         let works = matches!(self.stage, Stage::Holding(Holding { writes: 0, .. }));
         if key == "hang" && works {

@@ -1,9 +1,8 @@
-//! A counter that hands out fencing tokens, for locks that have none of their own: a node beside the lock's servers, with
-//! a number on its disk that only grows.
+//! A durable counter that issues fencing tokens for locks that have none of their own.
 //!
-//! It knows nothing of the lock, and that is its weakness: it hands the next number to whoever asks, holder or not. A client
-//! that was granted the lock, and then slept before it drew, has a newer number than the holder after it. So whoever has
-//! drawn must look once more whether it still holds the lock; only then was its number drawn while it did.
+//! It is independent of the lock, so it issues a token to any client. A client that is paused between acquiring the
+//! lock and requesting its token gets a higher token than the next holder. A client must therefore recheck that it
+//! still owns the lock after receiving its token.
 
 use super::Hold;
 use super::message::Message as MessageOf;
@@ -12,28 +11,28 @@ use crate::NoTimer;
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
-/// What clients and the counter say to each other.
+/// Messages between clients and the counter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// Asks the counter for the next fencing token; the counter does not know who holds the lock.
+    /// Requests the next fencing token. The counter does not know which client holds the lock.
     ///
-    /// The hold is that which it is wanted for; the counter only repeats it.
-    #[request("draw", "取号", "向计数器取下一个 fencing token；计数器并不知道锁归谁。")]
+    /// The counter only echoes the hold.
+    #[request("draw" = "get token", "取 token", "申请下一个 fencing token；发号器不知道锁归谁。")]
     Draw { hold: Hold },
-    /// The next number, never handed out before.
-    #[word("token", "号码", "下一个号，从未发出过。")]
+    /// The next fencing token.
+    #[word("token", "token", "下一个 fencing token。")]
     Token { hold: Hold, token: u64 },
 }
 
-/// The counter's record of the last number that it handed out.
+/// The last token issued.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
-#[word("drawn", "发号记录", "计数器记下最近发出的号。")]
+#[word("drawn" = "issued token", "发号记录", "最近发出的 token。")]
 pub struct Drawn {
     pub token: u64,
 }
 
-/// What the counter has on its disk: the last number.
+/// The counter's durable state: the last token issued.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Last(u64);
 
@@ -48,7 +47,7 @@ impl Durable for Last {
 /// The counter of a lock with this recipe.
 #[derive(Clone, Serialize)]
 pub struct Counter<R> {
-    /// The last number, durable or not.
+    /// The last token issued, durable or not.
     last: u64,
     #[serde(skip)]
     recipe: PhantomData<R>,

@@ -1,5 +1,5 @@
-//! When leases ended. A lease ends at an instant of its own, and the run shows that only at its next event: whoever measures
-//! how long something lasted must not count what lies between.
+//! Lease expiry times, for measures. Expiry is not an event, so a trace shows it only at the next event; durations must
+//! exclude that gap.
 
 use super::Probe;
 use super::message::Message;
@@ -7,14 +7,14 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::trace::{Stretch, Trace};
 
-/// The leases that clients have asked for.
+/// The leases that clients requested.
 pub struct Ends(Vec<Lease>);
 
-/// A lease that a server was asked for at one instant, and that ends at the other if it was given.
+/// A requested lease, and its expiry if it was granted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Lease {
     end: Instant,
-    asked: Instant,
+    requested: Instant,
     client: NodeId,
 }
 
@@ -29,10 +29,10 @@ impl Ends {
                     let message = trace.message(message);
                     let since = started.get(&step.node).copied().unwrap_or(Instant::START);
                     let end = match message.payload.get() {
-                        Some(Message::<P::Recipe>::Service(said)) => P::lease_end(said, step.at, since),
+                        Some(Message::<P::Recipe>::Service(request)) => P::lease_end(request, step.at, since),
                         _ => None,
                     };
-                    leases.extend(end.map(|end| Lease { end, asked: step.at, client: message.name.from }));
+                    leases.extend(end.map(|end| Lease { end, requested: step.at, client: message.name.from }));
                 }
                 _ => {}
             }
@@ -41,8 +41,8 @@ impl Ends {
         Ends(leases)
     }
 
-    /// When a client's hold was over: with the event that ended it, unless its lease had ended since the event before. Of
-    /// several servers so many must have let go that no majority is left.
+    /// The end of a hold: the event that ended it, or its lease's expiry if that came after the previous event. With
+    /// several servers, the hold ends when it loses its majority.
     pub fn over(&self, trace: &Trace, hold: &Stretch) -> Instant {
         let Some(event) = hold.to else { return trace.end() };
         let (at, granted) = (trace.event(event).at, trace.event(hold.from).at);
@@ -51,7 +51,7 @@ impl Ends {
         let to = self.0.partition_point(|lease| lease.end <= at);
         let ended = self.0.get(from..to).unwrap_or_default();
         let own: Vec<&Lease> =
-            ended.iter().filter(|lease| lease.client == hold.node && lease.asked >= granted).collect();
+            ended.iter().filter(|lease| lease.client == hold.node && lease.requested >= granted).collect();
         own.get(own.len().saturating_sub(own.len() / 2 + 1)).map_or(at, |lease| lease.end)
     }
 }

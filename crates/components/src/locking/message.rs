@@ -1,4 +1,4 @@
-//! What is said and set for oneself around any lock: what its own servers and clients say, and what all locks have in common.
+//! The message and timer types of a lock: its service's own, and those that all locks share.
 
 use super::recipe::Recipe;
 use super::stage::Timer as Common;
@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::payload;
 use serde::Serializer;
 
-/// A message: of the lock's servers and their clients, of the counter, or of the resource.
+/// A message of the lock service, the token counter or the storage.
 #[derive(Clone, Debug, Named)]
 pub enum Message<R: Recipe> {
     #[inner]
@@ -20,7 +20,7 @@ pub enum Message<R: Recipe> {
 }
 
 impl<R: Recipe> Message<R> {
-    /// The only number beside an arrow is a fencing token: that of a request would be taken for one.
+    /// Shows no request number, which could be mistaken for a fencing token.
     #[deprecated = "use `Protocol::label`"]
     pub fn arrow_label(message: &dyn payload::Payload) -> ArrowLabel {
         match message.get::<Self>() {
@@ -33,7 +33,7 @@ impl<R: Recipe> Message<R> {
     }
 }
 
-/// What a client sets timers for: what every lock's clients do, or what only this one's.
+/// A client's timer: common to all locks, or specific to its recipe.
 #[derive(Clone, Debug, Named)]
 pub enum Timer<R: Recipe> {
     #[inner]
@@ -42,14 +42,15 @@ pub enum Timer<R: Recipe> {
     Own(R::Timer),
 }
 
-// The digests in links rest on these numbers: a lock that needs no counter has none for it, and one list of timers.
+// Digests in released links depend on these tags. A recipe that lists `TIMERS` has no tag for the counter, and numbers
+// its timers by that list.
 
 impl<R: Recipe> Serialize for Message<R> {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {
-            Message::Service(said) => (0u8, said).serialize(to),
-            Message::Counter(said) => (1u8, said).serialize(to),
-            Message::Resource(said) => (if R::TIMERS.is_empty() { 2u8 } else { 1 }, said).serialize(to),
+            Message::Service(message) => (0u8, message).serialize(to),
+            Message::Counter(message) => (1u8, message).serialize(to),
+            Message::Resource(message) => (if R::TIMERS.is_empty() { 2u8 } else { 1 }, message).serialize(to),
         }
     }
 }

@@ -1,13 +1,12 @@
-//! What every distributed lock must do, said once: the cast, the resource that the lock protects, what a protocol lets the
-//! monitors see, the properties.
+//! Components shared by all distributed locks: the client, the protected storage, and the properties.
 //!
-//! Nobody can look at a lock: there is what the service says, what each client *believes*, and what the resource accepts.
-//! The properties take these apart. Two clients may believe at once that they hold it (a lease that ran out unnoticed);
-//! whether that does harm shows at the resource, which a *fencing token* can protect: a number that grows with each
-//! grant, sent along with every write; the resource refuses a number smaller than one that it has seen.
+//! A lock has three observable sides: what the service has granted, what each client *believes*, and which writes the
+//! storage accepts. The properties check them separately. Two clients can both believe that they hold the lock when a
+//! lease expires unnoticed. A *fencing token* makes that harmless: it increases with each grant and accompanies every
+//! write, and the storage rejects a token lower than the highest it has seen.
 //!
-//! A stale write that arrives *before* the next holder's first is accepted by any fence. It is shown, and no violation: to
-//! the resource it looks as if it had come in time.
+//! A stale write that arrives *before* the next holder's first write passes any fence. It is displayed but is not a
+//! violation, because the storage cannot distinguish it from a timely one.
 //!
 //! A protocol implements [`Probe`] and calls [`properties`]. Sources: C. Gray, D. Cheriton, *Leases*, 1989; M. Burrows,
 //! *The Chubby lock service*, 2006 (sequencers); M. Kleppmann, *How to do distributed locking*, 2016.
@@ -39,31 +38,31 @@ use faultline_protocol::prelude::*;
 use faultline_sim::clock::Clock;
 use recipe::Recipe;
 
-/// The most clients.
+/// The maximum number of clients.
 pub const CLIENTS_MAX: u8 = 6;
-/// The clients' names, by node: they come before all other nodes.
+/// The clients' node IDs. Clients come first in the topology.
 pub const CLIENT_NAMES: [&str; CLIENTS_MAX as usize] = ["c1", "c2", "c3", "c4", "c5", "c6"];
 
-/// The client's name.
+/// The client's node ID, as links write it. Narration uses its display name.
 pub fn name(client: NodeId) -> &'static str {
     CLIENT_NAMES.get(client.index()).copied().unwrap_or("?")
 }
 
-/// One attempt of one client to hold the lock, from asking for it to letting it go.
+/// One client's attempt to hold the lock, from acquisition to release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Hold {
     pub client: NodeId,
-    /// From 1, for each client.
+    /// Counted per client, from 1.
     pub number: u32,
 }
 
 impl Hold {
-    /// What stands for it at a lock service: "c1.2". Real clients draw random bytes, which only need to differ, as these do.
+    /// The owner ID stored at the lock service, such as "c1.2". Real clients use random bytes; only uniqueness matters.
     pub fn token(self) -> Word {
         format!("{}.{}", name(self.client), self.number).into()
     }
 
-    /// The hold that a token stands for.
+    /// Parses an owner ID.
     pub fn of_token(token: &str) -> Option<Hold> {
         let (client, number) = token.split_once('.')?;
         let client = CLIENT_NAMES.iter().position(|name| *name == client)? as u8;
@@ -77,65 +76,63 @@ impl About for Hold {
     }
 }
 
-/// Who holds the lock, by the service's word.
+/// The current holder according to the lock service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
     pub hold: Hold,
-    /// How long until the service takes it back, by its own clock; none if it never does.
+    /// The remaining lease on the service's clock; `None` if it never expires.
     pub left: Option<Span>,
 }
 
-/// What a lock lets the monitors and its panel see. All functions look at one step and the world that it led to.
+/// A lock's state as the monitors and the queue panel see it. Each function inspects one step and the resulting state.
 pub trait Probe: Sized + 'static {
-    /// How its clients take the lock.
+    /// The client-side algorithm.
     type Recipe: Recipe;
-    /// Whether the service promises the lock to those who wait in the order in which they came.
+    /// Whether the service grants the lock in FIFO order.
     const PROMISES_ORDER: bool = false;
-    /// Whether the service promises to wake one waiter at most when the lock is let go.
+    /// Whether a release wakes at most one waiter.
     const PROMISES_ONE_WOKEN: bool = false;
 
-    /// The client at a node, if there is one that runs, paused or not.
+    /// The client at a node, if it is running or paused.
     fn client<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Client<Self::Recipe>> {
         view.node::<Client<Self::Recipe>>(node)?.0
     }
-    /// Who holds the lock, by the word of the service that clients ask now; none also while it is down.
+    /// The holder according to the active server; `None` if the lock is free or the service is down.
     fn held(view: &View) -> Option<Held>;
-    /// Everybody to whom the lock is granted now: several where its servers know nothing of each other, and each decides.
+    /// All current grants. Independent servers can each grant the lock to a different client.
     fn granted(view: &View) -> Vec<Hold> {
         Self::held(view).map(|held| held.hold).into_iter().collect()
     }
-    /// What a running client believes to hold at this reading of its clocks.
+    /// The hold that a running client believes it has, by its own clock.
     fn belief(view: &View, client: NodeId) -> Option<Hold> {
         Self::client(view, client)?.belief(clock(view, client).monotonic(view.step.at))
     }
-    /// The attempt for which a running client wants the lock and does not have it.
+    /// The hold that a running client is trying to acquire.
     fn wants(view: &View, client: NodeId) -> Option<Hold> {
         Self::client(view, client)?.wants()
     }
-    /// Whether a client, running or not, has had all its turns; none for nodes that are no clients.
+    /// Whether a client has finished all its rounds or is down; `None` for other nodes.
     fn is_done(view: &View, client: NodeId) -> Option<bool> {
         let (role, _) = view.node::<Client<Self::Recipe>>(client)?;
         Some(role.is_none_or(Client::is_done))
     }
-    /// Whether a client that wants the lock has come, for the order in which it is granted. Where the service keeps a
-    /// queue: once it stands in it.
+    /// Whether a waiter counts as having arrived, for fairness. With a server-side queue, that is once it is enqueued.
     fn has_come(view: &View, client: NodeId) -> bool {
         Self::wants(view, client).is_some()
     }
-    /// Who has had the lock taken from its holder in this step, where that is somebody: whoever's message arrived just now,
-    /// unless the service says otherwise.
+    /// The node that caused a release in this step: by default, the sender of the delivered message.
     fn released_by(view: &View) -> Option<NodeId> {
         view.delivered().map(|message| message.name.from)
     }
-    /// The waiter whom this step tells that the lock may be free, if it does.
+    /// The waiter that this step notifies of a release, if any.
     fn woken(_view: &View) -> Option<Woken> {
         None
     }
 
-    /// Whether the service that clients ask now is down.
+    /// Whether the lock service is unavailable.
     fn is_down(view: &View) -> bool;
-    /// When the lease ends that this message asks of a server, if it asks for one, it arrives at that instant, and the server
-    /// has run since the other. Where a lease ends by an event of its own nobody need know.
+    /// The expiry of the lease that a message requests, given its arrival time and the server's start time. Not needed
+    /// where expiry is an event of its own.
     fn lease_end(
         _message: &<Self::Recipe as Recipe>::Service,
         _at: Instant,
@@ -143,129 +140,133 @@ pub trait Probe: Sized + 'static {
     ) -> Option<Instant> {
         None
     }
-    /// What a client that wants the lock waits on. [`queue::due`] finds when its timers fire.
+    /// The event that a waiter is blocked on. [`queue::due`] finds when its timers fire.
     fn waits_on(moment: &Moment, client: NodeId) -> WaitsOn {
         queue::waits_on::<Self>(moment, client)
     }
-    /// The queue that the service keeps, from its head on, the holder's entry among the rest.
+    /// The server-side queue from its head, including the holder's entry.
     fn entries(_view: &View) -> Vec<queue::Entry> {
         Vec::new()
     }
-    /// What each of several services has granted.
+    /// The state of the lock on each of several servers.
     fn grants(_view: &View) -> Vec<ServerGrant> {
         Vec::new()
     }
 }
 
-/// A waiter that is told that the lock may be free.
+/// A waiter notified that the lock may be free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Woken {
     pub waiter: NodeId,
-    /// Whose hold is over, if that is said: then being woken counts for that hold only.
+    /// The hold that ended, if the notification names it. The wake-up then counts for that release only.
     pub after: Option<Hold>,
 }
 
-/// The clients of a run: they come before all other nodes.
+/// The clients, which come first in the topology.
 fn clients<P: Probe>(view: &View) -> Vec<NodeId> {
     view.nodes().take_while(|node| P::is_done(view, *node).is_some()).collect()
 }
 
-/// A node's clocks at this step: as they ran from the start, or since a fault last changed them.
+/// A node's clock at this step, including any clock faults so far.
 pub fn clock(view: &View, node: NodeId) -> Clock {
     let changed = |(at, changed, _): &&(Instant, NodeId, Clock)| *changed == node && *at <= view.step.at;
     let last = view.trace.clocks.iter().rev().find(changed);
     last.map_or(Clock::default(), |(.., clock)| clock.clone())
 }
 
-/// The identifiers of the properties, as links and catalogue entries name them.
+/// The properties, with the IDs that links and scenarios use.
 pub mod claim {
     use faultline_check::{Claim, always, eventually, sometimes};
 
     pub const ONE_HOLDER: Claim = always(
         "one-holder",
-        "No two clients believe at once that they hold the lock",
-        "任何时刻，最多只有一个客户端认为自己持有锁",
+        "Mutual exclusion: at most one client believes it holds the lock",
+        "互斥：任何时刻最多一个客户端认为自己持锁",
     )
-    .so_far("One holder at a time so far", "目前同一时刻最多一人持锁")
+    .so_far("One holder at a time so far", "目前最多一个客户端持锁")
     .broken("Two lock holders", "两个客户端都以为自己持锁")
-    .held("One holder at a time", "同一时刻最多一人持锁")
+    .held("One holder at a time", "始终最多一个客户端持锁")
     .source("Redis documentation, Distributed locks: mutual exclusion");
     pub const NO_STALE_WRITE: Claim = always(
         "no-stale-write",
-        "The resource accepts no write of an earlier holder after one of a later holder",
-        "后一位持有者写入之后，资源不再接受前一位的写入",
+        "No stale write: an earlier holder never overwrites a later holder's data",
+        "无过期写入：旧持有者不会覆盖新持有者的数据",
     )
-    .so_far("No newer data is overwritten yet", "新数据还没被覆盖")
+    .so_far("No newer data overwritten so far", "新数据还没被覆盖")
     .broken("Newer data was overwritten", "新数据被旧写入覆盖")
     .held("Newer data was never overwritten", "新数据没有被覆盖")
     .source("M. Kleppmann, How to do distributed locking, 2016: fencing tokens");
     pub const OWNER_RELEASES: Claim =
-        always("only-the-owner-releases", "Nobody but its owner releases the lock", "锁只会被持有者本人释放")
-            .so_far("Each released only its own lock so far", "目前锁都由持有者自己释放")
-            .broken("Another client's lock was released", "别人的锁被释放了")
-            .held("Each released only its own lock", "锁都由持有者自己释放")
-            .source("Redis documentation, Distributed locks: only the owner's token releases");
+        always("only-the-owner-releases", "Only the owner releases the lock", "锁只能由持有者释放")
+            .so_far("Only owners released the lock so far", "目前锁都由持有者自己释放")
+            .broken("Another client's lock was released", "误删了其他客户端的锁")
+            .held("Only owners released the lock", "锁都由持有者自己释放")
+            .source("Redis documentation, Distributed locks: safe release");
     pub const SERVED: Claim = eventually(
         "every-client-is-served",
-        "Every client that lives gets the lock in the end",
+        "Every live client eventually gets the lock",
         "在线的客户端最终都能拿到锁",
     )
-    .so_far("Not everyone has had their turn yet", "还有客户端没轮完")
-    .broken("A client has not had its turn", "有客户端没等到锁")
+    .so_far("Not all clients have finished yet", "还有客户端未完成")
+    .broken("A client is still blocked", "有客户端一直被阻塞")
     .held("Every live client got the lock", "在线的客户端都拿到了锁")
-    .source("Redis documentation, Distributed locks: free of deadlock");
+    .source("Redis documentation, Distributed locks: deadlock free");
     pub const FREED: Claim = eventually(
         "freed-after-a-crash",
-        "The lock of a holder that crashed is free in the end",
-        "持有者宕机后，锁最终会释放",
+        "Deadlock freedom: a crashed holder's lock is eventually released",
+        "无死锁：持有者宕机后，锁最终会释放",
     )
     .so_far("A crashed client still holds the lock", "锁还被宕机的客户端占着")
     .broken("A crashed client still holds the lock", "锁一直被宕机的客户端占着")
     .held("No crashed client holds the lock", "没有宕机的客户端占着锁")
-    .source("Redis documentation, Distributed locks: free of deadlock, even if the holder crashes");
-    pub const CONTENDED: Claim =
-        sometimes("contended", "Somebody waits while another holds the lock", "有人持有锁时，另有人在等")
-            .so_far("Nobody has waited for a holder yet", "还没有人要等别人放锁")
-            .broken("Nobody had to wait for a holder", "没有人要等别人放锁")
-            .held("One had to wait for another", "有人要等别人放锁")
-            .source("what a lock is for");
-    /// Where order is promised …
+    .source("Redis documentation, Distributed locks: deadlock free");
+    pub const CONTENDED: Claim = sometimes(
+        "contended",
+        "Contention: a client waits while another holds the lock",
+        "锁竞争：有客户端在等待持有者释放锁",
+    )
+    .so_far("No contention yet", "还没有发生锁竞争")
+    .broken("There was no contention", "没有发生锁竞争")
+    .held("Clients contended for the lock", "发生了锁竞争")
+    .source("shows that the run exercises the lock");
+    /// For locks that guarantee FIFO order.
     pub const FIRST_COME: Claim =
-        always("first-come-first-served", "Who came first gets the lock first", "先来的先拿到锁")
+        always("first-come-first-served", "Fairness: the lock is granted in request order", "公平性：按请求顺序获得锁")
             .so_far("First come, first served so far", "目前先来先得")
             .broken("A later client got the lock first", "后来的先拿到了锁")
             .held("First come, first served", "先来先得")
-            .source("ZooKeeper documentation, Recipes, Locks: the lowest number holds the lock");
-    /// … and where it is not.
-    pub const OVERTAKEN: Claim = sometimes("overtaken", "Who came later gets the lock first", "后来的反而先拿到锁")
-        .so_far("Nobody has jumped the queue yet", "还没有人插队")
-        .broken("Nobody jumped the queue", "没有人插队")
-        .held("A later client got the lock first", "后来的先拿到了锁")
-        .source("nobody promises an order here");
-    /// Where it is promised that one waiter at most is woken …
+            .source("ZooKeeper documentation, Recipes, Locks: the lowest sequence number holds the lock");
+    /// For locks without that guarantee.
+    pub const OVERTAKEN: Claim =
+        sometimes("overtaken", "Unfairness: a later client gets the lock first", "非公平：后来的客户端先拿到锁")
+            .so_far("No client has jumped the queue yet", "还没有客户端插队")
+            .broken("No client jumped the queue", "没有客户端插队")
+            .held("A later client got the lock first", "后来的先拿到了锁")
+            .source("this lock does not guarantee fairness");
+    /// For locks that guarantee no herd effect.
     pub const ONE_WOKEN: Claim = always(
         "one-woken-per-release",
-        "A release wakes one waiter at most",
-        "每次释放最多唤醒一个等待者（没有羊群效应）",
+        "No herd effect: a release wakes at most one waiter",
+        "无羊群效应：每次释放最多唤醒一个等待者",
     )
-    .so_far("One woken per release at most so far", "目前每次释放最多唤醒一个")
-    .broken("One release woke several waiters", "一次释放唤醒了多个")
-    .held("Each release woke one waiter at most", "每次释放最多唤醒一个")
+    .so_far("No herd effect so far", "目前没有羊群效应")
+    .broken("One release woke several waiters", "一次释放唤醒了多个等待者")
+    .held("Each release woke at most one waiter", "每次释放最多唤醒一个等待者")
     .source("ZooKeeper documentation, Recipes, Locks: no herd effect");
-    /// … and where it is not.
+    /// For locks without that guarantee.
     pub const HERD: Claim =
-        sometimes("herd", "One release wakes several waiters", "一次释放唤醒了多个等待者（羊群效应）")
-            .so_far("No release has woken several yet", "还没有一次释放唤醒多个")
-            .broken("No release woke several waiters", "没有一次释放唤醒多个")
-            .held("One release woke several waiters", "一次释放唤醒了多个")
-            .source("here nothing is promised; ZooKeeper's recipe does promise it");
+        sometimes("herd", "Herd effect: one release wakes several waiters", "羊群效应：一次释放唤醒多个等待者")
+            .so_far("No herd effect yet", "还没有出现羊群效应")
+            .broken("There was no herd effect", "没有出现羊群效应")
+            .held("One release woke several waiters", "一次释放唤醒了多个等待者")
+            .source("unlike ZooKeeper's recipe, this lock does not prevent it");
 }
 
-/// How many properties there are.
+/// The number of properties.
 pub const PROPERTIES: usize = 8;
 
-/// The properties of a distributed lock. What some locks promise and others do not is a claim where it is promised, and
-/// elsewhere a possibility: nobody is blamed for what nobody promised, and it is shown all the same.
+/// The properties of a distributed lock. Fairness and the absence of a herd effect are invariants only for locks that
+/// guarantee them; for the others, the opposite is reported as an observation.
 pub const fn properties<P: Probe>() -> [Property; PROPERTIES] {
     [
         claim::ONE_HOLDER.watched(monitors::one_holder::<P>),
@@ -275,14 +276,14 @@ pub const fn properties<P: Probe>() -> [Property; PROPERTIES] {
         claim::FREED.watched(monitors::freed::<P>),
         claim::CONTENDED.watched(monitors::contended::<P>),
         if P::PROMISES_ORDER {
-            claim::FIRST_COME.watched(monitors::in_order::<P>)
+            claim::FIRST_COME.watched(monitors::fairness::<P>)
         } else {
-            claim::OVERTAKEN.watched(monitors::in_order::<P>)
+            claim::OVERTAKEN.watched(monitors::fairness::<P>)
         },
         if P::PROMISES_ONE_WOKEN {
-            claim::ONE_WOKEN.watched(monitors::one_woken::<P>)
+            claim::ONE_WOKEN.watched(monitors::herd_effect::<P>)
         } else {
-            claim::HERD.watched(monitors::one_woken::<P>)
+            claim::HERD.watched(monitors::herd_effect::<P>)
         },
     ]
 }

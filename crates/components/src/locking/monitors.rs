@@ -1,4 +1,4 @@
-//! The properties of a distributed lock, each a small state machine.
+//! The monitors of a distributed lock's properties.
 
 use super::resource::Written;
 use super::{Hold, Probe, Woken, clients};
@@ -27,22 +27,22 @@ pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// In which order the service granted the lock, and the latest holder of whom the resource accepted a write.
+/// The order of grants, and the latest holder whose write the storage accepted.
 #[derive(Clone, Default, Serialize)]
 struct Grants {
-    /// The place of each client's latest grants, from 1.
+    /// The sequence numbers of each client's recent grants, from 1.
     places: SortedMap<Hold, u32>,
     count: u32,
-    /// Who had been granted it after the step before.
+    /// The grants after the previous step.
     granted: Vec<Hold>,
     newest: Option<(u32, Hold)>,
 }
 
 impl Grants {
-    /// How many of a client's grants are remembered: older ones have no write under way any more.
-    const KEPT: usize = 8;
+    /// The number of grants kept per client; older ones have no write in flight.
+    const KEPT_MAX: usize = 8;
 
-    /// Notes who has been granted it now. Who lost it and got it again with the same token has a new place.
+    /// Records the current grants. A hold that is lost and regained gets a new sequence number.
     fn granted(&mut self, granted: Vec<Hold>) {
         let before = std::mem::replace(&mut self.granted, granted);
         for hold in self.granted.iter().filter(|hold| !before.contains(hold)) {
@@ -50,13 +50,13 @@ impl Grants {
             self.places.insert(*hold, self.count);
             let own = self.places.iter().filter(|(known, _)| known.client == hold.client);
             let (kept, oldest) = own.fold((0, self.count), |(kept, oldest), (_, place)| (kept + 1, oldest.min(*place)));
-            if kept > Self::KEPT {
+            if kept > Self::KEPT_MAX {
                 self.places.retain(|_, place| *place != oldest);
             }
         }
     }
 
-    /// The later holder of whom the resource has already accepted a write, if there is one.
+    /// Records a write. Returns the later holder that it overwrites, if any.
     fn write(&mut self, hold: Hold) -> Option<Hold> {
         let place = *self.places.get(&hold)?;
         match self.newest {
@@ -84,7 +84,7 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// Who held the lock after the step before, and until when the service would have let it.
+/// The holder after the previous step, and the expiry of its lease.
 #[derive(Clone, Default, Serialize)]
 struct Holder {
     held: Option<(Hold, Option<Instant>)>,
@@ -136,15 +136,15 @@ pub fn contended<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// Who waits, first come first, and who held the lock after the step before.
+/// The waiters in arrival order, and the holder after the previous step.
 #[derive(Clone, Default, Serialize)]
 struct Waiting {
     order: Vec<NodeId>,
     holder: Option<Hold>,
 }
 
-/// Where order is promised it is broken, elsewhere it is seen, that somebody is granted the lock who came later.
-pub fn in_order<P: Probe>() -> Box<dyn Monitor> {
+/// Detects a grant to a later arrival: a violation if the lock guarantees FIFO order, else an observation.
+pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
     watching(Waiting::default(), |waiting, view| {
         let wanting: SortedSet<NodeId> =
             clients::<P>(view).into_iter().filter(|client| P::wants(view, *client).is_some()).collect();
@@ -152,14 +152,14 @@ pub fn in_order<P: Probe>() -> Box<dyn Monitor> {
         let new = holder.filter(|hold| waiting.holder != Some(*hold)).map(|hold| hold.client);
         waiting.holder = holder;
         let place = |client: NodeId| waiting.order.iter().position(|waits| *waits == client);
-        // Whoever came earlier must still be waiting: a client that has died is not overtaken.
+        // Only a live waiter can be overtaken.
         let first = waiting.order.iter().position(|waits| wanting.contains(waits) && Some(*waits) != new);
         let overtaking = new.zip(first).filter(|(new, first)| place(*new).is_some_and(|place| *first < place));
         let overtaken = overtaking.map(|(new, first)| (number(new), number(waiting.order[first])));
         waiting.order.retain(|waits| wanting.contains(waits));
-        let come = |client: &NodeId| P::has_come(view, *client) && !waiting.order.contains(client);
-        let come: Vec<NodeId> = wanting.into_iter().filter(come).collect();
-        waiting.order.extend(come);
+        let has_arrived = |client: &NodeId| P::has_come(view, *client) && !waiting.order.contains(client);
+        let arrived: Vec<NodeId> = wanting.into_iter().filter(has_arrived).collect();
+        waiting.order.extend(arrived);
         match overtaken {
             Some((new, first)) if P::PROMISES_ORDER => Judgement::Broken(say!(
                 "Client {new} gets the lock before Client {first}, which asked first and is still waiting",
@@ -171,7 +171,7 @@ pub fn in_order<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// The last hold whose client went down with the lock still its own, and whether the lock is.
+/// The last hold whose client crashed, and whether it still has the lock.
 #[derive(Clone, Default, Serialize)]
 struct Dead {
     hold: Option<Hold>,
@@ -180,7 +180,7 @@ struct Dead {
 
 pub fn freed<P: Probe>() -> Box<dyn Monitor> {
     watching(Dead::default(), |dead, view| {
-        // A service that is down holds nothing, and may come back with what it held.
+        // A service that is down reports no holder, but may recover the lock when it restarts.
         if let Some(hold) = P::held(view).map(|held| held.hold) {
             let is_dead = dead.hold == Some(hold) || P::client(view, hold.client).is_none();
             dead.hold = is_dead.then_some(hold);
@@ -200,7 +200,7 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// Who held the lock after the step before, whose hold ended last, and who has been woken since.
+/// The holder after the previous step, the last hold that ended, and the waiters woken since.
 #[derive(Clone, Default, Serialize)]
 struct Waking {
     holder: Option<Hold>,
@@ -208,8 +208,8 @@ struct Waking {
     woken: SortedSet<NodeId>,
 }
 
-/// Where that is promised it is broken, elsewhere it is seen, that one release wakes several.
-pub fn one_woken<P: Probe>() -> Box<dyn Monitor> {
+/// Detects a release that wakes several waiters: a violation if the lock rules that out, else an observation.
+pub fn herd_effect<P: Probe>() -> Box<dyn Monitor> {
     watching(Waking::default(), |waking, view| {
         let holder = P::held(view).map(|held| held.hold);
         let before = std::mem::replace(&mut waking.holder, holder);

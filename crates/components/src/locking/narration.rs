@@ -1,10 +1,10 @@
-//! What happened to a client, the counter or the resource, in one sentence: where every lock has the same to say.
+//! Narration shared by all locks: the clients, the token counter and the storage.
 
 use super::client::Client;
 use super::message::{Message, Timer as TimerOf};
 use super::recipe::Recipe;
 use super::stage::{Stage, Timer};
-use super::{Hold, counter, name, resource};
+use super::{Hold, counter, resource};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use faultline_sim::trace::{LocalIndex, MessageIndex};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub struct Event<'a, R> {
     pub moment: &'a Moment<'a>,
     pub node: NodeId,
-    /// The name of the node at which it happened.
+    /// The node's ID, as links write it. Sentences use [`Event::name`].
     pub here: &'static str,
     recipe: PhantomData<fn() -> R>,
 }
@@ -26,11 +26,21 @@ impl<'a, R: Recipe> Event<'a, R> {
         Event { moment, node, here: moment.name(node), recipe: PhantomData }
     }
 
+    /// The display name of the node at which the event happened.
+    pub fn name(&self) -> Text {
+        self.moment.display_name(self.node)
+    }
+
+    /// The display name of a hold's client.
+    pub fn client_name(&self, hold: Hold) -> Text {
+        self.moment.display_name(hold.client)
+    }
+
     fn client(nodes: &'a [Arc<dyn Node>], node: NodeId) -> Option<&'a Client<R>> {
         look::<Client<R>>(&**nodes.get(node.index())?)?.0
     }
 
-    /// The client just before, if it is one and ran.
+    /// The client before the event, if this node is a running client.
     pub fn before(&self) -> Option<&'a Client<R>> {
         Self::client(self.moment.before, self.node)
     }
@@ -43,7 +53,7 @@ impl<'a, R: Recipe> Event<'a, R> {
         Self::client(self.moment.after, node)
     }
 
-    /// Whether that client believed just before to hold the lock by this hold.
+    /// Whether the hold's client believed, before the event, that it held the lock.
     pub fn believes(&self, hold: Hold) -> bool {
         let client = Self::client(self.moment.before, hold.client);
         client.is_some_and(|client| client.hold() == hold && matches!(client.stage(), Stage::Holding(_)))
@@ -51,18 +61,18 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     fn service(&self, message: MessageIndex) -> Option<&'a R::Service> {
         match self.moment.trace.message(message).payload.get()? {
-            Message::<R>::Service(said) => Some(said),
+            Message::<R>::Service(message) => Some(message),
             _ => None,
         }
     }
 
-    /// What a client or a server of the lock was told in this event, and by whom.
+    /// The lock service message delivered in this event, and its sender.
     pub fn told(&self) -> Option<(NodeId, &'a R::Service)> {
         let StepKind::Deliver(message) = self.moment.step().kind else { return None };
         Some((self.moment.trace.message(message).name.from, self.service(message)?))
     }
 
-    /// What a server of the lock says at once in this event.
+    /// The lock service messages sent in this event.
     pub fn says(&self) -> impl Iterator<Item = &'a R::Service> {
         self.moment.effects().iter().filter_map(|effect| match effect.kind {
             StepKind::Send(message) => self.service(message),
@@ -70,13 +80,13 @@ impl<'a, R: Recipe> Event<'a, R> {
         })
     }
 
-    /// The timer that has fired at a client.
+    /// The client timer that fired.
     pub fn timer(&self) -> Option<TimerOf<R>> {
         let StepKind::Fire(timer) = self.moment.step().kind else { return None };
         self.moment.trace.local(timer).payload.get().cloned()
     }
 
-    /// The sentence for what happens alike with every lock.
+    /// Narrates an event that is the same for every lock.
     pub fn common(&self) -> Option<Text> {
         match self.moment.step().kind {
             StepKind::Deliver(message) => match self.moment.trace.message(message).payload.get()? {
@@ -85,7 +95,7 @@ impl<'a, R: Recipe> Event<'a, R> {
                 Message::Resource(message) => self.resource(message),
             },
             StepKind::Fire(_) => match self.timer()? {
-                TimerOf::Common(timer) => self.common_fired(timer),
+                TimerOf::Common(timer) => self.common_timer(timer),
                 TimerOf::Own(_) => None,
             },
             StepKind::Durable(record) => self.durable(record),
@@ -95,176 +105,172 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     // -- At a client -------------------------------------------------------------------------------------------------
 
-    /// What an answer of the lock's servers changed for the client, where that is the same for every lock.
+    /// Narrates a change of the client's state caused by a response.
     pub fn progressed(&self) -> Option<Text> {
-        let here = self.here;
+        let node = self.name();
         Some(match (self.before()?.stage(), self.after()?.stage()) {
             (Stage::Asking, Stage::Holding(_)) => say!(
-                "{here} believes that it holds the lock. If it loses it, nobody will tell it",
-                "{here} 认为自己持有锁。万一锁丢了，没有人会通知它"
+                "{node} now holds the lock, but will not be notified if it loses it",
+                "{node:#}拿到锁；之后即使锁丢失，它也不会收到通知"
             ),
             (Stage::Asking, Stage::Drawing(_)) => say!(
-                "{here} is granted the lock, and draws a fencing token from the counter: the lock itself has none to give",
-                "{here} 拿到了锁，再向计数器取 fencing token：这种锁自己不发 token"
+                "{node} acquires the lock and requests a fencing token from Counter",
+                "{node:#}加锁成功，再向发号器申请 fencing token"
             ),
             (Stage::LookingAgain(token), Stage::Holding(_)) => say!(
-                "The lock is still {here}'s, so token {token} was drawn while it held it: now it may begin",
-                "锁仍归 {here}，说明 {token} 号是在持锁期间取的：可以开始干活"
+                "{node} still owns the lock, so token {token} is valid and the work can start",
+                "锁仍归{node:#}，token {token} 有效，开始执行业务"
             ),
             (Stage::LookingAgain(token), Stage::Waiting) => say!(
-                "The lock is not {here}'s any more: token {token} may be newer than the next holder's, and must not be used",
-                "锁已不归 {here}：{token} 号可能比下一位持有者的还大，不能用"
+                "{node} has lost the lock and discards token {token}, which may be higher than the next holder's",
+                "{node:#}已丢锁，弃用 token {token}：它可能比下一个持有者的还大"
             ),
             (Stage::Asking, Stage::Asking) if self.moment.sends("get") => say!(
-                "{here} is refused, but an earlier request had no reply: perhaps the lock is its own",
-                "{here} 加锁失败，但先前有一次请求没等到回复：也许锁正是它自己的"
+                "{node} is refused, but an earlier request timed out, so it checks whether it owns the lock",
+                "{node:#}加锁失败，但之前有请求超时，于是检查锁是否已归自己"
             ),
             (Stage::Asking, Stage::Waiting) => {
-                say!("{here} did not get the lock and will poll again", "{here} 没抢到锁，稍后重试")
+                say!("{node} fails to get the lock and will retry", "{node:#}加锁失败，稍后重试")
             }
             _ => return None,
         })
     }
 
-    /// A client is told that there was nothing to release.
+    /// Narrates a release that found no lock.
     pub fn nothing_released(&self, repeated: bool) -> Text {
-        let here = self.here;
+        let node = self.name();
         match repeated {
             true => say!(
-                "{here} is told that there was nothing to release: perhaps its first request had done it",
-                "{here} 得知没有锁可释放：也许第一次请求就已释放成功"
+                "{node} finds no lock to release; its first attempt may have succeeded",
+                "{node:#}发现没有锁可释放，可能上一次已释放成功"
             ),
-            false => say!(
-                "{here} learns only now that it had lost the lock while it believed to hold it",
-                "{here} 此时才得知锁早已不在自己手里，而它一直以为还持有"
-            ),
+            false => say!("{node} learns only now that it had already lost the lock", "{node:#}此时才发现锁早已丢失"),
         }
     }
 
-    /// A request has had no reply in time.
+    /// Narrates a request timeout.
     pub fn unanswered(&self) -> Text {
-        let here = self.here;
+        let node = self.name();
         say!(
-            "No reply has come to {here}: whether its request was carried out it cannot know",
-            "{here} 没等到回复：请求究竟执行了没有，它无从得知"
+            "{node} times out and cannot tell whether its request was executed",
+            "{node:#}请求超时，无法确定请求是否已执行"
         )
     }
 
-    fn common_fired(&self, timer: Timer) -> Option<Text> {
-        let here = self.here;
+    fn common_timer(&self, timer: Timer) -> Option<Text> {
+        let node = self.name();
         Some(match timer {
-            Timer::Want(_) => say!("{here} wants the lock, and asks for it", "{here} 想要锁，发出加锁请求"),
-            Timer::Retry(_) => say!("{here} asks again: nobody would tell it", "{here} 再试一次：没有人会通知它"),
-            Timer::Redraw(_) => say!(
-                "The counter has not answered {here}, and a number lost is no harm: it asks for another",
-                "计数器没有答复 {here}；丢一个号无妨，再取一个"
-            ),
+            Timer::Want(_) => say!("{node} requests the lock", "{node:#}请求加锁"),
+            Timer::Retry(_) => say!("{node} retries the lock", "{node:#}重试加锁"),
+            Timer::Redraw(_) => {
+                say!("{node} times out waiting for a token and requests another", "{node:#}取 token 超时，重新申请")
+            }
             Timer::Work(_) | Timer::Resend(_) => match (self.after()?.stage(), timer) {
                 (Stage::Holding(_), Timer::Work(_)) => {
-                    say!("{here} is done and writes what it took the lock for", "{here} 干完活，把结果写入资源")
+                    say!(
+                        "{node} finishes its work and writes the result to Storage",
+                        "{node:#}执行完业务，把结果写入存储"
+                    )
                 }
                 (Stage::Holding(_), _) => {
-                    say!("{here} has no answer from the resource, and writes again", "资源没有答复，{here} 重写一次")
+                    say!("{node} gets no response from Storage and retries the write", "存储没有响应，{node:#}重试写入")
                 }
-                (Stage::Releasing, _) => say!(
-                    "The resource has not answered {here} for too long: it writes no more, and releases the lock",
-                    "资源一直没有答复，{here} 不再重写，直接释放锁"
-                ),
+                (Stage::Releasing, _) => {
+                    say!("{node} runs out of write retries and releases the lock", "{node:#}写入重试次数用尽，释放锁")
+                }
                 _ => say!(
-                    "By its own clock the lease of {here} is over: it does not write, and asks for the lock anew",
-                    "按 {here} 自己的时钟，租期已过：它放弃写入，重新申请锁"
+                    "{node} finds its lease expired, skips the write and will reacquire the lock",
+                    "{node:#}发现租期已过，放弃写入，稍后重新加锁"
                 ),
             },
             Timer::LeaseEnd(_) => say!(
-                "By its own clock the lease of {here} is over: it stops, and no longer believes that it holds the lock",
-                "按 {here} 自己的时钟，租期已过：它停止工作，不再认为自己持有锁"
+                "{node}'s lease expires on its own clock, so it stops working",
+                "按{node:#}自己的时钟，租期已过，于是停止执行业务"
             ),
         })
     }
 
-    /// A client that held the lock has died in this event.
+    /// Whether a lock holder crashed in this event.
     pub fn holder_dies(&self) -> bool {
         let held = self.before().is_some_and(|before| matches!(before.stage(), Stage::Holding(_)));
         held && self.after().is_none()
     }
 
-    // -- At the counter and the resource -----------------------------------------------------------------------------
+    // -- At the counter and the storage ------------------------------------------------------------------------------
 
     fn counter(&self, message: &counter::Message) -> Option<Text> {
-        let here = self.here;
+        let node = self.name();
         Some(match message {
             counter::Message::Draw { hold } => {
-                let asker = name(hold.client);
+                let client = self.client_name(*hold);
                 say!(
-                    "The counter hands {asker} the next number; whether {asker} holds the lock it does not know",
-                    "计数器把下一个号发给 {asker}；{asker} 是否持有锁，它并不知道"
+                    "{node} issues the next token to {client} without knowing whether it holds the lock",
+                    "{node:#}把下一个 token 发给{client:#}，但不知道它是否持锁"
                 )
             }
             counter::Message::Token { token, .. } => match self.after()?.stage() {
                 Stage::LookingAgain(_) => say!(
-                    "{here} has drawn token {token}, and looks once more whether the lock is its own: it may have been \
-                     asleep",
-                    "{here} 取到 {token} 号，再查一次锁是否还归自己：取号前后它可能停顿过"
+                    "{node} gets token {token} and rechecks the lock, in case it was paused",
+                    "{node:#}取到 token {token}，再复查锁的归属，以防中途发生过停顿"
                 ),
                 Stage::Holding(_) => say!(
-                    "{here} has drawn token {token} and goes on, without a look whether the lock is still its own",
-                    "{here} 取到 {token} 号就直接开始，不再查锁是否还归自己"
+                    "{node} gets token {token} and starts work without rechecking the lock",
+                    "{node:#}取到 token {token}，不复查锁就开始执行业务"
                 ),
-                _ => say!("{here} has no use for this number any more", "{here} 已用不上这个号"),
+                _ => say!("{node} no longer needs this token", "{node:#}已不需要这个 token"),
             },
         })
     }
 
     fn resource(&self, message: &resource::Message) -> Option<Text> {
-        let here = self.here;
+        let node = self.name();
         let holds = || matches!(self.before().map(Client::stage), Some(Stage::Holding(_)));
         Some(match message {
             resource::Message::Write { hold, token } => {
-                let writer = name(hold.client);
+                let writer = self.client_name(*hold);
                 match token {
                     Some(token) if self.moment.sends("refused") => say!(
-                        "Token {token} is smaller than one that the resource has seen: it refuses the write of {writer}",
-                        "fencing token {token} 小于资源见过的最大值：{writer} 的写入被拒绝"
+                        "{node} rejects {writer}'s write: it has seen a higher token than {token}",
+                        "{node:#}拒绝{writer:#}的写入：token {token} 小于已见过的最大值"
                     ),
                     Some(token) => say!(
-                        "No greater token than {token} has come yet: the write of {writer} is accepted",
-                        "资源还没见过比 {token} 更大的 fencing token：接受 {writer} 的写入"
+                        "{node} accepts {writer}'s write: token {token} is the highest so far",
+                        "{node:#}接受{writer:#}的写入：token {token} 是目前最大的"
                     ),
                     None => say!(
-                        "Without a token the resource cannot tell a holder from one that was: it accepts the write of {writer}",
-                        "没有 fencing token，资源分不清写入者是否还持有锁：它接受了 {writer} 的写入"
+                        "{node} accepts {writer}'s write: without a fencing token it cannot detect a stale holder",
+                        "{node:#}接受{writer:#}的写入：没有 fencing token，无法识别过期的持有者"
                     ),
                 }
             }
             resource::Message::Accepted { .. } if holds() => {
-                say!("The write is confirmed: {here} can release the lock", "写入已确认：{here} 可以释放锁了")
+                say!("{node}'s write is confirmed, so it releases the lock", "写入已确认，{node:#}释放锁")
             }
-            resource::Message::Accepted { .. } => say!(
-                "{here} learns that its write was accepted; by now it no longer believes that it holds the lock",
-                "{here} 得知写入已被接受；而此时它已不认为自己持有锁"
-            ),
+            resource::Message::Accepted { .. } => {
+                say!("{node}'s write is confirmed after it has given up the lock", "写入已确认，但{node:#}此时已放弃锁")
+            }
             resource::Message::Refused { .. } => say!(
-                "{here} learns that its write was refused: the resource has seen a greater token",
-                "{here} 的写入被拒绝：资源已见过更大的 fencing token"
+                "{node} learns that its write was rejected: its fencing token is stale",
+                "{node:#}得知写入被拒绝：fencing token 已过期"
             ),
         })
     }
 
-    /// The sentence for a record that is durable now, if it is the resource's or the counter's.
+    /// Narrates a completed fsync at the storage or the counter.
     fn durable(&self, record: LocalIndex) -> Option<Text> {
-        let here = self.here;
+        let node = self.name();
         let payload = &self.moment.trace.local(record).payload;
         if let Some(written) = payload.get::<resource::Written>() {
-            let writer = name(written.hold.client);
+            let writer = self.client_name(written.hold);
             return Some(say!(
-                "The write of {writer} is on the disk of {here}: now it is confirmed",
-                "{writer} 的写入已在 {here} 落盘，这才向它确认"
+                "{node} persists {writer}'s write and confirms it",
+                "{node:#}将{writer:#}的写入落盘并确认"
             ));
         }
         let token = payload.get::<counter::Drawn>()?.token;
         Some(say!(
-            "Number {token} is on the disk of the counter: it will never be handed out again",
-            "{token} 号已在计数器落盘，以后不会再发"
+            "{node} persists token {token}, so it will never be issued again",
+            "{node:#}将 token {token} 落盘，保证不再重复发放"
         ))
     }
 }

@@ -1,128 +1,105 @@
-//! The parameters that every lock here has, said once, so that the locks meet the same load and the same network.
+//! Parameters shared by all locks, so that they run with the same workload and network.
 
 use super::{CLIENTS_MAX, claim};
 use crate::redis::log::Persistence;
-/// The network and the disks are those that transactions have.
+/// The same network and disk timing as the transaction protocols.
 pub use crate::timing::{FSYNC, LATENCY};
 use faultline_protocol::prelude::*;
 
-/// How many clients there are.
+/// The number of clients.
 pub const CLIENTS: Setting<u8> = number("clients", 1..=CLIENTS_MAX as u32, 2)
     .named("Clients", "客户端数量")
-    .help("How many clients want the lock.", "有多少个客户端要抢这把锁。")
-    .source("the fewest that compete", "能形成竞争的最小数量");
+    .help("Clients competing for the lock.", "竞争这把锁的客户端数。")
+    .source("the minimum for contention", "形成竞争的最小值");
 
-/// How often each wants the lock.
+/// Acquisitions per client.
 pub const TURNS: Setting<u32> = number("turns", 1..=1_000, 1)
-    .named("Turns", "轮数")
-    .help("How many times each client wants the lock.", "每个客户端要拿几次锁。")
-    .source("once is enough to see it", "一次就足以看清");
+    .named("Rounds", "轮数")
+    .help("Acquisitions per client.", "每个客户端的加锁次数。")
+    .source("arbitrary default", "任选的默认值");
 
-/// How long a client works under the lock.
+/// The length of the critical section.
 pub const WORK: Setting<Span> = time("work", Span::ZERO..=Span::seconds(3_600), Span::seconds(1))
-    .named("Work", "干活时长")
-    .help(
-        "How long a client works before it writes to the resource and releases the lock.",
-        "客户端持有锁之后干多久的活，再写入资源、释放锁。",
-    )
-    .source("far shorter than the lease, as it should be", "应远短于租期");
+    .named("Work time", "业务耗时")
+    .help("Time from acquiring the lock to writing.", "从加锁成功到写入的耗时。")
+    .source("well below the lease", "远短于租期");
 
-/// Within what time each client comes.
+/// The maximum think time.
 pub const THINK: Setting<Span> = time("think", Span::ZERO..=Span::seconds(3_600), Span::millis(10))
-    .named("Arrival", "到来时刻")
-    .help(
-        "Each client comes at a random instant up to this, and comes again after such a time once its turn is over.",
-        "每个客户端在这段时间内的随机时刻来抢锁；每轮之后，再隔同样长的随机时间来抢下一轮。",
-    )
-    .source("short, so that they meet", "取得很短，好让它们撞到一起");
+    .named("Think time", "请求间隔")
+    .help("Maximum random delay before each round.", "每轮加锁前随机等待的上限。")
+    .source("short, to cause contention", "取小值以形成竞争");
 
-/// What a client does about the end of its lease.
-pub const LEASE_END: Setting<bool> = either(
-    "lease-end",
-    const { &[word("ignored", "works on", "继续干活"), word("heeded", "stops", "到点停手")] },
-)
-.named("End of the lease", "租期结束时")
-.help(
-    "Most code never looks at the clock once it has the lock. A careful client reckons from when it asked, and \
-         gives up when that time is over: even so, a pause between looking and writing is not seen.",
-    "多数代码拿到锁之后就不再看时间。谨慎的客户端从发出请求时起算，到点就停手；即便如此，检查与写入之间的停顿也防\
-         不住。",
-)
-.source("Kleppmann 2016: the usual code", "Kleppmann 2016：常见写法");
+/// Whether a client checks its lease.
+pub const LEASE_END: Setting<bool> =
+    either("lease-end", const { &[word("ignored", "keep working", "继续执行"), word("heeded", "stop", "停止执行")] })
+        .named("On lease expiry", "租期结束时")
+        .help(
+            "Whether the client checks its lease before writing. A pause can still follow the check.",
+            "写入前是否检查租期。检查之后仍可能停顿。",
+        )
+        .source("Kleppmann 2016: typical code", "Kleppmann 2016：常见写法");
 
-/// The same for a lock that has no token of its own.
+/// Fencing for a lock that has no token of its own.
 pub const FENCING_BY_COUNTER: Setting<bool> = off("fencing")
     .named("Fencing token", "fencing token（防护令牌）")
     .help(
-        "This lock hands out no fencing token. Switched on, there is one more node, a counter that keeps its number \
-         on disk. A client that was granted the lock draws a number, looks whether it still holds the lock, and sends \
-         the number along with its write.",
-        "这种锁自己不发 fencing token（防护令牌）。开启后会多一个节点：数字落盘的计数器。客户端加锁成功后先取号，再复\
-         查锁是否还归自己，写入时带上这个号。",
+        "This lock has no fencing token, so a durable counter is added. After acquiring the lock, a \
+         client gets a token, rechecks ownership and sends the token with its write.",
+        "这种锁不提供 fencing token，开启后增加一个持久化的发号器。客户端加锁后先取 token，\
+         再复查锁的归属，写入时带上 token。",
     )
-    .source(
-        "Kleppmann 2016: the resource refuses a smaller token than it has seen",
-        "Kleppmann 2016：资源拒绝比已见最大值更小的 token",
-    );
+    .source("Kleppmann 2016: the storage rejects lower tokens", "Kleppmann 2016：存储拒绝更小的 token");
 
-/// What follows the drawing of such a token.
+/// Whether a client rechecks ownership after getting a token from the counter.
 pub const AFTER_TOKEN: Setting<bool> = unless(
     "after-token",
     const {
         &[
-            word("look-again", "looks again", "先复查"),
-            wrong("go-on", "begins at once", "直接开始", claim::NO_STALE_WRITE),
+            word("look-again", "recheck the lock", "先复查锁"),
+            wrong("go-on", "start at once", "直接执行", claim::NO_STALE_WRITE),
         ]
     },
 )
-.named("After drawing a token", "取号之后")
+.named("After getting a token", "取 token 之后")
 .help(
-    "Look again: if the lock is still its own, the number was drawn while it held it. Begin at once: a client \
-         that was paused before it drew has a greater number than the holder after it.",
-    "先复查：锁还归自己，说明号是在持锁期间取的。直接开始：取号之前停顿过的客户端，拿到的号反而比后一位持有者的大\
-         。",
+    "The recheck proves that the token was issued while the lock was held. Without it, a paused \
+     client can get a higher token than the next holder.",
+    "复查能确认 token 是在持锁期间取的。不复查，停顿过的客户端可能拿到比下一个持有者更大的 token。",
 )
-.source("Kleppmann 2016: tokens must grow with every grant", "Kleppmann 2016：每次加锁成功，token 都要递增");
+.source("Kleppmann 2016: tokens must increase with every grant", "Kleppmann 2016：每次加锁成功，token 都要递增");
 
-/// How a lock in a Redis is released.
+/// The command that releases a Redis lock.
 pub const RELEASE_BY_SCRIPT: Setting<bool> = either(
     "release",
     const {
         &[
-            word("if-mine", "script: only its own", "脚本：是自己的才删"),
-            wrong("always", "DEL: whoever holds it", "直接 DEL：不管是谁的", claim::OWNER_RELEASES),
+            word("if-mine", "Lua: check owner, delete", "Lua：先比对再删除"),
+            wrong("always", "plain DEL", "直接 DEL", claim::OWNER_RELEASES),
         ]
     },
 )
-.named("Releasing", "释放命令");
+.named("Release command", "解锁命令");
 
-/// Whether a Redis has its changes on disk, and when.
+/// The AOF fsync policy.
 pub const APPEND_ONLY: Setting<Persistence> = choice("append-only")
-    .named("Append-only file", "AOF 持久化")
+    .named("AOF persistence", "AOF 持久化")
     .source("redis.conf: appendonly no; appendfsync everysec", "redis.conf：appendonly no；appendfsync everysec");
 
-/// How long whoever does not get the lock waits.
+/// The maximum retry delay.
 pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3_600), Span::millis(200))
-    .named("Polling", "轮询间隔")
-    .help(
-        "Whoever does not get the lock tries again after a random time up to this.",
-        "抢不到锁时随机等一会儿再试，最长等这么久。",
-    )
-    .source(
-        "antirez/redlock-rb, redlock.rb: a random time below DefaultRetryDelay, 200 ms",
-        "antirez/redlock-rb，redlock.rb：小于 DefaultRetryDelay（200 ms）的随机时间",
-    );
+    .named("Polling interval", "轮询间隔")
+    .help("Maximum random delay before a retry.", "加锁失败后随机等待的上限。")
+    .source("antirez/redlock-rb: DefaultRetryDelay, 200 ms", "antirez/redlock-rb：DefaultRetryDelay，200 ms");
 
-/// What may happen to a client: its work hangs.
-pub const HANG: Intervention = hang(
-    "The thread that works under the lock never ends; the rest of the process lives on.",
-    "持锁干活的线程永远不结束；进程的其余部分照常运行。",
-);
+/// A fault that hangs a client's worker thread.
+pub const HANG: Intervention =
+    hang("The worker thread never finishes, but the process stays alive.", "业务线程永不结束，但进程仍存活。");
 
 pub const fn hang(en: &'static str, zh: &'static str) -> Intervention {
     Intervention {
         key: "hang",
-        name: Text::new("The work hangs", "工作线程卡死"),
+        name: Text::new("Worker thread hangs", "业务线程卡死"),
         help: Text::new(en, zh),
         applies: |node, topology| topology.name(node).starts_with('c'),
         arguments: &[],

@@ -1,5 +1,4 @@
-//! A lock's queue as a panel: put together from what the monitors ask anyway, what lasted in the run so far, and the little
-//! that only the protocol knows.
+//! The lock queue panel, built from a [`Probe`] and the conditions recorded in the trace.
 
 use super::client::Client;
 use super::message::Message;
@@ -11,29 +10,29 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedSet, sort_by_key};
 use faultline_sim::trace::{EventIndex, Stretch, StretchKind, Trace};
 
-/// How many of the latest writes are shown.
+/// The number of recent writes shown.
 const WRITES_SHOWN: usize = 8;
 
-/// A place in a queue that the service keeps.
+/// An entry in a server-side queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub name: String,
     pub owner: Hold,
 }
 
-/// What each of several servers says of the lock, or nothing while it is down, as grants.
-pub fn grants(view: &View, said: impl Iterator<Item = (NodeId, Option<Option<Held>>)>) -> Vec<ServerGrant> {
+/// Converts each server's view of the lock (`None` while it is down) to a grant.
+pub fn grants(view: &View, states: impl Iterator<Item = (NodeId, Option<Option<Held>>)>) -> Vec<ServerGrant> {
     let lease = |held: Held| held.left.map(|left| lease(view.step.at, left, None));
-    let state = |said: Option<Option<Held>>| match said {
+    let state = |held: Option<Option<Held>>| match held {
         None => GrantState::Down,
         Some(None) => GrantState::Free,
         Some(Some(held)) => GrantState::To { client: held.hold.client, lease: lease(held) },
     };
-    said.map(|(server, said)| ServerGrant { server, state: state(said) }).collect()
+    states.map(|(server, held)| ServerGrant { server, state: state(held) }).collect()
 }
 
-/// Who holds the lock by the service's word, and who only believes so, as conditions of the clients, who cannot know: what
-/// [`Protocol::witnessed`] answers. The clients themselves say at most that they wait.
+/// Implements [`Protocol::witnessed`]: which clients really hold the lock and which only believe so. Clients cannot
+/// know this, so they report only that they are waiting.
 ///
 /// [`Protocol::witnessed`]: faultline_protocol::Protocol::witnessed
 pub fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
@@ -45,7 +44,7 @@ pub fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
     holds.chain(mistaken.into_iter().map(condition(ConditionKind::BelievesToHold))).collect()
 }
 
-/// When a client's timer of this kind is due, as it was last set.
+/// The deadline of the client's most recent timer of this kind.
 pub fn due(moment: &Moment, client: NodeId, kind: &str) -> Option<Instant> {
     let trace = moment.trace;
     (0..=moment.event).rev().filter(|event| trace.event(*event).node == client).find_map(|event| {
@@ -56,7 +55,7 @@ pub fn due(moment: &Moment, client: NodeId, kind: &str) -> Option<Instant> {
     })
 }
 
-/// What a client that wants the lock waits on, where the service keeps no queue.
+/// The event that a waiter is blocked on, for services without a queue.
 pub fn waits_on<P: Probe>(moment: &Moment, client: NodeId) -> WaitsOn {
     let due = |timer| due(moment, client, timer);
     let Some(client) = P::client(&moment.view(), client) else { return WaitsOn::Nothing };
@@ -69,10 +68,10 @@ pub fn waits_on<P: Probe>(moment: &Moment, client: NodeId) -> WaitsOn {
     }
 }
 
-/// The panel of a lock whose leases are of this length.
+/// The panel of a lock with the given lease length.
 pub fn panel<P: Probe>(moment: &Moment, length: Option<Span>) -> Panel {
     let view = &moment.view();
-    let past = Past { trace: moment.trace, event: moment.event };
+    let past = TracePrefix { trace: moment.trace, event: moment.event };
     let entries = P::entries(view);
     let entry_of = |hold: Hold| entries.iter().find(|entry| entry.owner == hold).map(|entry| entry.name.clone());
     let held = P::held(view);
@@ -112,14 +111,19 @@ pub fn panel<P: Probe>(moment: &Moment, length: Option<Span>) -> Panel {
     })
 }
 
-/// A lease with so much left of it.
+/// A lease with the given remaining time.
 pub fn lease(now: Instant, left: Span, length: Option<Span>) -> Lease {
     Lease { ends: now + left, length: length.unwrap_or(left).max(left) }
 }
 
-/// First the entries of the queue that the service keeps, in its order; then those who want the lock and have none, as they
-/// came.
-fn waiters<P: Probe>(moment: &Moment, view: &View, past: Past, entries: &[Entry], holder: Option<Hold>) -> Vec<Waiter> {
+/// The server-side queue in order, then the other waiters by arrival time.
+fn waiters<P: Probe>(
+    moment: &Moment,
+    view: &View,
+    past: TracePrefix,
+    entries: &[Entry],
+    holder: Option<Hold>,
+) -> Vec<Waiter> {
     let mut waiters = Vec::new();
     let mut wanting: Vec<(Instant, NodeId)> = clients::<P>(view)
         .into_iter()
@@ -146,19 +150,19 @@ fn waiters<P: Probe>(moment: &Moment, view: &View, past: Past, entries: &[Entry]
     waiters
 }
 
-/// A run up to one of its events.
+/// A prefix of a trace.
 #[derive(Clone, Copy)]
-struct Past<'a> {
+struct TracePrefix<'a> {
     trace: &'a Trace,
     event: EventIndex,
 }
 
-impl<'a> Past<'a> {
+impl<'a> TracePrefix<'a> {
     fn now(self) -> Instant {
         self.trace.event(self.event).at
     }
 
-    /// The conditions of this kind that have begun.
+    /// The conditions of this kind that have started.
     fn begun(self, kind: ConditionKind) -> impl DoubleEndedIterator<Item = (&'a Stretch, Subject)> {
         self.trace.stretches.iter().filter(move |stretch| stretch.from <= self.event).filter_map(move |stretch| {
             match &stretch.what {
@@ -168,7 +172,7 @@ impl<'a> Past<'a> {
         })
     }
 
-    /// Since when a node has been in this condition: where it only changed its subject, it goes on.
+    /// The time at which a node entered this condition. A wait continues across a change of subject.
     fn since(self, node: NodeId, kind: ConditionKind) -> Instant {
         let mut from = None;
         for (stretch, _) in self.begun(kind).rev().filter(|(stretch, _)| stretch.node == node) {
@@ -184,13 +188,13 @@ impl<'a> Past<'a> {
         from.map_or(self.now(), |event| self.trace.event(event).at)
     }
 
-    /// The latest writes that reached the resource, oldest first.
+    /// The latest writes that reached the storage, oldest first.
     fn writes<R: Recipe>(self) -> Vec<ResourceWrite> {
         let grants: Vec<Grant> = self
             .begun(ConditionKind::Holds)
             .map(|(stretch, number)| Grant { hold: Hold { client: stretch.node, number: number.0 }, at: stretch.from })
             .collect();
-        // Whose grant came last among those of whom the resource has accepted a write so far.
+        // The latest grant whose write the storage has accepted so far.
         let mut newest: Option<usize> = None;
         let mut writes: Vec<ResourceWrite> = Vec::new();
         for event in 0..=self.event {
@@ -211,25 +215,25 @@ impl<'a> Past<'a> {
         writes.split_off(writes.len().saturating_sub(WRITES_SHOWN))
     }
 
-    /// The write that reached the resource in this event, and whether it was accepted.
+    /// The write that reached the storage in this event, and whether it was accepted.
     fn write<R: Recipe>(self, event: EventIndex) -> Option<(Hold, Option<u64>, bool)> {
         let StepKind::Deliver(message) = self.trace.event(event).kind else { return None };
-        let said = |message| match self.trace.message(message).payload.get()? {
-            Message::<R>::Resource(said) => Some(said),
+        let payload = |message| match self.trace.message(message).payload.get()? {
+            Message::<R>::Resource(payload) => Some(payload),
             _ => None,
         };
-        let resource::Message::Write { hold, token } = said(message)? else { return None };
+        let resource::Message::Write { hold, token } = payload(message)? else { return None };
         self.trace.steps_of(event).iter().find_map(|effect| match effect.kind {
             StepKind::Write(record) => self.trace.local(record).payload.get::<Written>().map(|_| (*hold, *token, true)),
-            StepKind::Send(answer) => {
-                matches!(said(answer)?, resource::Message::Refused { .. }).then_some((*hold, *token, false))
+            StepKind::Send(response) => {
+                matches!(payload(response)?, resource::Message::Refused { .. }).then_some((*hold, *token, false))
             }
             _ => None,
         })
     }
 }
 
-/// One grant of the lock by the service's word.
+/// A grant by the lock service.
 struct Grant {
     hold: Hold,
     at: EventIndex,

@@ -1,4 +1,4 @@
-//! How one kind of lock is taken and given back: what its [client](super::client) does not know.
+//! The `Recipe` trait: the lock-specific half of a [client](super::client).
 
 use super::Hold;
 use super::client::Turn;
@@ -6,36 +6,36 @@ use super::stage::{Stage, Until};
 use faultline_protocol::prelude::*;
 use std::fmt::Debug;
 
-/// How a client takes one kind of lock, and gives it back.
+/// The client-side algorithm that acquires and releases one kind of lock.
 pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
-    /// What it and the lock's servers say to each other.
+    /// The messages between the client and the lock service.
     type Service: Named;
     type Timer: Named;
     type Settings: Clone + Send + Sync + 'static;
-    /// Where no counter is needed: the kinds of timers in the order in which digests number them.
+    /// For recipes without a counter: the timer kinds, in the order in which digests number them.
     const TIMERS: &'static [&'static str] = &[];
 
-    /// What the settings say of every lock's clients.
+    /// The workload that the settings describe.
     fn load(settings: &Self::Settings) -> Load;
     fn start(settings: &Self::Settings, turn: &mut Turn<Self>) -> Self;
 
-    /// Asks for the lock by a new hold.
+    /// Requests the lock for a new hold.
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>);
-    /// Asks again, after a while or because the lock may be free: by another hold, unless the recipe keeps the last one.
+    /// Retries after a delay or a release notification. Uses a new hold by default.
     fn retry(&mut self, hold: &mut Hold, turn: &mut Turn<Self>) {
         hold.number += 1;
         self.acquire(*hold, turn);
     }
-    /// The number of this attempt, by which the time until the next is drawn.
+    /// The attempt number, which keys the random retry delay.
     fn attempt(&self, hold: Hold) -> u32 {
         hold.number
     }
-    /// Asks whether the lock is still its own, where fencing tokens come from the counter.
+    /// Rechecks ownership after the counter has issued a fencing token.
     fn look_again(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
     fn release(&mut self, hold: Hold, turn: &mut Turn<Self>);
-    /// The lock may be somebody else's before the work is done: nothing that was asked matters any more.
+    /// The lease expired before the work finished: abandons all pending requests.
     fn give_up(&mut self, _hold: &mut Hold, _turn: &mut Turn<Self>) {}
-    /// The client has had all its turns.
+    /// Called after the client's last round.
     fn leave(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
 
     fn receive(&mut self, from: NodeId, message: &Self::Service, hold: Hold, turn: &mut Turn<Self>) -> Progress;
@@ -44,78 +44,78 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
         Progress::Nothing
     }
 
-    /// The lock is its own from now on, by what it has been told; its work is about to begin …
+    /// Called when the lock is acquired, before the work starts.
     fn holds(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
-    /// … has begun …
+    /// Called when the work starts or resumes.
     fn works(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
-    /// … and is over, or given up.
+    /// Called when the work finishes or is abandoned.
     fn rests(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
 
-    /// The fencing token that the lock itself gave it.
+    /// The fencing token that the lock service issued.
     fn fencing_token(&self) -> Option<u64> {
         None
     }
-    /// Whether it hears of a release while it waits.
+    /// Whether the client is subscribed to release notifications.
     fn is_subscribed(&self) -> bool {
         false
     }
-    /// How often the present hold was renewed.
+    /// The number of renewals of the current hold.
     fn renewals(&self) -> u32 {
         0
     }
-    /// Whether it cannot be sure that the lock is still its own, and therefore does not write.
+    /// Whether ownership is in doubt, in which case the client does not write.
     fn doubts(&self, _now: LocalTime) -> bool {
         false
     }
-    /// The word on the client's face.
+    /// The client's displayed status.
     fn face(&self, stage: Stage) -> Face {
         stage.face()
     }
 }
 
-/// What a recipe tells its client.
+/// The outcome that a recipe reports to its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Nothing that the client need know.
+    /// No change.
     Nothing,
-    /// The lock is granted, or still held, or held for longer: until then by the client's own reckoning.
+    /// The lock is acquired, confirmed or renewed, with its expiry on the client's clock.
     Granted(Until),
-    /// Somebody else has the lock, and nobody will say when it is free.
+    /// The lock is taken; the client must poll.
     Refused,
-    /// Somebody else has the lock, and will be heard to release it; after that time the client asks again anyway.
+    /// The lock is taken; the client waits for a notification, at most this long.
     Queued(Option<Span>),
-    /// The lock may be free: whoever waits asks again.
+    /// The lock may be free; a waiting client retries.
     Free,
-    /// The hold is given up for another one.
+    /// The hold is abandoned for a new one.
     GivenUp,
-    /// The hold is over, by the word of the lock's servers.
+    /// The service reports that the hold has ended.
     Lost,
-    /// The hold may be over: the work stops …
+    /// The hold is in doubt; the work stops.
     Suspended,
-    /// … and begins anew once it is known not to be.
+    /// The hold is confirmed; the work restarts.
     Resumed,
     Released,
 }
 
-/// How clients use the lock.
+/// The clients' workload.
 #[derive(Clone, Copy, Debug)]
 pub struct Load {
     pub turns: u32,
-    /// How long it waits before its first turn, at least.
+    /// The minimum delay before the first round.
     pub begins_after: Span,
     pub think: Span,
     pub work: Span,
-    /// How long it waits before it asks again.
+    /// The retry delay.
     pub retry: Distribution,
-    /// How long it waits for an answer of the counter, or of the resource.
+    /// The timeout of requests to the counter and the storage.
     pub patience: Span,
-    /// Whether it stops when the lease is over.
+    /// Whether the client stops when its lease expires.
     pub heeds_lease: bool,
-    /// Whether, having drawn a fencing token, it looks whether the lock is still its own.
+    /// Whether the client rechecks ownership after getting a fencing token.
     pub looks_again: bool,
-    /// Whether it goes on to release a lock that it has lost.
+    /// Whether the client still releases a lock that it has lost.
     pub releases_lost: bool,
     pub resource: NodeId,
-    /// Where fencing tokens come from; none without fencing, and where the lock itself gives them.
+    /// The token counter; `None` without fencing, or if the lock service issues the tokens.
     pub counter: Option<NodeId>,
 }

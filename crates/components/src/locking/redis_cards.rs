@@ -42,7 +42,7 @@ pub fn card<R: Recipe<Service = Redis>>(moment: &Moment, node: NodeId, lease: Sp
         card = card.optional(Text::new("on disk", "已落盘"), durable);
     }
     if server.is_some_and(Server::is_full) && card.band.is_none() {
-        let label = Text::new("memory full: refuses locks", "内存已满，拒绝加锁");
+        let label = Text::new("memory full: rejects locks", "内存已满，拒绝加锁");
         card.band = Some(Band::new(BandKind::Waiting, label, Text::same("OOM")));
     }
     card

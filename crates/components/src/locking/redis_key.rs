@@ -1,4 +1,4 @@
-//! A lock that is a key in a Redis: what takes it, keeps it and gives it back, and whose it is by what is under the key.
+//! A lock stored as a Redis key: the commands that acquire, renew and release it, and its owner.
 
 use super::message::Message;
 use super::narration::Event;
@@ -13,31 +13,31 @@ use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
-/// The key of the one lock.
+/// The lock's key.
 pub const LOCK: &str = "lock";
 
 pub fn milliseconds(lease: Span) -> i64 {
     (lease.as_micros() / 1_000) as i64
 }
 
-/// Takes the lock if nobody has it; without a lease it never ends.
+/// `SET NX`, with `PX` if there is a lease.
 pub fn acquire(hold: Hold, lease: Option<Span>) -> Command {
     let expires_ms = lease.map(milliseconds);
     Command::Set { key: Word::from(LOCK), value: hold.token(), only_new: true, expires_ms }
 }
 
-/// Whose lock it is.
+/// Reads the owner ID.
 pub fn whose() -> Command {
     Command::Get { key: Word::from(LOCK) }
 }
 
-/// Has the lease run anew.
+/// Resets the TTL if the hold still owns the lock.
 pub fn renew(hold: Hold, lease: Span) -> Command {
     let (key, token) = (Word::from(LOCK), hold.token());
     Command::Eval(Script::ExpireIfMine { key, token, milliseconds: milliseconds(lease) })
 }
 
-/// Deletes the lock if it is one's own; or, by mistake, whoever's it is.
+/// Deletes the lock if the hold owns it, or unconditionally with `always` (a mistake).
 pub fn release(hold: Hold, always: bool) -> Command {
     let key = Word::from(LOCK);
     match always {
@@ -46,12 +46,12 @@ pub fn release(hold: Hold, always: bool) -> Command {
     }
 }
 
-/// How long after it was last renewed a lease is renewed (Redisson: `lockWatchdogTimeout` / 3).
+/// The renewal interval (Redisson: `lockWatchdogTimeout` / 3).
 pub fn renewed_after(lease: Span) -> Span {
     Span::micros((lease.as_micros() / 3).max(1))
 }
 
-/// When the lease ends that a message asks for, if it asks for one and arrives now.
+/// The expiry of the lease that a message requests, if it arrives now.
 pub fn lease_end(message: &Redis, now: Instant) -> Option<Instant> {
     match message {
         Redis::Ask { command, .. } => Some(now + command.lease()?),
@@ -59,7 +59,7 @@ pub fn lease_end(message: &Redis, now: Instant) -> Option<Instant> {
     }
 }
 
-/// Whose token an entry under the lock's key has in it.
+/// The owner stored in the lock's entry.
 pub fn owner(entry: &Entry) -> Option<Hold> {
     match &entry.value {
         Value::Text(token) => Hold::of_token(token),
@@ -67,7 +67,7 @@ pub fn owner(entry: &Entry) -> Option<Hold> {
     }
 }
 
-/// Who holds the lock by the word of this server.
+/// The holder according to this server.
 pub fn held<M: Carries<Redis>>(server: &Server<M>, view: &View, node: NodeId) -> Option<Held> {
     let now = clock(view, node).wall(view.step.at);
     let entry = server.keys().get(LOCK, now)?;
@@ -78,46 +78,46 @@ impl<'a, R: Recipe<Service = Redis>> Event<'a, R>
 where
     Message<R>: Carries<Redis>,
 {
-    /// The server at a node, if it is one and runs.
+    /// The server at a node, if it is running.
     pub fn server(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<&Server<Message<R>>> {
         look::<Server<Message<R>>>(&**nodes.get(node.index())?)?.0
     }
 
-    /// Whose token is under the lock's key at a server, expired or not.
+    /// The owner stored at a server, even if the key has expired.
     pub fn holder(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
         owner(Self::server(nodes, node)?.keys().kept(LOCK)?)
     }
 
-    /// The answer that a server gives in this event, if it gives one at once.
+    /// The server's immediate reply in this event, if any.
     pub fn reply(&self) -> Option<&'a Reply> {
-        self.says().find_map(|said| match said {
+        self.says().find_map(|message| match message {
             Redis::Answer { reply, .. } => Some(reply),
             _ => None,
         })
     }
 
-    /// A change has reached a server's append-only file.
+    /// Narrates a completed AOF fsync.
     pub fn logged(&self) -> Option<Text> {
         Self::server(self.moment.after, self.node)?;
-        let here = self.here;
+        let node = self.name();
         Some(match self.reply() {
             Some(_) => say!(
-                "The change is on the disk of {here}: only now is the client answered",
-                "改动已在 {here} 落盘，这才回复客户端"
+                "{node} has fsynced the change and now replies to the client",
+                "{node:#}已将改动刷盘，随后响应客户端"
             ),
             None => say!(
-                "The change is on the disk of {here}: it would survive a power failure",
-                "改动已在 {here} 落盘，此后断电也不会丢"
+                "{node} has fsynced the change, so it would survive a power failure",
+                "{node:#}已将改动刷盘，断电也不会丢"
             ),
         })
     }
 
-    /// A server makes its append-only file durable.
+    /// Narrates the start of a periodic AOF fsync.
     pub fn fsynced(&self) -> Text {
-        let here = self.here;
+        let node = self.name();
         say!(
-            "{here} makes its file durable: until now these changes were acknowledged and not on disk",
-            "{here} 把 AOF 刷盘：此前这些改动已回复客户端，却还没落盘"
+            "{node} fsyncs its AOF; until now, these acknowledged changes were not durable",
+            "{node:#}将 AOF 刷盘；此前这些改动已确认，但未落盘"
         )
     }
 }

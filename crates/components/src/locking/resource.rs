@@ -1,5 +1,4 @@
-//! The resource that a lock protects: it accepts writes, or refuses those with a fencing token older than the newest that it
-//! has seen.
+//! The storage that a lock protects. It rejects a write whose fencing token is lower than the highest it has seen.
 
 use super::Hold;
 use super::message::Message as MessageOf;
@@ -8,31 +7,31 @@ use crate::NoTimer;
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
-/// What clients and the resource say to each other.
+/// Messages between clients and the storage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// What the lock was taken for, with a fencing token if there is one.
+    /// The holder's write, with its fencing token if any.
     ///
-    /// The resource knows the token only; the hold is for those who watch.
-    #[request("write", "写入", "持锁者对资源的写入；有 fencing token 时一并带上。")]
+    /// The storage checks only the token; the hold is for the monitors.
+    #[request("write", "写入", "持有者的写入，可带 fencing token。")]
     Write { hold: Hold, token: Option<u64> },
     /// The write is durable.
     #[word("accepted" = "write confirmed", "写入确认", "写入已落盘。")]
     Accepted { hold: Hold },
-    /// The fencing token is smaller than one that the resource has seen.
-    #[word("refused" = "write refused", "写入被拒的答复", "fencing token 小于资源见过的最大值。")]
+    /// The fencing token is stale.
+    #[word("refused" = "write rejected", "写入被拒绝", "fencing token 已过期。")]
     Refused { hold: Hold },
 }
 
-/// A write that the resource accepted.
+/// An accepted write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
-#[word("written", "资源数据", "资源接受的一次写入。")]
+#[word("written" = "stored data", "存储数据", "已接受的写入。")]
 pub struct Written {
     pub hold: Hold,
     pub token: Option<u64>,
 }
 
-/// What the resource has on its disk: the last write, and the newest token.
+/// The storage's durable state: the last write and the highest token.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Contents {
     last: Option<Hold>,
@@ -65,10 +64,10 @@ impl Contents {
     }
 }
 
-/// The resource of a lock with this recipe.
+/// The storage of a lock with this recipe.
 #[derive(Clone, Serialize)]
 pub struct Resource<R> {
-    /// The newest token seen, durable or not.
+    /// The highest token seen, durable or not.
     newest: Option<u64>,
     #[serde(skip)]
     history: History,
@@ -77,7 +76,7 @@ pub struct Resource<R> {
 }
 
 impl<R> Resource<R> {
-    /// The highest token and the recent writes: of the running resource, or else according to its disk.
+    /// The highest token and the recent writes: of the running node, or else according to its disk.
     pub(super) fn state(resource: Option<&Self>, disk: &Contents) -> (Option<u64>, History) {
         resource.map_or((disk.newest, disk.history()), |resource| (resource.newest, resource.history))
     }

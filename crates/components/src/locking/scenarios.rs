@@ -1,4 +1,4 @@
-//! What scenarios of several locks suggest and expect.
+//! Suggestions and expectations shared by the scenarios of several locks.
 
 use super::claim;
 use faultline_protocol::prelude::*;
@@ -8,17 +8,14 @@ pub const FENCE: Suggestion =
 pub const CRASH_THE_HOLDER: Suggestion = suggest("Crash the holder", "让持有者宕机", Change::Fault("crash=c1@500ms"));
 pub const PAUSE_THE_HOLDER: Suggestion =
     suggest("Pause the holder for 40 s", "让持有者停顿 40 秒", Change::Fault("pause=c1@500ms+40s"));
-pub const LOG_ALWAYS: Suggestion = suggest(
-    "Have every change on disk before the reply",
-    "每次回复前都刷盘",
-    Change::Parameter("append-only", "always"),
-);
+pub const LOG_ALWAYS: Suggestion =
+    suggest("Fsync before every reply", "每次响应前都刷盘", Change::Parameter("append-only", "always"));
 
 pub const IN_ORDER: Expectation =
     claim::NO_STALE_WRITE.holds("each holder writes before the next one is granted the lock");
 pub const NO_HOLDER_DIES: Expectation = claim::FREED.holds("no holder crashes");
 
-/// The usual verdicts of a lock for which waiters ask again and again, with the reasons that are its own.
+/// The default verdicts of a polling lock, with its own reasons.
 pub const fn usual(
     alone: &'static str,
     owners: &'static str,
@@ -31,8 +28,8 @@ pub const fn usual(
         claim::OWNER_RELEASES.holds(owners),
         claim::SERVED.holds(all_served),
         NO_HOLDER_DIES,
-        claim::CONTENDED.holds("both want it at once, and one has to wait"),
-        claim::OVERTAKEN.not_seen("overtaking needs two who wait; here only one does"),
+        claim::CONTENDED.holds("both request it at once"),
+        claim::OVERTAKEN.not_seen("only one client waits"),
         claim::HERD.not_seen(none_woken),
     ]
 }
@@ -46,8 +43,8 @@ pub const CRASHED_HOLDER: Entry = Entry {
     ..Entry::EMPTY
 };
 pub const FREED_BY_LEASE: &[Expectation] = &[
-    claim::SERVED.holds("obtainable within the lease after its holder's crash"),
-    claim::FREED.holds("obtainable within the lease after its holder's crash"),
+    claim::SERVED.holds("the lease expires after the crash"),
+    claim::FREED.holds("the lease expires after the crash"),
 ];
 
 /// The holder is paused for longer than its lease, just before it writes.
@@ -58,30 +55,27 @@ pub const PAUSED_HOLDER: Entry = Entry {
     until: Span::seconds(60),
     ..Entry::EMPTY
 };
-pub const TWO_HOLDERS: Expectation = claim::ONE_HOLDER
-    .violated("broken by a pause longer than the lease; the holder believes on while another is granted the lock");
+pub const TWO_HOLDERS: Expectation = claim::ONE_HOLDER.violated("the pause outlasts the lease");
 pub const UNFENCED: Expectation =
-    claim::NO_STALE_WRITE.violated("without fencing the resource accepts the old holder's write after the new one's");
-pub const FENCED: Expectation = claim::NO_STALE_WRITE.holds("the resource refuses the smaller token");
+    claim::NO_STALE_WRITE.violated("without fencing, the storage accepts the stale write");
+pub const FENCED: Expectation = claim::NO_STALE_WRITE.holds("the storage rejects the lower token");
 
-/// Whether a fence stops a late write to which nothing newer is lost.
+/// A late write that overwrites nothing newer.
 pub const LATE_BUT_FIRST: Text = Text::new(
     "The old holder's late write arrives before the new holder's first. Does the fence stop it?",
     "旧持有者迟到的写入，赶在新持有者第一次写入之前。fencing token 拦得住吗？",
 );
 pub const NOT_STOPPED: Text = Text::new(
-    "No, and no fence can: the resource has not seen a newer token yet. It is as if the write had come in time, and nothing newer is lost.",
-    "拦不住，任何 token 都拦不住：资源还没见过更大的 token。这等于写入及时到达，没有覆盖更新的数据。",
+    "No: the storage has not seen a higher token yet. The write is harmless, because it overwrites \
+     nothing newer.",
+    "拦不住：存储还没见过更大的 token。但它没有覆盖新数据，所以无害。",
 );
-pub const ACCEPTED: Expectation = claim::NO_STALE_WRITE
-    .holds("a stale write before the next holder's first is accepted by any fence, and is no violation");
+pub const ACCEPTED: Expectation = claim::NO_STALE_WRITE.holds("the late write precedes the next holder's first");
 
-/// A client that was granted the lock is paused, draws its fencing token, and does not look again.
+/// A client is paused between the grant and its token request, and does not recheck ownership.
 pub const DRAWN_LATE: &[Expectation] = &[
-    claim::ONE_HOLDER.holds("it wakes when the next holder has long let go, and was asleep before it began to work"),
-    claim::NO_STALE_WRITE
-        .violated("the resource compares tokens only, and a separate counter's do not follow the grants"),
+    claim::ONE_HOLDER.holds("it resumes after the next holder has released the lock"),
+    claim::NO_STALE_WRITE.violated("a separate counter's tokens do not follow the order of grants"),
     SLEEPS,
 ];
-pub const SLEEPS: Expectation =
-    claim::OVERTAKEN.holds("no fairness; c1 came first, and sleeps through its lease before it begins");
+pub const SLEEPS: Expectation = claim::OVERTAKEN.holds("Client 1 asked first, but is paused until its lease expires");

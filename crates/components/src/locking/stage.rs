@@ -1,65 +1,65 @@
-//! Where a client stands, and what it sets timers for, whatever the lock.
+//! The states and timers of a lock client.
 
 use faultline_protocol::prelude::*;
 
-/// When a lock ends by the client's own reckoning; none if it never does.
+/// A lease's expiry on the client's clock; `None` if it never expires.
 pub type Until = Option<LocalTime>;
 
-/// Where a client stands.
+/// A client's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// Does not want the lock just now.
+    /// Idle between rounds.
     Thinking,
-    /// Has asked for it.
+    /// Has sent an acquire request.
     Asking,
-    /// Was granted it, and has asked for a fencing token.
+    /// Was granted the lock and has requested a fencing token.
     Drawing(Until),
-    /// Has drawn that token, and asks whether the lock is still its own.
+    /// Has received this token and is rechecking that it still owns the lock.
     LookingAgain(u64),
-    /// Did not get it, and waits to ask again.
+    /// Failed to acquire the lock and waits to retry.
     Waiting,
-    /// Believes that it holds it.
+    /// Believes that it holds the lock.
     Holding(Holding),
-    /// Has asked to release it.
+    /// Has sent a release request.
     Releasing,
-    /// Has had all its turns.
+    /// Has finished all its rounds.
     Done,
 }
 
-/// What a client knows of the lock that it holds.
+/// A client's view of the lock that it holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Holding {
     pub until: Until,
     pub fencing_token: Option<u64>,
-    /// How often it has sent its write; none yet while it works.
+    /// The number of write attempts; 0 while it is still working.
     pub writes: u32,
 }
 
-/// What every client sets timers for, by the number of the turn or hold that it is about.
+/// The timers of every lock client, each with the number of its round or hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// Wants the lock.
+    /// The next round starts.
     #[kind("want")]
     Want(u32),
-    /// Time to try for the lock again.
+    /// The retry delay has elapsed.
     #[kind("retry")]
     Retry(u32),
-    /// The counter has not answered.
+    /// The token request timed out.
     #[kind("redraw")]
     Redraw(u32),
-    /// The work under the lock is done, and can be written.
+    /// The work is finished and its result can be written.
     #[kind("work")]
     Work(u32),
-    /// The resource has not answered.
+    /// The write timed out.
     #[kind("resend")]
     Resend(u32),
-    /// The lease is over by the client's own reckoning.
+    /// The lease has expired on the client's clock.
     #[kind("lease-end")]
     LeaseEnd(u32),
 }
 
 impl Stage {
-    /// The word on the client's face.
+    /// The client's displayed status.
     pub fn face(self) -> Face {
         let (word, mood) = match self {
             Stage::Thinking => (Text::new("Idle", "空闲"), Mood::Idle),

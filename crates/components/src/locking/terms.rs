@@ -1,44 +1,44 @@
-//! The words of what every lock's clients set timers for, and of what may happen to them.
+//! Labels and glosses of the timers and faults that all lock clients share.
 
 use super::{counter, resource};
 use faultline_protocol::prelude::*;
 
-const WANT: Term =
-    term("want", Text::new("want", "下次加锁"), Text::new("A client wants the lock.", "客户端需要这把锁。"));
+const WANT: Term = term(
+    "want",
+    Text::new("next acquire", "下次加锁"),
+    Text::new("The client starts to acquire the lock.", "客户端开始加锁。"),
+);
 const NO_REPLY: Term = term(
     "no-reply",
-    Text::new("reply time-out", "等待回复超时"),
-    Text::new("A client has waited long enough for a reply.", "客户端等回复的时间到了，就当没有回复。"),
+    Text::new("request timeout", "请求超时"),
+    Text::new("No response arrived in time.", "未按时收到响应。"),
 );
 pub const RETRY: Term =
-    term("retry", Text::new("retry", "重试"), Text::new("Time to try for the lock again.", "到点再次尝试加锁。"));
+    term("retry", Text::new("retry", "重试"), Text::new("The client retries the lock.", "再次尝试加锁。"));
 const WORK: Term = term(
     "work",
-    Text::new("work", "干活"),
-    Text::new("The work under the lock is done and can be written.", "持锁要干的活已干完，可以写入。"),
+    Text::new("work done", "业务完成"),
+    Text::new("The work is ready to be written.", "业务执行完，可以写入。"),
 );
-const RESEND: Term = term(
-    "resend",
-    Text::new("resend", "重发"),
-    Text::new("The resource has not answered: time to write again.", "资源没有答复，该重写一次。"),
-);
+const RESEND: Term =
+    term("resend", Text::new("write retry", "写入重试"), Text::new("The write timed out.", "写入超时。"));
 const LEASE_END: Term = term(
     "lease-end",
-    Text::new("end of the lease", "租期结束"),
-    Text::new("The lease is over by the client's own reckoning.", "按客户端自己的时钟，租期已过。"),
+    Text::new("lease expiry", "租期结束"),
+    Text::new("The lease expires on the client's clock.", "按客户端的时钟，租期已过。"),
 );
-const HANG: Term = term(
-    "hang",
-    Text::new("hang", "卡死"),
-    Text::new("The thread that works under the lock never ends.", "持锁干活的线程永远不结束。"),
+const HANG: Term =
+    term("hang", Text::new("hang", "卡死"), Text::new("The worker thread never finishes.", "业务线程永不结束。"));
+const REDRAW: Term = term(
+    "redraw",
+    Text::new("token retry", "重取 token"),
+    Text::new("The token request timed out.", "取 token 超时。"),
 );
-const REDRAW: Term =
-    term("redraw", Text::new("redraw", "再取号"), Text::new("The counter has not answered.", "计数器没有答复。"));
 
-/// Where the servers tell a client by themselves all that it need know.
+/// For locks whose servers notify their clients.
 pub const TOLD: &[Term] = &[WANT, WORK, RESEND, HANG];
-/// Where a client has to ask.
+/// For locks whose clients poll.
 pub const ASKING: &[Term] = &[WANT, NO_REPLY, RETRY, WORK, RESEND, LEASE_END, HANG];
-/// Where tokens come from a counter.
+/// For locks that get fencing tokens from a counter.
 pub static COUNTER: &[Term] = terms![counter::Message::TERMS, counter::Drawn::TERMS, &[REDRAW]];
 pub static RESOURCE: &[Term] = terms![resource::Message::TERMS, resource::Written::TERMS];

@@ -1,4 +1,4 @@
-//! Who takes part, whatever the lock: its clients, its servers, the resource, and the counter where tokens come from one.
+//! The topology of a lock: clients, servers, the storage, and an optional token counter.
 
 use super::client::Client;
 use super::counter::Counter;
@@ -7,14 +7,13 @@ use super::resource::Resource;
 use super::{CLIENT_NAMES, CLIENTS_MAX};
 use faultline_protocol::prelude::*;
 
-/// How long a connection between Redis servers holds data through a partition before it breaks (`repl-timeout`, 60 s). Where
-/// all that is sent are datagrams, nothing waits on one.
+/// How long a connection between Redis servers survives a partition (`repl-timeout`, 60 s). Datagrams are unaffected.
 const CONNECTION_TIMEOUT: Span = Span::seconds(60);
 
-/// Where the counter stands: no other node of a lock does.
+/// A position that no other node uses.
 const COUNTER_POSITION: Position = Position::Service(32);
 
-/// The nodes of a lock, each as far from the others, and as quick to write.
+/// The nodes of a lock, with uniform latency and fsync time.
 pub fn topology<R: Recipe>(
     settings: &R::Settings,
     clients: u8,
@@ -38,7 +37,7 @@ pub fn topology<R: Recipe>(
     Topology { connection_timeout, ..Topology::of(nodes, Distribution::Fixed(latency), latency) }
 }
 
-/// Where a server stands: the first of several that are alike in the middle.
+/// A server's position: the first is in the middle.
 pub fn position(place: u8) -> Position {
     if place == 0 { Position::Decider } else { Position::Service(CLIENTS_MAX + place) }
 }

@@ -1,14 +1,14 @@
-//! The keys of a Redis, and what each command does to them.
+//! The Redis keyspace and command execution.
 
 use super::{Command, Failure, Reply, Word, log::Record};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What stands under a key.
+/// A key's value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Value {
     Text(Word),
-    /// Fields with numbers: no command here puts anything else in a hash.
+    /// Only integer fields are modelled.
     Hash(SortedMap<Word, i64>),
 }
 
@@ -19,17 +19,17 @@ pub struct Entry {
     pub expires: Option<WallTime>,
 }
 
-/// The keys. Those that have expired and that nobody has asked for since are still in here, and count as gone.
+/// The keyspace. Expiry is lazy: an expired key remains until it is accessed, but counts as missing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Keys(SortedMap<Word, Entry>);
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Executed {
     pub reply: Reply,
-    /// What changed, in order, for the log and the replicas.
+    /// The changes in order, for the AOF and the replicas.
     pub changes: Vec<Record>,
-    /// What was published, by channel.
+    /// The published messages, with their channels.
     pub published: Vec<(Word, Word)>,
 }
 
@@ -37,30 +37,30 @@ pub struct Executed {
 pub(super) type Outcome = Result<Reply, Failure>;
 
 impl Keys {
-    /// Does what a command says at that reading of the wall clock. Of publish and subscribe it knows only what is
-    /// published; who is subscribed the server knows, and how many that are.
+    /// Executes a command at the given wall-clock time. Subscriptions are the server's concern: this only collects the
+    /// published messages.
     pub fn execute(&mut self, command: &Command, now: WallTime) -> Executed {
         let mut run = Execution { keys: self, now, changes: Vec::new(), published: Vec::new() };
         let reply = run.run(command).unwrap_or_else(Reply::Failed);
         Executed { reply, changes: run.changes, published: run.published }
     }
 
-    /// What stands under a key, unless it has expired.
+    /// A key's entry, unless it has expired.
     pub fn get(&self, key: &str, now: WallTime) -> Option<&Entry> {
         self.0.get(key).filter(|entry| entry.expires.is_none_or(|expires| now < expires))
     }
 
-    /// What stands under a key, also if it has expired and nobody has asked for it since.
+    /// A key's entry, even if it has expired but is not deleted yet.
     pub fn kept(&self, key: &str) -> Option<&Entry> {
         self.0.get(key)
     }
 
-    /// All keys in order, with those that have expired and that nobody has asked for since.
+    /// All keys in order, including expired ones that are not deleted yet.
     pub fn all(&self) -> impl Iterator<Item = (&Word, &Entry)> {
         self.0.iter()
     }
 
-    /// Reads one more record.
+    /// Applies a record.
     pub fn read(&mut self, record: &Record) {
         match record {
             Record::Put { key, entry } => drop(self.0.insert(key.clone(), entry.clone())),
@@ -70,7 +70,7 @@ impl Keys {
     }
 }
 
-/// A command at work, alone: nothing else happens in the server until it is done.
+/// The atomic execution of one command.
 pub(super) struct Execution<'a> {
     keys: &'a mut Keys,
     now: WallTime,
@@ -103,12 +103,12 @@ impl Execution<'_> {
                 Ok(Reply::Integer(0))
             }
             Command::Subscribe { .. } | Command::Unsubscribe { .. } => Ok(Reply::Ok),
-            // How far the replicas are only the server knows.
+            // The server tracks replica acknowledgements.
             Command::Wait { .. } => Ok(Reply::Integer(0)),
         }
     }
 
-    /// What stands under a key. One that has expired leaves now, and a deletion of it goes to the log and the replicas.
+    /// Looks up a key with lazy expiry: an expired key is deleted now, and the deletion is logged and replicated.
     fn entry(&mut self, key: &Word) -> Option<&Entry> {
         if self.keys.0.contains_key(key) && self.keys.get(key, self.now).is_none() {
             self.remove(key);
@@ -216,7 +216,7 @@ impl Execution<'_> {
         Ok(number)
     }
 
-    /// How many of the fields are new; the key's end stays as it is.
+    /// Returns the number of new fields, and keeps the TTL.
     fn hset(&mut self, key: &Word, changed: &[(Word, i64)]) -> Outcome {
         let mut fields = self.hash(key)?;
         let expires = self.entry(key).and_then(|entry| entry.expires);
@@ -229,7 +229,7 @@ impl Execution<'_> {
         Ok(Reply::Integer(new as i64))
     }
 
-    /// Takes a field out; a hash without fields is no key.
+    /// Deleting the last field deletes the key.
     fn hdel(&mut self, key: &Word, field: &Word) -> Outcome {
         let mut fields = self.hash(key)?;
         if fields.remove(field).is_none() {
@@ -249,7 +249,7 @@ impl Execution<'_> {
     }
 }
 
-/// The number that a text is, by Redis's rule: no sign but a minus, no leading zero, no space.
+/// Parses an integer as Redis does: no plus sign, leading zero or space.
 fn integer(text: &str) -> Option<i64> {
     let number: i64 = text.parse().ok()?;
     (number.to_string() == text).then_some(number)

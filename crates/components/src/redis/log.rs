@@ -1,10 +1,9 @@
-//! What changes keys, as the append-only file and the replicas receive it, and the file.
+//! The append-only file (AOF) and its records, which are also the replication stream.
 
 use super::{Entry, Keys, Word};
 use faultline_protocol::prelude::*;
 
-/// One change. Expiry times are absolute, so that reading it later, or elsewhere, makes none longer: but they
-/// are the wall clock's of who wrote it.
+/// One change. Expiry times are absolute, on the writer's wall clock, so replaying a record never extends a TTL.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Record {
     Put {
@@ -14,7 +13,7 @@ pub enum Record {
     Delete {
         key: Word,
     },
-    /// Everything anew: a replica has received all that its master holds.
+    /// Replaces the dataset, as after a full sync.
     Load {
         keys: Keys,
     },
@@ -34,7 +33,7 @@ impl Named for Record {
     }
 }
 
-/// The append-only file: what its records, read in order, make of no keys.
+/// The AOF, represented by the keys that replaying it produces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct AppendOnlyFile(Keys);
 
@@ -52,17 +51,17 @@ impl Durable for AppendOnlyFile {
     }
 }
 
-/// When the append-only file is made durable (`appendonly`, `appendfsync`).
+/// The AOF fsync policy (`appendonly`, `appendfsync`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Choices)]
 pub enum Persistence {
     /// off
     ///
-    /// No file: a restart forgets everything.
+    /// No AOF: a restart loses all data.
     #[word("off", "关闭")]
     None,
     /// fsync always
     ///
-    /// Before the client is answered.
+    /// Before every reply.
     #[word("always", "每次刷盘")]
     Always,
     /// fsync every second
@@ -70,9 +69,9 @@ pub enum Persistence {
     /// Once a second.
     #[word("everysec", "每秒刷盘")]
     EverySecond,
-    /// fsync left to the system
+    /// fsync left to the OS
     ///
-    /// When the operating system comes to it: within some 30 s.
+    /// Within about 30 s.
     #[word("no", "由操作系统刷盘")]
     WhenItComes,
 }

@@ -1,15 +1,15 @@
-//! What clients, masters and replicas say to each other.
+//! The messages and timers of a Redis server.
 
 use super::log::Record;
 use super::script::Script;
 use super::{Command, Keys, Reply, Word};
 use faultline_protocol::prelude::*;
 
-/// A message. Requests, replies and what is published are datagrams: whoever loses one has lost the connection that it was
-/// under way on, and finds out by waiting. Between servers there is one connection.
+/// Requests, replies and Pub/Sub messages are datagrams: a loss represents a broken connection, which the client
+/// detects by a timeout. Servers replicate over one ordered connection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
-    /// The number is the client's: a reply repeats it, so that a late one is told from the one awaited.
+    /// The reply echoes the client's request number, so that a late reply can be ignored.
     Ask {
         number: u32,
         command: Command,
@@ -18,30 +18,30 @@ pub enum Message {
         number: u32,
         reply: Reply,
     },
-    /// To a subscriber.
+    /// A Pub/Sub message.
     Published {
         channel: Word,
         text: Word,
     },
-    /// A replica asks its master for everything, and for every change from then on.
+    /// `PSYNC`: a replica requests a full sync and all later changes.
     Synchronise,
-    /// Everything that the master holds.
+    /// A full sync.
     Everything {
         keys: Keys,
     },
-    /// One change more.
+    /// One replicated change.
     Changed {
         record: Record,
     },
-    /// A replica has been promoted, as a Sentinel tells clients: whoever sends this is the master now.
+    /// The sender is the new primary, as Sentinel would announce to clients.
     Promoted,
-    /// The same for the former master: whoever sends this is the master now, and the receiver its replica.
+    /// `REPLICAOF`: the sender is the new primary, and the receiver becomes its replica.
     Follow,
-    /// A master asks a replica how far it is (`REPLCONF GETACK`).
+    /// `REPLCONF GETACK`.
     HowFar {
         number: u32,
     },
-    /// The replica has all that was sent before that question (`REPLCONF ACK`).
+    /// `REPLCONF ACK`: the replica has every change sent before that `GETACK`.
     ThisFar {
         number: u32,
     },
@@ -111,18 +111,18 @@ impl Named for Message {
     }
 }
 
-/// What a server sets timers for.
+/// A server's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Time to make the append-only file durable.
+    /// The periodic AOF fsync.
     Fsync,
-    /// Time to ask the master again.
+    /// A replica reconnects to its primary.
     Reconnect,
-    /// The delay after a restart is over.
+    /// The restart delay ends.
     ComeBack,
-    /// The time is over that a client would wait for replicas.
+    /// A `WAIT` times out.
     Waited { client: NodeId, number: u32 },
-    /// Time to hear of the replicas.
+    /// The periodic replica check for `min-replicas-to-write`.
     Report,
 }
 

@@ -1,14 +1,13 @@
-//! A Redis: keys with expiry times, scripts that run as one, publish and subscribe, replicas, and a log of what changed.
+//! A model of Redis: keys with TTLs, atomic Lua scripts, Pub/Sub, replication and the append-only file (AOF).
 //!
-//! What locks lean on, and where it gives way. A key with an expiry time goes by the *wall clock* of its server, which can
-//! jump. A change is acknowledged before any replica has it: a master that dies takes the newest with it, and the replica
-//! that is promoted has never heard of them. The append-only file brings changes back after a crash, as far as its fsync
-//! policy had them on disk. Published messages reach who is subscribed at that moment and nobody else, and are never
-//! repeated.
+//! It models the behaviour that breaks locks. Keys expire by the server's *wall clock*, which can jump. Replication is
+//! asynchronous, so a failover loses the most recent acknowledged writes. After a crash, the AOF restores only what its
+//! fsync policy made durable. Pub/Sub delivers at most once, to current subscribers only.
 //!
-//! [`Keys`] executes commands; [`server::Server`] is the role that any protocol can run, master or replica. What it answers is held to a
-//! real Redis by `tests/conformance`. Sources: the documentation of each command; *Redis persistence*; *Redis replication*;
-//! *Distributed locks with Redis*; for the scripts, Redisson's documentation and behaviour.
+//! [`Keys`] executes commands; [`server::Server`] is the role, primary or replica, that any protocol can run.
+//! `tests/conformance` compares its replies with a real Redis. Sources: the documentation of each command; *Redis
+//! persistence*; *Redis replication*; *Distributed locks with Redis*; for the scripts, Redisson's documentation and
+//! behaviour.
 
 mod keys;
 pub mod log;
@@ -26,7 +25,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use script::Script;
 
-/// What a client asks.
+/// A Redis command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
     /// `SET key value [NX] [PX milliseconds]`.
@@ -45,7 +44,7 @@ pub enum Command {
     Exists {
         key: Word,
     },
-    /// How long the key has left, in milliseconds.
+    /// The remaining TTL in milliseconds.
     Pttl {
         key: Word,
     },
@@ -84,7 +83,7 @@ pub enum Command {
     Unsubscribe {
         channel: Word,
     },
-    /// `HSET key field value [field value ...]`, of numbers only.
+    /// `HSET key field value [field value ...]`, with integer values only.
     Hset {
         key: Word,
         fields: Vec<(Word, i64)>,
@@ -92,7 +91,7 @@ pub enum Command {
     Hgetall {
         key: Word,
     },
-    /// `WAIT replicas milliseconds`: until so many replicas have all that was written before.
+    /// `WAIT replicas milliseconds`: blocks until that many replicas acknowledge all earlier writes.
     Wait {
         replicas: u32,
         milliseconds: u64,
@@ -100,7 +99,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// For how long it gives somebody a key, or gives it anew.
+    /// The TTL that the command sets or renews.
     pub fn lease(&self) -> Option<Span> {
         let milliseconds = match self {
             Command::Set { expires_ms, .. } => (*expires_ms)?,
@@ -116,7 +115,7 @@ impl Command {
         Some(Span::millis(u64::try_from(milliseconds).ok()?))
     }
 
-    /// Whether Redis counts it among those that write, whatever it finds; of scripts only running them tells.
+    /// Whether Redis flags it as a write command. Whether a script writes is known only by running it.
     pub fn writes(&self) -> bool {
         match self {
             Command::Set { .. }
@@ -141,7 +140,7 @@ impl Command {
     }
 }
 
-/// What the server answers.
+/// A command's reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     Ok,
@@ -163,12 +162,12 @@ pub enum Failure {
     ReadOnly,
     /// `min-replicas-to-write`.
     NoReplicas,
-    /// `maxmemory` is reached, and nothing may be evicted.
+    /// `maxmemory` is reached under `noeviction`.
     OutOfMemory,
 }
 
 impl Failure {
-    /// The error as Redis writes it.
+    /// The error message, exactly as Redis sends it.
     pub fn sentence(self) -> String {
         match self {
             Failure::WrongType => "WRONGTYPE Operation against a key holding the wrong kind of value".into(),

@@ -1,7 +1,7 @@
-//! The scripts of locks, whole: a server runs one from its first line to its last with nothing in between.
+//! The Lua scripts that locks use. Redis runs each one atomically.
 //!
-//! Here each is a function of the keys; [`Script::source`] is the same in Lua, which `tests/conformance` has a real Redis
-//! run. A script's changes go to the log and the replicas one by one, as their commands would.
+//! Each is implemented in Rust; [`Script::source`] is the equivalent Lua, which `tests/conformance` runs on a real
+//! Redis. A script's effects are logged and replicated as individual changes.
 
 use super::keys::{Execution, Outcome};
 use super::{Command, Reply, Word};
@@ -10,36 +10,36 @@ use serde::Serialize;
 /// A script with its keys and arguments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Script {
-    /// Deletes the key if the token under it is this: the release of a plain lock.
+    /// Compare-and-delete: releases a plain lock.
     DeleteIfMine { key: Word, token: Word },
-    /// Gives the key more time if the token under it is this: the renewal of a plain lock.
+    /// Compare-and-expire: renews a plain lock.
     ExpireIfMine { key: Word, token: Word, milliseconds: i64 },
-    /// Takes a plain lock and, with it, the next number of a counter: its fencing token.
+    /// Acquires a plain lock and increments a counter, which gives its fencing token.
     SetWithFence { key: Word, token: Word, milliseconds: i64, counter: Word },
-    /// Takes a re-entrant lock, once more if it is the owner's already; otherwise says how long it is taken for. With a
-    /// counter, each first taking draws the next number.
+    /// Acquires or re-enters a reentrant lock, or else returns its remaining TTL. With a counter, the first acquisition
+    /// issues the next fencing token.
     Enter { key: Word, owner: Word, milliseconds: i64, counter: Option<Word> },
-    /// Leaves a re-entrant lock; the last leaving frees it and says so on the channel. The latch keeps what was answered, so
-    /// that a request which is repeated leaves once only.
+    /// Decrements a reentrant lock's hold count; at zero, deletes the lock and publishes on the channel. The latch
+    /// stores the reply, which makes a retried request idempotent.
     Leave { key: Word, owner: Word, milliseconds: i64, channel: Word, latch: Word, latch_milliseconds: i64 },
-    /// Gives a re-entrant lock more time if the owner is in it.
+    /// Renews a reentrant lock if the owner holds it.
     Renew { key: Word, owner: Word, milliseconds: i64 },
 }
 
-/// What [`Script::Leave`] publishes.
+/// The message that [`Script::Leave`] publishes.
 pub const FREED: &str = "0";
 
 impl Script {
     pub(super) fn run(&self, keys: &mut Execution) -> Outcome {
         match self {
             Script::DeleteIfMine { key, token } => {
-                if !is(keys, key, token)? {
+                if !has_value(keys, key, token)? {
                     return Ok(Reply::Integer(0));
                 }
                 keys.run(&Command::Del { key: key.clone() })
             }
             Script::ExpireIfMine { key, token, milliseconds } => {
-                if !is(keys, key, token)? {
+                if !has_value(keys, key, token)? {
                     return Ok(Reply::Integer(0));
                 }
                 keys.run(&Command::Pexpire { key: key.clone(), milliseconds: *milliseconds })
@@ -54,8 +54,8 @@ impl Script {
                 enter(keys, key, owner, *milliseconds, counter.as_ref())
             }
             Script::Leave { key, owner, milliseconds, channel, latch, latch_milliseconds } => {
-                if let Reply::Text(answered) = keys.run(&Command::Get { key: latch.clone() })? {
-                    return Ok(Reply::Integer(answered.parse().unwrap_or(0)));
+                if let Reply::Text(cached) = keys.run(&Command::Get { key: latch.clone() })? {
+                    return Ok(Reply::Integer(cached.parse().unwrap_or(0)));
                 }
                 let Some(freed) = leave(keys, key, owner, *milliseconds)? else { return Ok(Reply::Nil) };
                 if freed {
@@ -67,7 +67,7 @@ impl Script {
                 Ok(Reply::Integer(freed.into()))
             }
             Script::Renew { key, owner, milliseconds } => {
-                if !is_in(keys, key, owner)? {
+                if !has_owner(keys, key, owner)? {
                     return Ok(Reply::Integer(0));
                 }
                 keys.run(&Command::Pexpire { key: key.clone(), milliseconds: *milliseconds })?;
@@ -76,7 +76,7 @@ impl Script {
         }
     }
 
-    /// The key of the lock that it is about.
+    /// The lock's key.
     pub fn key(&self) -> &Word {
         match self {
             Script::DeleteIfMine { key, .. }
@@ -88,7 +88,7 @@ impl Script {
         }
     }
 
-    /// The same in Lua.
+    /// The equivalent Lua script.
     pub fn source(&self) -> &'static str {
         match self {
             Script::DeleteIfMine { .. } => {
@@ -143,7 +143,7 @@ impl Script {
         }
     }
 
-    /// Its keys and arguments, in the order in which the source numbers them.
+    /// Its `KEYS` and `ARGV`.
     pub fn arguments(&self) -> (Vec<Word>, Vec<Word>) {
         let number = |number: &i64| Word::from(number.to_string());
         let key = self.key().clone();
@@ -165,18 +165,17 @@ impl Script {
     }
 }
 
-/// Whether the text under the key is the token.
-fn is(keys: &mut Execution, key: &Word, token: &Word) -> Result<bool, super::Failure> {
+fn has_value(keys: &mut Execution, key: &Word, token: &Word) -> Result<bool, super::Failure> {
     Ok(keys.run(&Command::Get { key: key.clone() })? == Reply::Text(token.clone()))
 }
 
-fn is_in(keys: &mut Execution, key: &Word, owner: &Word) -> Result<bool, super::Failure> {
+fn has_owner(keys: &mut Execution, key: &Word, owner: &Word) -> Result<bool, super::Failure> {
     Ok(keys.run(&Command::Hexists { key: key.clone(), field: owner.clone() })? == Reply::Integer(1))
 }
 
 fn enter(keys: &mut Execution, key: &Word, owner: &Word, milliseconds: i64, counter: Option<&Word>) -> Outcome {
     let first = keys.run(&Command::Exists { key: key.clone() })? == Reply::Integer(0);
-    if !first && !is_in(keys, key, owner)? {
+    if !first && !has_owner(keys, key, owner)? {
         return keys.run(&Command::Pttl { key: key.clone() });
     }
     keys.run(&Command::Hincrby { key: key.clone(), field: owner.clone(), by: 1 })?;
@@ -188,9 +187,9 @@ fn enter(keys: &mut Execution, key: &Word, owner: &Word, milliseconds: i64, coun
     keys.run(&Command::Get { key: counter.clone() })
 }
 
-/// Leaves once, and says whether that freed the lock; nothing if the owner is not in it.
+/// Decrements the hold count and returns whether the lock is now free; `None` if the owner does not hold it.
 fn leave(keys: &mut Execution, key: &Word, owner: &Word, milliseconds: i64) -> Result<Option<bool>, super::Failure> {
-    if !is_in(keys, key, owner)? {
+    if !has_owner(keys, key, owner)? {
         return Ok(None);
     }
     let (key, field) = (key.clone(), owner.clone());

@@ -1,4 +1,4 @@
-//! The role of a Redis: a master, with or without replicas, or a replica.
+//! The Redis server role: a primary or a replica.
 
 mod replicas;
 
@@ -11,40 +11,37 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 use replicas::Replication;
 use std::marker::PhantomData;
 
-/// How often `appendfsync everysec` makes the file durable.
+/// The fsync interval of `appendfsync everysec`.
 const EVERY_SECOND: Span = Span::seconds(1);
-/// How long an operating system may keep a write in memory (Linux: `dirty_expire_centisecs`, 30 s).
-const WHEN_IT_COMES: Span = Span::seconds(30);
-/// How long a replica waits before it asks its master again.
-const RECONNECT: Span = Span::seconds(1);
+/// The writeback delay under `appendfsync no` (Linux: `dirty_expire_centisecs`, 30 s).
+const OS_WRITEBACK: Span = Span::seconds(30);
+const RECONNECT_DELAY: Span = Span::seconds(1);
 
-/// What a server is told.
+/// A server's configuration.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub persistence: Persistence,
-    /// The master that it replicates at first; none if it is one.
+    /// The primary that it initially replicates; `None` if it starts as the primary.
     pub master: Option<NodeId>,
-    /// Who is told when it is promoted.
+    /// The clients to notify when it is promoted.
     pub clients: Vec<NodeId>,
-    /// For how long it answers nobody once it has started again after a crash: a *delayed restart*, as whoever runs it
-    /// may have it wait until all that it may have forgotten is over.
+    /// How long it ignores requests after a restart. A *delayed restart* outlasts every lock that it may have lost.
     pub restart_delay: Span,
 }
 
-/// A Redis in a protocol whose messages are `M`.
+/// A Redis server in a protocol whose message type is `M`.
 #[derive(Clone, Serialize)]
 pub struct Server<M> {
     #[serde(skip)]
     setup: Setup,
     keys: Keys,
-    /// Whom it replicates; none if it is a master.
+    /// The primary that it replicates; `None` if it is the primary.
     master: Option<NodeId>,
-    /// Who replicates it.
     replicas: SortedSet<NodeId>,
     subscribers: SortedMap<Word, SortedSet<NodeId>>,
-    /// Whether it will make the file durable when the timer fires.
+    /// Whether an fsync is scheduled.
     fsync_is_due: bool,
-    /// Whether it has started again and answers nobody yet.
+    /// Whether it is in its restart delay.
     stays_out: bool,
     replication: Replication,
     #[serde(skip)]
@@ -60,27 +57,27 @@ impl<M: Carries<Message>> Server<M> {
         self.master.is_none()
     }
 
-    /// Whether it has started again and answers nobody yet.
+    /// Whether it is in its restart delay.
     pub fn stays_out(&self) -> bool {
         self.stays_out
     }
 
-    /// Whether its memory is full, and it refuses what takes some.
+    /// Whether it has reached `maxmemory` and rejects commands that need memory.
     pub fn is_full(&self) -> bool {
         self.replication.is_full()
     }
 
-    /// Who is subscribed to a channel.
+    /// A channel's subscribers.
     pub fn subscribers(&self, channel: &str) -> impl Iterator<Item = NodeId> + '_ {
         self.subscribers.get(channel).into_iter().flatten().copied()
     }
 
-    fn ask(&mut self, from: NodeId, number: u32, command: &Command, turn: &mut Turn<Self>) {
+    fn handle_command(&mut self, from: NodeId, number: u32, command: &Command, turn: &mut Turn<Self>) {
         if let Command::Wait { replicas, milliseconds } = command {
             return self.wait(from, number, *replicas, Span::millis(*milliseconds), turn);
         }
-        let executed = match self.refusal(command, turn.wall(), turn.now()).filter(|_| self.is_master()) {
-            Some(failure) => replicas::refused(failure),
+        let executed = match self.rejection(command, turn.wall(), turn.now()).filter(|_| self.is_master()) {
+            Some(failure) => replicas::rejected(failure),
             None => self.execute(from, command, turn.wall()),
         };
         self.append(&executed.changes, turn);
@@ -125,13 +122,13 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// How many channels a client is subscribed to: the answer to subscribing and unsubscribing.
+    /// The reply to `SUBSCRIBE` and `UNSUBSCRIBE`: the client's number of channels.
     fn subscriptions(&self, client: NodeId) -> Executed {
         let channels = self.subscribers.values().filter(|subscribers| subscribers.contains(&client)).count();
         Executed { reply: Reply::Integer(channels as i64), changes: Vec::new(), published: Vec::new() }
     }
 
-    /// A replica reads, and by its own clock what has expired is gone; but only its master changes anything.
+    /// A replica serves reads and hides keys that have expired on its own clock, but only its primary changes its data.
     fn read_only(&self, command: &Command, wall: WallTime) -> Executed {
         let executed = self.keys.clone().execute(command, wall);
         let tries_to_write = match command {
@@ -142,30 +139,30 @@ impl<M: Carries<Message>> Server<M> {
         Executed { reply, changes: Vec::new(), published: Vec::new() }
     }
 
-    /// Hands changes to the append-only file, if there is one.
+    /// Appends changes to the AOF, if it is enabled.
     fn append(&mut self, changes: &[Record], turn: &mut Turn<Self>) {
-        let later = match self.setup.persistence {
+        let fsync_delay = match self.setup.persistence {
             Persistence::None => return,
             Persistence::Always => None,
             Persistence::EverySecond => Some(EVERY_SECOND),
-            Persistence::WhenItComes => Some(WHEN_IT_COMES),
+            Persistence::WhenItComes => Some(OS_WRITEBACK),
         };
         changes.iter().for_each(|record| turn.write(record.clone()));
-        if let Some(later) = later.filter(|_| !changes.is_empty() && !self.fsync_is_due) {
+        if let Some(fsync_delay) = fsync_delay.filter(|_| !changes.is_empty() && !self.fsync_is_due) {
             self.fsync_is_due = true;
-            turn.set(Timer::Fsync, later);
+            turn.set(Timer::Fsync, fsync_delay);
         }
     }
 
-    /// Passes a change on, without waiting for anybody.
+    /// Sends a change to the replicas asynchronously.
     fn replicate(&self, record: &Record, turn: &mut Turn<Self>) {
         for replica in &self.replicas {
             turn.send_connected(*replica, M::carrying(Message::Changed { record: record.clone() }));
         }
     }
 
-    /// A change from the master: no client waits for it, so it is durable when it comes.
-    fn take_over(&mut self, record: Record, turn: &mut Turn<Self>) {
+    /// Applies a change from the primary.
+    fn apply_replicated(&mut self, record: Record, turn: &mut Turn<Self>) {
         self.keys.read(&record);
         self.append(std::slice::from_ref(&record), turn);
         if self.setup.persistence == Persistence::Always {
@@ -174,15 +171,15 @@ impl<M: Carries<Message>> Server<M> {
         self.replicate(&record, turn);
     }
 
-    /// What is evicted is deleted, in the file and at the replicas too.
-    fn evict(&mut self, place: u32, turn: &mut Turn<Self>) -> bool {
-        let evicted = self.keys.all().nth((place as usize).wrapping_sub(1)).map(|(key, _)| key.clone());
+    /// An eviction is logged and replicated as a deletion.
+    fn evict(&mut self, position: u32, turn: &mut Turn<Self>) -> bool {
+        let evicted = self.keys.all().nth((position as usize).wrapping_sub(1)).map(|(key, _)| key.clone());
         let Some(key) = evicted.filter(|_| self.is_master()) else { return false };
         self.change(&Record::Delete { key }, turn);
         true
     }
 
-    /// A change that no client asked for.
+    /// Applies a change that no client requested.
     fn change(&mut self, record: &Record, turn: &mut Turn<Self>) {
         self.keys.read(record);
         self.append(std::slice::from_ref(record), turn);
@@ -208,7 +205,7 @@ impl<M: Carries<Message>> Role for Server<M> {
             replicas: SortedSet::default(),
             subscribers: SortedMap::new(),
             fsync_is_due: false,
-            // All nodes first start when the run does: whoever starts later starts again.
+            // All nodes first start at time zero, so a fsync_delay start is a restart.
             stays_out: setup.restart_delay > Span::ZERO && turn.now() > LocalTime::default(),
             replication: Replication::default(),
             setup: setup.clone(),
@@ -226,19 +223,21 @@ impl<M: Carries<Message>> Role for Server<M> {
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.carried() {
             _ if self.stays_out => {}
-            Some(Message::Ask { number, command }) => self.ask(from, *number, command, turn),
+            Some(Message::Ask { number, command }) => self.handle_command(from, *number, command, turn),
             Some(Message::Synchronise) => {
                 self.replicas.insert(from);
                 turn.send_connected(from, M::carrying(Message::Everything { keys: self.keys.clone() }));
             }
             Some(Message::Everything { keys }) if self.master == Some(from) => {
-                self.take_over(Record::Load { keys: keys.clone() }, turn);
+                self.apply_replicated(Record::Load { keys: keys.clone() }, turn);
             }
-            Some(Message::Changed { record }) if self.master == Some(from) => self.take_over(record.clone(), turn),
+            Some(Message::Changed { record }) if self.master == Some(from) => {
+                self.apply_replicated(record.clone(), turn)
+            }
             Some(Message::HowFar { number }) if self.master == Some(from) => {
                 turn.send_connected(from, M::carrying(Message::ThisFar { number: *number }));
             }
-            Some(Message::ThisFar { number }) => self.has_come(from, *number, turn),
+            Some(Message::ThisFar { number }) => self.on_ack(from, *number, turn),
             Some(Message::Follow) => self.follow(from, turn),
             _ => {}
         }
@@ -251,8 +250,8 @@ impl<M: Carries<Message>> Role for Server<M> {
                 turn.fsync();
             }
             Timer::ComeBack => self.stays_out = false,
-            Timer::Waited { client, number } => self.waited(*client, *number, turn),
-            Timer::Report => self.report(turn),
+            Timer::Waited { client, number } => self.on_wait_timeout(*client, *number, turn),
+            Timer::Report => self.check_replicas(turn),
             Timer::Reconnect => {
                 if let Some(master) = self.master {
                     self.follow(master, turn);
@@ -264,18 +263,18 @@ impl<M: Carries<Message>> Role for Server<M> {
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
         self.replicas.remove(&peer);
         if self.master == Some(peer) {
-            turn.set(Timer::Reconnect, RECONNECT);
+            turn.set(Timer::Reconnect, RECONNECT_DELAY);
         }
     }
 
-    /// `fail-over`: an operator, or a Sentinel, makes this replica the master and tells everybody. `evict`: memory is full,
-    /// and the key of that place, from 1, in the order of keys leaves to make room (`maxmemory-policy`).
+    /// `fail-over`: an operator or Sentinel promotes this replica and notifies the clients. `evict`: evicts the key at
+    /// the given position in key order, from 1 (`maxmemory-policy`).
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
-        if let ("evict", [place]) = (key, arguments) {
-            return self.evict(*place, turn);
+        if let ("evict", [position]) = (key, arguments) {
+            return self.evict(*position, turn);
         }
         if key != "fail-over" {
-            return self.operate(key, arguments, turn);
+            return self.administer(key, arguments, turn);
         }
         let Some(former) = self.master else { return false };
         self.master = None;
