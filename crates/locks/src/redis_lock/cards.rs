@@ -1,6 +1,6 @@
 //! State cards: the lock's key and the token counter at each Redis.
 
-use super::asked_now;
+use super::active_primary;
 use super::recipe::SingleInstance;
 use super::settings::{COUNTER, Settings};
 use faultline_components::locking::{cards, redis_cards};
@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let view = &moment.view();
-    let grant = asked_now(view).map(|(node, server)| redis_cards::grant(view, node, server.keys()));
+    let grant = active_primary(view).map(|(node, server)| redis_cards::grant(view, node, server.keys()));
     cards::cards::<SingleInstance>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &|node| {
         let card = redis_cards::card::<SingleInstance>(moment, node, settings.lease, settings.persistence);
         if !settings.fencing {

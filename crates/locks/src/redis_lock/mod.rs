@@ -1,23 +1,20 @@
 //! # The Redis lock
 //!
-//! **The problem.** Several processes on several machines want to do something that only one may do at a time. They have a
-//! Redis in common.
+//! **The problem.** Processes on several machines need mutual exclusion, and they share a Redis.
 //!
-//! **The idea.** Whoever puts a key there first holds the lock: `SET lock token NX PX 30000` does so only if nothing is
-//! there, and Redis deletes the key by itself after the lease, so that a holder that dies does not lock out the others for
-//! ever. To release is to delete the key, but only if the token in it is one's own: by then it may be somebody else's.
-//! Reading and deleting must be one step, hence a script. *Redisson* puts a hash there instead, so that its owner may enter
-//! again; waits on a channel rather than polling; and has a watchdog that renews the lease every third of it.
+//! **The idea.** `SET lock owner NX PX 30000` acquires the lock only if the key is absent. The TTL makes it a lease, so
+//! a crashed holder cannot block the others forever. A Lua script releases it, atomically checking the owner ID and
+//! deleting the key, because the lock may have passed to another client. *Redisson* stores a hash to make the lock
+//! reentrant, waits on Pub/Sub instead of polling, and has a watchdog that renews the lease every third of its length.
 //!
-//! **What can go wrong.** The lease ends by the *server's* clock while the holder works on, unaware: its work took
-//! longer, the process was paused (and its watchdog with it), the server's clock jumped. The master acknowledges what no replica has yet,
-//! and dies. It restarts without a file. Each gives the lock to two. A watchdog errs on the other side: as long as the
-//! process lives the lock is held, although the thread that works under it hangs. What protects the resource is not
-//! the lock but a *fencing token*, and only as long as the counter that it is drawn from forgets nothing either.
+//! **What can go wrong.** The lease expires on the *server's* clock without the holder noticing: the work runs long,
+//! the process is paused (along with its watchdog), or the server's clock jumps. The primary crashes before replicating
+//! the lock, or restarts without persistence. Each of these gives two holders. A watchdog has the opposite failure too:
+//! it keeps renewing the lock of a hung worker thread. Only a *fencing token* protects the storage, and only if its
+//! counter is never lost.
 //!
-//! **Where to read.** [`recipe`] is how a client takes, keeps and releases the lock; [`settings`] says what can be varied and
-//! what each command is. What all clients do is [`locking::client`], the server is
-//! [`parts::redis`](faultline_components::redis).
+//! **Where to read.** [`recipe`] acquires, renews and releases the lock; [`settings`] has the parameters and builds the
+//! commands. The shared client is [`locking::client`], and the server is [`parts::redis`](faultline_components::redis).
 //!
 //! **Sources.** Redis documentation, *Distributed Locks with Redis*, *SET*, *Replication*, *Persistence*. · Redisson
 //! documentation, *Locks and synchronizers*. · M. Kleppmann, *How to do distributed locking*, 2016.
@@ -43,66 +40,66 @@ use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Message, SingleInstance};
 use settings::Settings;
 
-/// The protocol of this folder.
+/// A lock on a single Redis primary, with an optional replica.
 pub struct RedisLock;
 
 faultline_protocol::scenarios!(RedisLock, "redis_lock");
 
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedisLock>();
 
-const MASTER: &str = "m";
+const PRIMARY: &str = "m";
 const REPLICA: &str = "s";
 
 static INTERVENTIONS: &[Intervention] = &[
     parameters::hang(
-        "The thread that works under the lock never ends; the rest of the process lives on, its watchdog too.",
-        "持锁干活的线程永远不结束；进程的其余部分照常运行，包括看门狗。",
+        "The worker thread never finishes, but the watchdog keeps running.",
+        "业务线程永不结束，看门狗照常续期。",
     ),
     Intervention {
         key: "fail-over",
-        name: Text::new("Fail over to the replica", "升为主库"),
+        name: Text::new("Fail over to the replica", "主从切换"),
         help: Text::new(
-            "A Sentinel or an operator makes the replica the master and tells the clients, whatever it has received so far.",
-            "Sentinel 或运维人员把从库升为主库并通知客户端，不管从库的数据是否完整。",
+            "Sentinel promotes the replica, even if it lags, and notifies the clients.",
+            "Sentinel 提升从库并通知客户端，即使从库数据落后。",
         ),
         applies: |node, topology| topology.name(node) == REPLICA,
         arguments: &[],
     },
     Intervention {
         key: "flush-all",
-        name: Text::new("Somebody runs FLUSHALL", "执行 FLUSHALL"),
+        name: Text::new("Run FLUSHALL", "执行 FLUSHALL"),
         help: Text::new(
-            "Every key is deleted, the lock and the counter of fencing tokens among them; the replica follows.",
-            "删除所有键，包括锁和 fencing token 的计数器；从库也跟着删。",
+            "Deletes all keys, including the lock and the token counter.",
+            "删除所有 key，包括锁和 token 计数器。",
         ),
-        applies: |node, topology| topology.name(node) == MASTER,
+        applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
     Intervention {
         key: "fill",
-        name: Text::new("Memory is full", "内存写满"),
+        name: Text::new("Reach maxmemory", "内存写满"),
         help: Text::new(
-            "maxmemory is reached, and with noeviction, the default, Redis refuses whatever takes memory.",
-            "达到 maxmemory；淘汰策略是默认的 noeviction，凡是占内存的写入都被拒绝。",
+            "With noeviction, the default, writes that need memory fail.",
+            "默认的 noeviction 策略下，占内存的写入都会失败。",
         ),
-        applies: |node, topology| topology.name(node) == MASTER,
+        applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
     Intervention {
         key: "make-room",
-        name: Text::new("There is memory again", "腾出内存"),
-        help: Text::new("Redis takes writes again.", "Redis 恢复写入。"),
-        applies: |node, topology| topology.name(node) == MASTER,
+        name: Text::new("Free memory", "释放内存"),
+        help: Text::new("Redis accepts writes again.", "Redis 恢复写入。"),
+        applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],
     },
     Intervention {
         key: "min-replicas",
-        name: Text::new("min-replicas-to-write is set", "设置 min-replicas-to-write"),
+        name: Text::new("Set min-replicas-to-write", "设置 min-replicas-to-write"),
         help: Text::new(
-            "The master refuses to write once it has heard of too few replicas for 10 s (min-replicas-max-lag).",
-            "超过 10 秒（min-replicas-max-lag）没有足够的从库响应，主库就拒绝写入。",
+            "The primary rejects writes after 10 s with too few replicas (min-replicas-max-lag).",
+            "从库不足超过 10 秒（min-replicas-max-lag），主库拒绝写入。",
         ),
-        applies: |node, topology| topology.name(node) == MASTER,
+        applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[Argument::number("replicas", "replicas", "从库数量", 0..=1)],
     },
 ];
@@ -137,7 +134,7 @@ impl Definition for RedisLock {
             let setup = Setup { persistence, master, clients: clients.clone(), restart_delay: Span::ZERO };
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
-        let mut servers = vec![server(MASTER, Text::same("Redis"), 0, None)];
+        let mut servers = vec![server(PRIMARY, Text::same("Redis"), 0, None)];
         if settings.replica {
             servers.push(server(REPLICA, Text::new("Replica", "从库"), 1, Some(settings.master())));
         }
@@ -169,12 +166,12 @@ impl Definition for RedisLock {
     }
 }
 
-/// The server that clients ask: the replica once it is promoted, before that the master; none while that one is down.
-fn asked_now<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
+/// The active primary: the replica once it is promoted, else the original one. `None` while it is down.
+fn active_primary<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
     let mut servers = view.nodes().filter_map(|node| Some((node, view.node::<Server<Message>>(node)?.0)));
-    let (master, replica) = (servers.next(), servers.next());
+    let (primary, replica) = (servers.next(), servers.next());
     let promoted = replica.filter(|(_, server)| server.is_some_and(Server::is_master));
-    let (node, server) = promoted.or(master)?;
+    let (node, server) = promoted.or(primary)?;
     Some((node, server?))
 }
 
@@ -182,11 +179,11 @@ impl Probe for RedisLock {
     type Recipe = SingleInstance;
 
     fn held(view: &View) -> Option<Held> {
-        let (node, server) = asked_now(view)?;
+        let (node, server) = active_primary(view)?;
         redis_key::held(server, view, node)
     }
 
-    /// Redisson's message that the lock is free goes to everybody who waits.
+    /// Redisson publishes a release to all waiters.
     fn woken(view: &View) -> Option<Woken> {
         let message: &Message = view.delivered()?.payload.get()?;
         let published = matches!(message, Message::Service(Redis::Published { .. }));
@@ -195,7 +192,7 @@ impl Probe for RedisLock {
     }
 
     fn is_down(view: &View) -> bool {
-        asked_now(view).is_none()
+        active_primary(view).is_none()
     }
 
     fn lease_end(message: &Redis, at: Instant, _running_since: Instant) -> Option<Instant> {

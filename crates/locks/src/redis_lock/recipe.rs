@@ -1,4 +1,4 @@
-//! How a client takes the lock from a Redis, keeps it and gives it back.
+//! The client side of the Redis lock: acquisition, renewal and release.
 
 use super::settings::{CHANNEL, COUNTER, Settings};
 use faultline_components::Word;
@@ -11,48 +11,48 @@ use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::{Command, Failure, Reply};
 use faultline_protocol::prelude::*;
 
-/// A message around this lock.
+/// A message of this protocol.
 pub type Message = message::Message<SingleInstance>;
 
-/// How long it waits for a replica to have the lock (Redisson: `slavesSyncTimeout`, 1,000 ms).
-const COPY_MS: u64 = 1_000;
+/// The timeout of `WAIT` (Redisson: `slavesSyncTimeout`, 1,000 ms).
+const WAIT_TIMEOUT_MS: u64 = 1_000;
 
-/// How often Redisson resends a renewal that timed out (`retryAttempts`).
+/// How many times Redisson resends a renewal that timed out (`retryAttempts`).
 const RENEWAL_RETRIES: u32 = 4;
-/// How long it waits before each resend: `retryInterval`, and the mean of the jittered `retryDelay` that replaced it.
+/// The delay before each resend: `retryInterval`, and the mean of the jittered `retryDelay` that replaced it.
 const RENEWAL_RETRY_DELAY: Span = Span::millis(1_500);
 
-/// What a client sets timers for besides what all locks' clients do.
+/// The timers specific to this recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// No reply has come to the request of that number.
+    /// The request with this number timed out.
     #[kind("no-reply")]
     Reply(u32),
-    /// Time to renew the lease, a third of it after the last time.
-    #[word("watchdog", "看门狗", "距上次续期又过了三分之一租期，该续期了。")]
+    /// Renews the lock every third of its TTL.
+    #[word("watchdog", "看门狗", "每隔 1/3 租期续期一次。")]
     Watchdog(u32),
-    /// Time to resend a renewal that timed out.
-    #[word("renew-retry" = "renewal retry", "续期重试", "续期请求超时，到了重发的时间。")]
+    /// Resends a renewal that timed out.
+    #[word("renew-retry" = "renewal retry", "续期重试", "重发超时的续期请求。")]
     RenewRetry(u32),
 }
 
-/// What a client waits for a reply to.
+/// The purpose of a pending request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Request {
     Acquire,
-    /// The second of two commands.
+    /// The `PEXPIRE` after a `SET NX` without a TTL.
     Expire,
-    /// The newest fencing token, in case the lock is found to be its own.
+    /// Reads the latest fencing token, in case the client turns out to own the lock.
     Token,
-    /// Whether an earlier request, which had no reply, took the lock.
+    /// Reads the owner ID, to find out whether a request that timed out acquired the lock.
     IsItMine,
     Subscribe,
     Release,
-    /// That a replica has the lock too.
+    /// `WAIT` for the replica.
     Copy,
 }
 
-/// A request without a reply.
+/// A pending request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Awaited {
     number: u32,
@@ -60,12 +60,12 @@ struct Awaited {
     attempts: u32,
 }
 
-/// A renewal without a reply.
+/// A pending renewal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Renewal {
     number: u32,
     sent: LocalTime,
-    /// How often it has been resent.
+    /// The number of resends so far.
     retries: u32,
     /// Whether it has timed out and waits to be resent; a late reply is then ignored.
     is_timed_out: bool,
@@ -77,39 +77,39 @@ impl Renewal {
     }
 }
 
-/// What a client remembers of its requests to one Redis.
+/// The client's state for a lock on a single Redis.
 #[derive(Clone, Debug, Serialize)]
 pub struct SingleInstance {
     #[serde(skip)]
     settings: Settings,
-    /// Whom it takes for the master.
+    /// The server that it believes is the primary.
     master: NodeId,
     /// The number of its last request.
     asked: u32,
     awaited: Option<Awaited>,
     renewal: Option<Renewal>,
-    /// Of this hold, for whoever watches: whether two states are one does not depend on it.
+    /// Renewals of the current hold. For display only, so it is not part of the hashed state.
     #[serde(skip)]
     renewals: u32,
-    /// When it first asked with this token.
+    /// The time of its first request with this owner ID.
     first_asked: LocalTime,
-    /// Whether a request with this token had no reply.
+    /// Whether a request with this owner ID timed out.
     in_doubt: bool,
-    /// The fencing token that came with the lock, or the newest when it last looked.
+    /// The fencing token issued with the lock, or the latest one that it read.
     fencing_token: Option<u64>,
     subscribed: bool,
-    /// Whether it has heard of a release since it last asked.
+    /// Whether a release notification has arrived since its last request.
     notified: bool,
 }
 
 impl SingleInstance {
-    /// Whether it still waits for the answer to that request.
+    /// Whether that request is still pending.
     pub fn awaits(&self, number: u32) -> bool {
         let renewal = self.renewal.is_some_and(|renewal| renewal.awaits(number));
         renewal || self.awaited.is_some_and(|awaited| awaited.number == number)
     }
 
-    /// Whether what it waits for is asked again, because there was no reply.
+    /// Whether the pending request is a retry after a timeout.
     pub fn repeats(&self) -> bool {
         self.awaited.is_some_and(|awaited| awaited.attempts > 1)
     }
@@ -119,12 +119,12 @@ impl SingleInstance {
         self.renewal.is_some()
     }
 
-    /// Whether the lock can be entered several times, and must then be left as often.
+    /// Whether the lock is reentrant, and so needs one release per acquisition.
     pub fn is_re_entrant(&self) -> bool {
         self.settings.redisson
     }
 
-    fn ask(&mut self, request: Request, attempts: u32, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn request(&mut self, request: Request, attempts: u32, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let command = match request {
             Request::Acquire => self.settings.acquire(hold),
             Request::Expire => self.settings.expire(),
@@ -132,7 +132,7 @@ impl SingleInstance {
             Request::IsItMine => whose(),
             Request::Subscribe => Command::Subscribe { channel: Word::from(CHANNEL) },
             Request::Release => self.settings.release(hold),
-            Request::Copy => Command::Wait { replicas: 1, milliseconds: COPY_MS },
+            Request::Copy => Command::Wait { replicas: 1, milliseconds: WAIT_TIMEOUT_MS },
         };
         let number = self.send(command, turn);
         self.awaited = Some(Awaited { number, request, attempts });
@@ -147,27 +147,27 @@ impl SingleInstance {
         number
     }
 
-    /// Asks for the lock, perhaps not for the first time with this token.
-    fn try_again(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    /// Sends an acquire request, possibly a retry with the same owner ID.
+    fn try_acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         self.notified = false;
         if !self.in_doubt {
             self.first_asked = turn.now();
         }
-        self.ask(Request::Acquire, 1, hold, turn)
+        self.request(Request::Acquire, 1, hold, turn)
     }
 
-    /// The lock is its own by the master's word: that is enough, unless a replica must have it too. A replica that became the
-    /// master has none of its own, and then there is nothing to wait for (Redisson asks how many are connected).
-    fn granted(&mut self, token: Option<u64>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    /// The primary granted the lock; waits for the replica if so configured. A promoted replica has no replica of its
+    /// own, so there is nothing to wait for (Redisson checks how many are connected).
+    fn on_granted(&mut self, token: Option<u64>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         self.fencing_token = token;
         match self.settings.waits_for_replica() && self.master == self.settings.master() {
-            true => self.ask(Request::Copy, 1, hold, turn),
-            false => self.holds_it(turn),
+            true => self.request(Request::Copy, 1, hold, turn),
+            false => self.complete_acquisition(turn),
         }
     }
 
-    /// A lock that was found to be one's own after all is as old as the first request for it.
-    fn holds_it(&mut self, turn: &mut Turn<Self>) -> Progress {
+    /// The lease counts from the first request, because one that timed out may have acquired the lock.
+    fn complete_acquisition(&mut self, turn: &mut Turn<Self>) -> Progress {
         self.renewals = 0;
         if std::mem::take(&mut self.subscribed) {
             self.send(Command::Unsubscribe { channel: Word::from(CHANNEL) }, turn);
@@ -175,68 +175,67 @@ impl SingleInstance {
         Progress::Granted(Some(self.first_asked.after(self.settings.lease)))
     }
 
-    /// No replica is known to have the lock: a fail-over could lose it, so the client gives it back and tries again.
-    fn only_at_the_master(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    /// No replica acknowledged the lock. A failover could lose it, so the client releases it and retries.
+    fn release_unreplicated(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         self.in_doubt = true;
         self.send(self.settings.release(hold), turn);
         Progress::Refused
     }
 
-    /// A replica may not write: the client looks who the master is now, if it does such a thing.
-    fn finds_master(&mut self, reply: &Reply) -> bool {
-        let is_told = self.settings.finds_master && *reply == Reply::Failed(Failure::ReadOnly);
+    /// Switches to the other server after `READONLY`, if the client rediscovers the primary.
+    fn rediscover_primary(&mut self, reply: &Reply) -> bool {
+        let should_switch = self.settings.finds_master && *reply == Reply::Failed(Failure::ReadOnly);
         let first = self.settings.master();
         let other = if self.master == first { self.settings.replica() } else { Some(first) };
-        self.master = other.filter(|_| is_told).unwrap_or(self.master);
-        is_told && other.is_some()
+        self.master = other.filter(|_| should_switch).unwrap_or(self.master);
+        should_switch && other.is_some()
     }
 
-    fn answered(&mut self, request: Request, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        if self.finds_master(reply) {
-            return self.ask(request, 1, hold, turn);
+    fn on_reply(&mut self, request: Request, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+        if self.rediscover_primary(reply) {
+            return self.request(request, 1, hold, turn);
         }
         match (request, reply) {
-            (Request::Acquire, Reply::Ok) if self.settings.two_commands => self.ask(Request::Expire, 1, hold, turn),
-            (Request::Acquire, Reply::Ok) | (Request::Expire, Reply::Integer(_)) => self.granted(None, hold, turn),
-            // Of the scripts: nil is a grant of Redisson's and a refusal of the plain lock's …
-            (Request::Acquire, Reply::Nil) if self.settings.redisson => self.granted(None, hold, turn),
-            // Whose lock is it? The token is asked for first: if the lock is its own still when it looks after that, nobody
-            // has drawn a newer one in between.
+            (Request::Acquire, Reply::Ok) if self.settings.two_commands => self.request(Request::Expire, 1, hold, turn),
+            (Request::Acquire, Reply::Ok) | (Request::Expire, Reply::Integer(_)) => self.on_granted(None, hold, turn),
+            // From a script, nil means success for Redisson and failure for the plain lock.
+            (Request::Acquire, Reply::Nil) if self.settings.redisson => self.on_granted(None, hold, turn),
+            // Reads the token before the owner ID: if the client still owns the lock afterwards, no newer token was
+            // issued.
             (Request::Acquire, Reply::Nil) if self.in_doubt && self.settings.fencing => {
-                self.ask(Request::Token, 1, hold, turn)
+                self.request(Request::Token, 1, hold, turn)
             }
-            (Request::Acquire, Reply::Nil) if self.in_doubt => self.ask(Request::IsItMine, 1, hold, turn),
+            (Request::Acquire, Reply::Nil) if self.in_doubt => self.request(Request::IsItMine, 1, hold, turn),
             (Request::Token, Reply::Text(token)) => {
                 self.fencing_token = token.parse().ok();
-                self.ask(Request::IsItMine, 1, hold, turn)
+                self.request(Request::IsItMine, 1, hold, turn)
             }
-            // … a number the time that is left of another's lease, or a fencing token …
+            // An integer is the remaining TTL for Redisson, and the fencing token for the plain lock.
             (Request::Acquire, Reply::Integer(left)) if self.settings.redisson => {
                 match (self.subscribed, self.notified) {
                     (true, false) => Progress::Queued(Some(Span::millis(u64::try_from(*left).unwrap_or(0)))),
-                    (true, true) => self.try_again(hold, turn),
-                    (false, _) => self.ask(Request::Subscribe, 1, hold, turn),
+                    (true, true) => self.try_acquire(hold, turn),
+                    (false, _) => self.request(Request::Subscribe, 1, hold, turn),
                 }
             }
-            (Request::Acquire, Reply::Integer(token)) => self.granted(u64::try_from(*token).ok(), hold, turn),
-            // … and a text a fencing token of Redisson's.
-            (Request::Acquire, Reply::Text(token)) => self.granted(token.parse().ok(), hold, turn),
+            (Request::Acquire, Reply::Integer(token)) => self.on_granted(u64::try_from(*token).ok(), hold, turn),
+            // A string is Redisson's fencing token.
+            (Request::Acquire, Reply::Text(token)) => self.on_granted(token.parse().ok(), hold, turn),
             (Request::IsItMine, Reply::Text(token)) if *token == hold.token() => {
-                self.granted(self.fencing_token, hold, turn)
+                self.on_granted(self.fencing_token, hold, turn)
             }
-            (Request::Copy, Reply::Integer(1..)) => self.holds_it(turn),
-            (Request::Copy, _) => self.only_at_the_master(hold, turn),
+            (Request::Copy, Reply::Integer(1..)) => self.complete_acquisition(turn),
+            (Request::Copy, _) => self.release_unreplicated(hold, turn),
             (Request::Subscribe, Reply::Integer(_)) => {
                 self.subscribed = true;
-                self.try_again(hold, turn)
+                self.try_acquire(hold, turn)
             }
             (Request::Release, _) => Progress::Released,
             _ => Progress::Refused,
         }
     }
 
-    /// No reply to a request in time.
-    fn unanswered(
+    fn on_timeout(
         &mut self,
         Awaited { request, attempts, .. }: Awaited,
         hold: Hold,
@@ -249,9 +248,9 @@ impl SingleInstance {
                 Progress::Refused
             }
             Request::Release if attempts >= ATTEMPTS_MAX => Progress::Released,
-            Request::Copy => self.only_at_the_master(hold, turn),
+            Request::Copy => self.release_unreplicated(hold, turn),
             Request::Expire | Request::Token | Request::IsItMine | Request::Subscribe | Request::Release => {
-                self.ask(request, attempts.saturating_add(1), hold, turn)
+                self.request(request, attempts.saturating_add(1), hold, turn)
             }
         }
     }
@@ -267,7 +266,7 @@ impl SingleInstance {
         }
     }
 
-    fn renewal_timed_out(&mut self, renewal: Renewal, hold: Hold, turn: &mut Turn<Self>) {
+    fn on_renewal_timeout(&mut self, renewal: Renewal, hold: Hold, turn: &mut Turn<Self>) {
         if renewal.retries < RENEWAL_RETRIES {
             self.renewal = Some(Renewal { is_timed_out: true, ..renewal });
             turn.set(TimerOf::Own(Timer::RenewRetry(hold.number)), RENEWAL_RETRY_DELAY);
@@ -276,7 +275,7 @@ impl SingleInstance {
         }
     }
 
-    fn renewed(&mut self, renewal: Renewal, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_renewal_reply(&mut self, renewal: Renewal, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         turn.cancel(TimerOf::Own(Timer::Reply(renewal.number)));
         if *reply == Reply::Integer(1) {
             self.renewals += 1;
@@ -285,7 +284,7 @@ impl SingleInstance {
             }
             return Progress::Granted(Some(renewal.sent.after(self.settings.lease)));
         }
-        // Redisson ends the renewals and tells nobody: whoever works under the lock goes on.
+        // Redisson stops renewing without notifying the worker thread.
         turn.cancel(TimerOf::Own(Timer::Watchdog(hold.number)));
         Progress::Nothing
     }
@@ -331,12 +330,12 @@ impl Recipe for SingleInstance {
 
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.in_doubt = false;
-        self.try_again(hold, turn);
+        self.try_acquire(hold, turn);
     }
 
-    /// With the same token, so that it finds out if it has the lock already.
+    /// Keeps the owner ID, so that the client can detect that it already holds the lock.
     fn retry(&mut self, hold: &mut Hold, turn: &mut Turn<Self>) {
-        self.try_again(*hold, turn);
+        self.try_acquire(*hold, turn);
     }
 
     fn attempt(&self, _hold: Hold) -> u32 {
@@ -344,7 +343,7 @@ impl Recipe for SingleInstance {
     }
 
     fn release(&mut self, hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::Release, 1, hold, turn);
+        self.request(Request::Release, 1, hold, turn);
     }
 
     fn give_up(&mut self, hold: &mut Hold, _turn: &mut Turn<Self>) {
@@ -383,10 +382,10 @@ impl Recipe for SingleInstance {
             Redis::Answer { number, reply } => {
                 if let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == *number) {
                     turn.cancel(TimerOf::Own(Timer::Reply(*number)));
-                    return self.answered(awaited.request, reply, hold, turn);
+                    return self.on_reply(awaited.request, reply, hold, turn);
                 }
                 match self.renewal.take_if(|renewal| renewal.awaits(*number)) {
-                    Some(renewal) => self.renewed(renewal, reply, hold, turn),
+                    Some(renewal) => self.on_renewal_reply(renewal, reply, hold, turn),
                     None => Progress::Nothing,
                 }
             }
@@ -407,10 +406,10 @@ impl Recipe for SingleInstance {
         match *timer {
             Timer::Reply(number) => {
                 if let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == number) {
-                    return self.unanswered(awaited, hold, turn);
+                    return self.on_timeout(awaited, hold, turn);
                 }
                 if let Some(renewal) = self.renewal.take_if(|renewal| renewal.awaits(number)) {
-                    self.renewal_timed_out(renewal, hold, turn);
+                    self.on_renewal_timeout(renewal, hold, turn);
                 }
             }
             Timer::Watchdog(_) => self.renew(0, hold, turn),

@@ -5,12 +5,12 @@ use faultline_components::locking::claim::ONE_HOLDER;
 use faultline_scenario::run::Run;
 use faultline_testkit::holds;
 
-/// c1 holds a 30 s lease, renews it at 10 s, and is partitioned from Redis at 19 s.
-fn outage(recipe: &str, lasting: &str) -> Run {
-    run(&format!("1/redis-lock?recipe={recipe}&watchdog=on&work=100s&think=0ms&cut=c1/m@19s+{lasting}&until=5min"))
+/// Client 1 holds a 30 s lease, renews it at 10 s, and is partitioned from Redis at 19 s.
+fn outage(recipe: &str, duration: &str) -> Run {
+    run(&format!("1/redis-lock?recipe={recipe}&watchdog=on&work=100s&think=0ms&cut=c1/m@19s+{duration}&until=5min"))
 }
 
-/// When c1 sent its first renewals, in tenths of a second.
+/// When Client 1 sent its first renewals, in tenths of a second.
 fn renewals(run: &Run, count: usize) -> Vec<u64> {
     let sent = run.trace.messages.iter().filter(|sent| sent.name.kind == "eval-renew" && sent.name.from.0 == 0);
     sent.map(|sent| run.trace.steps[sent.sent as usize].at.as_micros() / 100_000).take(count).collect()

@@ -1,55 +1,49 @@
-//! The protocol's words.
+//! The summary, modelling notes and glossary.
 
 use faultline_components::locking::terms as locking;
 use faultline_components::redis::terms as redis;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "Whoever first puts a key into Redis holds the lock. When the lease ends, Redis deletes the key by itself: that frees the \
-     lock of a holder that crashed, and takes it from one that is only slow. A watchdog renews the lease. A fencing token \
-     lets the resource refuse whoever writes too late.",
-    "谁先在 Redis 里写下这个键，谁就持有锁；租期一到，Redis 自动删除键。这样持有者宕机后锁能释放，但只是变慢的持有者也会丢锁。\
-     看门狗负责续期；fencing token（防护令牌）让资源能够拒绝迟到的写入。",
+    "SET NX PX acquires the lock, and a Lua script releases it. The TTL frees a crashed holder's \
+     lock, but also a slow holder's. A watchdog renews the TTL; a fencing token lets the storage \
+     reject stale writes.",
+    "用 SET NX PX 加锁，用 Lua 脚本解锁。过期时间能防止死锁，但业务太慢也会丢锁。看门狗负责续期；\
+     fencing token 让存储拒绝过期的写入。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
     Text::new(
-        "SET NX PX, the release, renewal and fencing scripts, Redisson's lock with its watchdog and channel.",
-        "SET NX PX，释放、续期和发 fencing token 的脚本，Redisson 的锁及其看门狗和订阅频道。",
+        "SET NX PX; Lua scripts for release, renewal and fencing; Redisson's watchdog and Pub/Sub.",
+        "SET NX PX；解锁、续期、发 token 的 Lua 脚本；Redisson 的看门狗和订阅。",
     ),
     Text::new(
-        "Redisson resends a renewal 1.5 s after it times out, up to four times (retryAttempts). The plain recipe's \
-         watchdog sends each renewal once.",
-        "Redisson 的续期请求超时后，隔 1.5 s 重发，最多四次（retryAttempts）。普通用法的看门狗每次续期只发一次。",
+        "Redisson retries a timed-out renewal after 1.5 s, up to four times (retryAttempts). The plain \
+         watchdog does not.",
+        "Redisson 续期超时后隔 1.5 s 重试，最多四次（retryAttempts）；原生实现不重试。",
     ),
     Text::new(
-        "Expiry by the server's wall clock, the append-only file with its fsync policies, one replica, fail-over, WAIT and \
-         min-replicas-to-write, a full memory.",
-        "按服务器系统时钟过期，AOF 及其刷盘策略，一个从库，主从切换，WAIT 与 min-replicas-to-write，内存写满。",
+        "Wall-clock expiry, AOF fsync policies, one replica, failover, WAIT, min-replicas-to-write, \
+         maxmemory.",
+        "按系统时钟过期、AOF 刷盘策略、一个从库、主从切换、WAIT、min-replicas-to-write、maxmemory。",
     ),
-    Text::new(
-        "Requests and replies that are lost: whoever waits for one finds out by its time-out.",
-        "请求和回复都可能丢失，等待的一方靠超时发现。",
-    ),
-    Text::new(
-        "What Redis answers is compared with a real Redis, command by command.",
-        "Redis 的回复与真实的 Redis 逐条命令比对过。",
-    ),
+    Text::new("Dropped requests and responses, detected by timeout.", "请求或响应丢失，靠超时发现。"),
+    Text::new("Each command's replies are tested against a real Redis.", "每条命令的响应都与真实 Redis 比对过。"),
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Sentinels and their votes: a fail-over happens when the scenario, or you, say so.",
-        "Sentinel 及其投票：主从切换由场景或由你触发。",
+        "Sentinel's voting: the scenario, or you, trigger the failover.",
+        "Sentinel 投票：主从切换由场景或你触发。",
     ),
     Text::new(
-        "Redisson's renewals that wait for a replica: with wait=replica, a renewal is sent once and without WAIT.",
-        "Redisson 续期时等待从库：wait=replica 时，续期只发一次，也不带 WAIT。",
+        "WAIT on Redisson's renewals: with wait=replica, each is sent once, without WAIT.",
+        "Redisson 续期时的 WAIT：wait=replica 时，续期只发一次，不带 WAIT。",
     ),
     Text::new("Snapshots (RDB) and Redis Cluster.", "快照（RDB）与 Redis Cluster。"),
     Text::new(
-        "Code that enters its own lock again: Redisson's script allows it, and here only a repeated request does it.",
-        "业务代码主动重入：Redisson 的脚本支持，但这里只有重发请求时才会重入。",
+        "Deliberate reentry: here only a retried request re-enters Redisson's lock.",
+        "业务主动重入：这里只有重试才会重入。",
     ),
 ];
 
@@ -91,28 +85,26 @@ const SERVERS: &[Term] = &[
 
 const INTERVENTIONS: &[Term] = &[
     Term {
-        kind: "flush-all",
-        label: Text::same("FLUSHALL"),
-        gloss: Text::new("Somebody deletes every key.", "有人删除了所有键。"),
+        kind: "flush-all", label: Text::same("FLUSHALL"), gloss: Text::new("Deletes all keys.", "删除所有 key。")
     },
     Term {
         kind: "fill",
         label: Text::new("memory full", "内存写满"),
-        gloss: Text::new("Nothing more can be stored, and nothing is evicted.", "写不进新数据，也不淘汰旧数据。"),
+        gloss: Text::new("Writes fail with OOM.", "写入报 OOM。"),
     },
     Term {
         kind: "make-room",
-        label: Text::new("memory free", "腾出内存"),
-        gloss: Text::new("There is room again.", "又可以写入了。"),
+        label: Text::new("memory freed", "释放内存"),
+        gloss: Text::new("Writes succeed again.", "恢复写入。"),
     },
     Term {
         kind: "min-replicas",
         label: Text::same("min-replicas-to-write"),
-        gloss: Text::new("Without so many replicas a master writes nothing.", "从库不够，主库就拒绝写入。"),
+        gloss: Text::new("Too few replicas block writes.", "从库不足则拒绝写入。"),
     },
     Term {
         kind: "fail-over",
-        label: Text::new("fail-over", "主从切换"),
-        gloss: Text::new("The replica becomes the master.", "从库升为主库。"),
+        label: Text::new("failover", "主从切换"),
+        gloss: Text::new("The replica is promoted.", "从库升为主库。"),
     },
 ];

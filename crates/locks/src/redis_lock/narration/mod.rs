@@ -1,7 +1,7 @@
-//! What happened at an event and why it matters, in one sentence. A sentence names a cause only where the run shows it.
+//! Narration of the Redis lock. A sentence names a cause only if the run shows it.
 
-mod at_client;
-mod at_server;
+mod client;
+mod server;
 
 use super::recipe::SingleInstance;
 use faultline_components::locking::message::Timer;
@@ -27,21 +27,21 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let event = Event(LockEvent::of(moment));
     match moment.step().kind {
         StepKind::Deliver(_) => match event.told() {
-            Some((from, Redis::Ask { command, .. })) => event.asked(from, command),
-            Some((_, Redis::Answer { number, reply })) => event.answered(*number, reply),
-            Some((from, message)) => event.informed(from, message),
+            Some((from, Redis::Ask { command, .. })) => event.command(from, command),
+            Some((_, Redis::Answer { number, reply })) => event.response(*number, reply),
+            Some((from, message)) => event.notification(from, message),
             None => event.common(),
         },
         StepKind::Fire(timer) => match event.timer() {
-            Some(Timer::Own(timer)) => event.fired(timer),
-            Some(Timer::Common(timer)) => event.not_notified(timer).or_else(|| event.common()),
-            None => moment.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_fired(*timer)),
+            Some(Timer::Own(timer)) => event.client_timer(timer),
+            Some(Timer::Common(timer)) => event.missed_notification(timer).or_else(|| event.common()),
+            None => moment.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_timer(*timer)),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => event.struck(),
+        StepKind::Strike(_) => event.fault(),
         StepKind::Start if moment.sends("psync") => {
-            let here = event.here;
-            Some(say!("{here} starts, and asks its master for all data", "{here} 启动，向主库请求全部数据"))
+            let node = event.name();
+            Some(say!("{node} starts and requests a full sync", "{node:#}启动，请求全量同步"))
         }
         _ => None,
     }
