@@ -1,4 +1,4 @@
-//! Distributed locks: one resource, several clients, one at a time.
+//! Distributed locks on Redis, RedLock, ZooKeeper and memcached.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;
@@ -39,7 +39,7 @@ mod tests {
     }
 
     #[test]
-    fn a_paused_holder_is_mistaken_from_the_instant_at_which_its_ttl_expires() {
+    fn a_paused_holder_has_a_false_belief_from_the_moment_its_ttl_expires() {
         let run = run("1/redis-lock-pause");
         let bands = run.story().bands.iter().filter(|span| span.node == NodeId(0));
         let bands: Vec<(BandKind, u64)> = bands.map(|span| (span.band.kind, span.from.as_micros())).collect();

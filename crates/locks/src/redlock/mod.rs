@@ -1,27 +1,26 @@
 //! # RedLock
 //!
-//! **The problem.** One Redis is one point of failure, and a replica does not help: the lock is acknowledged before the replica
-//! has it. Can several that know nothing of each other hold one lock?
+//! **The problem.** One Redis is a single point of failure, and asynchronous replication can lose a lock in a failover.
+//! RedLock uses several independent instances (masters) instead.
 //!
-//! **The idea.** A client asks all N masters at once for the lock, `SET lock token NX PX lease`, each with a time-out of some
-//! milliseconds. It has the lock if *more than half* granted it, and if the lease, less the time that asking took and less an
-//! allowance for clocks that run unequally (1 % and 2 ms), has something left: for that long the lock is *valid*. If not, it
-//! unlocks *all* masters, also those that did not answer, and tries again after a *random* time, so that clients which split
-//! the masters among them do not split them again. Two majorities have a master in common, and that grants one only.
+//! **The idea.** A client sends `SET lock owner NX PX lease` to all N instances in parallel, with a timeout of a few
+//! milliseconds. It holds the lock if a *majority* granted it and the *validity time* is positive: the TTL minus the
+//! elapsed time and a clock drift allowance (1 % + 2 ms). Otherwise it unlocks *all* instances, including those that
+//! did not respond, and retries after a *random* delay to avoid another split vote. Any two majorities overlap, and an
+//! instance grants the lock to one client at a time.
 //!
-//! **What can go wrong.** Everything rests on time. A master whose clock jumps forward lets go early; one that restarts
-//! without its file, or with one that lacks the last second, has forgotten what it granted. Either can be the master that two
-//! majorities have in common. A restart can wait until all it may have forgotten is over (*delayed restart*). Nothing helps
-//! against a pause between the check and the write; that takes a fencing token, and RedLock has none: its tokens are random,
-//! and no master counts for the others.
+//! **What can go wrong.** Safety depends on timing. An instance whose clock jumps forward expires the lock early; one
+//! that restarts without a durable AOF loses it. Either can be the only instance in the overlap. A *delayed restart*
+//! waits until any lost lock has expired. A pause between the validity check and the write needs a fencing token, which
+//! RedLock lacks: its owner IDs are random, and the instances share no counter.
 //!
-//! **Where to read.** [`recipe`] is how a client takes and releases the lock, [`round`] how the masters' answers are counted.
-//! What all clients do is [`locking::client`], the server is [`parts::redis`](faultline_components::redis). With
-//! `fencing=on` tokens come from [`locking::counter`], a node beside the masters.
+//! **Where to read.** [`recipe`] acquires and releases the lock; [`round`] counts the responses. The shared client is
+//! [`locking::client`], and the server is [`parts::redis`](faultline_components::redis). With `fencing=on`, tokens come
+//! from a separate node, [`locking::counter`].
 //!
 //! **Sources.** Redis documentation, *Distributed Locks with Redis*. · redlock-rb, `lib/redlock/client.rb`. · Redisson,
-//! `RedissonRedLock` (2.2.17 to 2.2.24 only counted the grants). · M. Kleppmann, *How to do distributed locking*, 2016; S. Sanfilippo, *Is Redlock
-//! safe?*, 2016.
+//! `RedissonRedLock` (2.2.17 to 2.2.24 only counted the grants). · M. Kleppmann, *How to do distributed locking*, 2016;
+//! S. Sanfilippo, *Is Redlock safe?*, 2016.
 
 mod cards;
 mod narration;
@@ -48,14 +47,14 @@ use recipe::{Majority, Message};
 use settings::{MASTERS_MAX, Settings};
 use std::cmp::Reverse;
 
-/// The protocol of this folder.
+/// A lock on a majority of independent Redis instances.
 pub struct RedLock;
 
 faultline_protocol::scenarios!(RedLock, "redlock");
 
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedLock>();
 
-const MASTER_NAMES: [&str; MASTERS_MAX as usize] = ["m1", "m2", "m3", "m4", "m5", "m6", "m7"];
+const INSTANCE_IDS: [&str; MASTERS_MAX as usize] = ["m1", "m2", "m3", "m4", "m5", "m6", "m7"];
 
 static INTERVENTIONS: &[Intervention] = &[parameters::HANG];
 
@@ -86,12 +85,12 @@ impl Definition for RedLock {
             let title = Text::same("Redis");
             node::<Server<Message>>(name, title, position(place), Distribution::Fixed(settings.fsync), &setup)
         };
-        let masters = (0..settings.masters).zip(MASTER_NAMES).map(master).collect();
+        let masters = (0..settings.masters).zip(INSTANCE_IDS).map(master).collect();
         let far = Distribution::Fixed(settings.latency + settings.latency);
         let pairs = clients.iter().flat_map(|client| settings.masters().map(|master| (*client, master)));
         let apart = pairs.filter(|(client, master)| !settings.is_near(*client, *master));
-        let both_ways = apart.flat_map(|(client, master)| [(client, master), (master, client)]);
-        let links = both_ways.map(|(from, to)| LinkSpec { from, to, latency: far }).collect();
+        let both_directions = apart.flat_map(|(client, master)| [(client, master), (master, client)]);
+        let links = both_directions.map(|(from, to)| LinkSpec { from, to, latency: far }).collect();
         let near = topology::<Majority>(settings, settings.clients, masters, settings.latency, settings.fsync);
         Topology { links, ..near }
     }
@@ -121,12 +120,12 @@ impl Definition for RedLock {
     }
 }
 
-/// The masters, each with what it says of the lock; nothing while it is down or stays out.
-fn masters(view: &View) -> impl Iterator<Item = (NodeId, Option<Option<Held>>)> {
+/// Each instance's view of the lock; `None` while it is down or in its restart delay.
+fn instances(view: &View) -> impl Iterator<Item = (NodeId, Option<Option<Held>>)> {
     view.nodes().filter_map(|node| {
         let (server, _) = view.node::<Server<Message>>(node)?;
-        let answers = server.filter(|server| !server.stays_out());
-        Some((node, answers.map(|server| redis_key::held(server, view, node))))
+        let serving = server.filter(|server| !server.stays_out());
+        Some((node, serving.map(|server| redis_key::held(server, view, node))))
     })
 }
 
@@ -137,27 +136,27 @@ fn quorum(masters: usize) -> usize {
 impl Probe for RedLock {
     type Recipe = Majority;
 
-    /// Whoever more than half of the masters have granted it, and until fewer will have.
+    /// The hold that has a majority, and the time until it loses it.
     fn held(view: &View) -> Option<Held> {
-        let said: Vec<Option<Option<Held>>> = masters(view).map(|(_, said)| said).collect();
-        let quorum = quorum(said.len());
+        let states: Vec<Option<Option<Held>>> = instances(view).map(|(_, state)| state).collect();
+        let quorum = quorum(states.len());
         let mut grants: SortedMap<Hold, Vec<Span>> = SortedMap::new();
-        for held in said.iter().copied().flatten().flatten() {
+        for held in states.iter().copied().flatten().flatten() {
             let left = held.left.unwrap_or_default();
             match grants.get_mut(&held.hold) {
-                Some(lefts) => lefts.push(left),
+                Some(ttls) => ttls.push(left),
                 None => drop(grants.insert(held.hold, vec![left])),
             }
         }
-        let (hold, mut lefts) = grants.into_iter().find(|(_, lefts)| lefts.len() >= quorum)?;
-        sort_by_key(&mut lefts, |left| Reverse(*left));
-        Some(Held { hold, left: Some(lefts[quorum - 1]) })
+        let (hold, mut ttls) = grants.into_iter().find(|(_, ttls)| ttls.len() >= quorum)?;
+        sort_by_key(&mut ttls, |left| Reverse(*left));
+        Some(Held { hold, left: Some(ttls[quorum - 1]) })
     }
 
-    /// Nobody can be granted the lock while so many masters are silent.
+    /// The lock is unavailable while fewer than a majority are serving.
     fn is_down(view: &View) -> bool {
-        let said: Vec<bool> = masters(view).map(|(_, said)| said.is_some()).collect();
-        said.iter().filter(|answers| **answers).count() < quorum(said.len())
+        let states: Vec<bool> = instances(view).map(|(_, state)| state.is_some()).collect();
+        states.iter().filter(|serving| **serving).count() < quorum(states.len())
     }
 
     fn lease_end(message: &Redis, at: Instant, _running_since: Instant) -> Option<Instant> {
@@ -165,6 +164,6 @@ impl Probe for RedLock {
     }
 
     fn grants(view: &View) -> Vec<ServerGrant> {
-        queue::grants(view, masters(view))
+        queue::grants(view, instances(view))
     }
 }

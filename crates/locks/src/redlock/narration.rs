@@ -1,11 +1,11 @@
-//! What happened at an event and why it matters, in one sentence.
+//! Narration of RedLock.
 
 use super::recipe::{Majority, Message, Timer};
 use faultline_components::locking::message::Timer as TimerOf;
 use faultline_components::locking::recipe::Recipe;
 use faultline_components::locking::redis_key::LOCK;
 use faultline_components::locking::stage::Stage;
-use faultline_components::locking::{Hold, name, narration};
+use faultline_components::locking::{Hold, narration};
 use faultline_components::redis::message::{Message as Redis, Timer as ServerTimer};
 use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;
@@ -20,103 +20,104 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let event = &Event::of(moment);
     match moment.step().kind {
         StepKind::Deliver(_) => match event.told() {
-            Some((from, Redis::Ask { command, .. })) => asked(event, from, command),
-            Some((from, Redis::Answer { reply, .. })) => answered(event, from, reply),
+            Some((from, Redis::Ask { command, .. })) => on_command(event, from, command),
+            Some((from, Redis::Answer { reply, .. })) => on_response(event, from, reply),
             _ => event.common(),
         },
         StepKind::Fire(timer) => match event.timer() {
-            Some(TimerOf::Own(timer)) => fired(event, timer),
+            Some(TimerOf::Own(timer)) => on_client_timer(event, timer),
             Some(TimerOf::Common(_)) => event.common(),
-            None => master_fired(event, *moment.trace.local(timer).payload.get()?),
+            None => on_server_timer(event, *moment.trace.local(timer).payload.get()?),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => struck(event),
+        StepKind::Strike(_) => on_fault(event),
         _ => None,
     }
 }
 
-/// How many masters have this hold's token, and how many masters there are.
-fn granted(nodes: &[Arc<dyn Node>], hold: Hold) -> (usize, usize) {
+/// The number of instances that store this hold's owner ID, and the total.
+fn count_grants(nodes: &[Arc<dyn Node>], hold: Hold) -> (usize, usize) {
     let all = (0..nodes.len() as u8).map(NodeId);
     let masters = all.clone().filter(|node| look::<Server<Message>>(&*nodes[node.index()]).is_some()).count();
     (all.filter(|node| Event::holder(nodes, *node) == Some(hold)).count(), masters)
 }
 
-// -- At a master -----------------------------------------------------------------------------------------------------
+// -- At an instance --------------------------------------------------------------------------------------------------
 
-fn asked(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
-    let (asker, here) = (name(from), event.here);
+fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
+    let (client, node) = (event.moment.display_name(from), event.name());
     if Event::server(event.moment.before, event.node).is_some_and(Server::stays_out) {
         return Some(say!(
-            "{here} has restarted and does not know what it granted before, so it answers nobody yet",
-            "{here} 刚重启，不记得之前给谁加过锁，所以暂不服务"
+            "{node} ignores the request during its restart delay",
+            "{node:#}处于延迟重启期间，不处理请求"
         ));
     }
     let (was, is) = (Event::holder(event.moment.before, event.node), Event::holder(event.moment.after, event.node));
-    let other = was.filter(|hold| hold.client != from).map(|hold| name(hold.client));
+    let other = was.filter(|hold| hold.client != from).map(|hold| event.client_name(hold));
     Some(match command {
         Command::Set { .. } => match (is.filter(|hold| hold.client == from && is != was), other) {
             (Some(hold), other) => {
-                let (count, masters) = granted(event.moment.after, hold);
+                let (count, masters) = count_grants(event.moment.after, hold);
                 let majority = count > masters / 2;
                 match other {
                     Some(other) => say!(
-                        "By the clock of {here} the lease of {other} is over, so it grants {asker} the lock: {count} of \
-                         {masters}",
-                        "按 {here} 的时钟，{other} 的租期已过，于是 {asker} 加锁成功：{masters} 个主库里的第 {count} 个"
+                        "{other}'s lock has expired on {node}, which grants it to {client} ({count} of {masters})",
+                        "{other:#}的锁在{node:#}上已过期，{client:#}加锁成功（{count}/{masters}）"
                     ),
                     None if majority => say!(
-                        "{here} grants {asker} the lock: {count} of {masters}, a majority, of which {asker} knows nothing yet",
-                        "{asker} 在 {here} 上加锁成功：{masters} 个主库里已有 {count} 个，过了半数，只是 {asker} 还不知道"
+                        "{node} grants the lock to {client}, which now has a majority ({count} of {masters})",
+                        "{client:#}在{node:#}上加锁成功，已过半（{count}/{masters}）"
                     ),
                     None => say!(
-                        "{here} grants {asker} the lock, knowing nothing of the other masters: {count} of {masters}",
-                        "{asker} 在 {here} 上加锁成功，{here} 不知道其他主库的情况：{masters} 个里的第 {count} 个"
+                        "{node} grants the lock to {client} ({count} of {masters})",
+                        "{client:#}在{node:#}上加锁成功（{count}/{masters}）"
                     ),
                 }
             }
             (None, Some(other)) => say!(
-                "{here} has granted the lock to {other} and refuses {asker}: no master grants two",
-                "{here} 上的锁已归 {other}，{asker} 加锁失败：一个主库只给一个客户端加锁"
+                "{node} refuses {client}: {other} holds the lock there",
+                "{node:#}上的锁已归{other:#}，{client:#}加锁失败"
             ),
             (None, None) => {
-                say!("{here} still has an older token of {asker}", "{here} 上还留着 {asker} 的旧标识")
+                say!("{node} still has {client}'s lock from an earlier request", "{node:#}上还留着{client:#}之前加的锁")
             }
         },
-        Command::Get { .. } => say!("{asker} looks whose token {here} has", "{asker} 查看 {here} 上是谁的标识"),
+        Command::Get { .. } => {
+            say!("{client} reads the lock's owner ID on {node}", "{client:#}查询{node:#}上的持有者标识")
+        }
         Command::Del { .. } => match other {
             Some(other) => say!(
-                "DEL does not ask whose lock it is: {asker} deletes the grant of {other} at {here}",
-                "DEL 不管锁是谁的：{asker} 删掉了 {other} 在 {here} 上的锁"
+                "{client} deletes {other}'s lock on {node}: DEL does not check the owner",
+                "DEL 不校验持有者：{client:#}误删了{other:#}在{node:#}上的锁"
             ),
             None if was.is_some() => {
-                say!("{asker} has released the lock at {here}", "{asker} 在 {here} 上的锁已释放")
+                say!("{client} releases the lock on {node}", "{client:#}释放{node:#}上的锁")
             }
-            None => say!("{here} has nothing to release", "{here} 上没有锁可释放"),
+            None => say!("{node} has no lock to release", "{node:#}上没有锁可释放"),
         },
         Command::Eval(Script::DeleteIfMine { .. }) => match (was, is, other) {
             (_, _, Some(other)) => say!(
-                "At {here} the lock is {other}'s: the script leaves it alone",
-                "{here} 上的锁是 {other} 的，脚本没有动它"
+                "{other} holds the lock on {node}, so the Lua script does not delete it",
+                "{node:#}上的锁归{other:#}，Lua 脚本不会删除它"
             ),
-            (Some(_), None, None) => say!("{asker} has released the lock at {here}", "{asker} 在 {here} 上的锁已释放"),
-            _ => say!("{here} has no lock of {asker}'s to release", "{here} 上没有 {asker} 的锁可释放"),
+            (Some(_), None, None) => say!("{client} releases the lock on {node}", "{client:#}释放{node:#}上的锁"),
+            _ => say!("{client} has no lock on {node} to release", "{client:#}在{node:#}上没有锁可释放"),
         },
         Command::Eval(Script::ExpireIfMine { .. }) => match (is, other) {
-            (Some(_), None) => say!("At {here} the lease of {asker} runs anew", "{here} 上 {asker} 的租期重新计时"),
-            _ => say!("{here} has nothing of {asker}'s to extend", "{here} 上没有 {asker} 的锁可续期"),
+            (Some(_), None) => say!("{node} resets the TTL of {client}'s lock", "{node:#}为{client:#}的锁重置 TTL"),
+            _ => say!("{client} has no lock on {node} to extend", "{client:#}在{node:#}上没有锁可续期"),
         },
         _ => return None,
     })
 }
 
-fn master_fired(event: &Event, timer: ServerTimer) -> Option<Text> {
-    let here = event.here;
+fn on_server_timer(event: &Event, timer: ServerTimer) -> Option<Text> {
+    let node = event.name();
     Some(match timer {
         ServerTimer::Fsync => event.fsynced(),
         ServerTimer::ComeBack => say!(
-            "Whatever {here} granted before its restart is over by now: it may answer again",
-            "{here} 重启前加的锁此时都已过期：可以恢复服务了"
+            "{node} resumes serving: every lock from before its restart has expired",
+            "重启前的锁都已过期，{node:#}恢复服务"
         ),
         ServerTimer::Reconnect | ServerTimer::Waited { .. } | ServerTimer::Report => return None,
     })
@@ -124,100 +125,99 @@ fn master_fired(event: &Event, timer: ServerTimer) -> Option<Text> {
 
 // -- At a client -----------------------------------------------------------------------------------------------------
 
-fn answered(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
-    let here = event.here;
-    let master = event.moment.name(from);
+fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
+    let node = event.name();
+    let server = event.moment.display_name(from);
     let (before, after) = (event.before()?, event.after()?);
     let quorum = after.recipe().quorum();
     let agreed = after.recipe().agreed();
-    // The grant that makes the majority is told otherwise than those that come after it.
+    // The grant that completes the majority is narrated differently from later ones.
     let is_new = before.stage() == Stage::Asking;
     Some(match (before.stage(), after.stage()) {
         (Stage::Asking, Stage::Asking) if *reply == Reply::Ok => say!(
-            "{here} hears of its grant by {master}: {agreed} so far, and it needs {quorum}",
-            "{here} 得知在 {master} 上加锁成功：目前 {agreed} 个，需要 {quorum} 个"
+            "{node} gets a grant from {server} and has {agreed} of the {quorum} it needs",
+            "{node:#}收到{server:#}的成功响应：已有 {agreed} 个，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Asking) => say!(
-            "{master} refuses {here}, which has {agreed} grants so far and needs {quorum}",
-            "{here} 在 {master} 上加锁失败：目前成功 {agreed} 个，需要 {quorum} 个"
+            "{node} is refused by {server} and has {agreed} of the {quorum} grants it needs",
+            "{node:#}在{server:#}上加锁失败：已成功 {agreed} 个，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Holding(_)) => say!(
-            "With {master} it is a majority, and the lease has time left: {here} believes that it holds the lock, until its validity is over",
-            "加上 {master} 就过了半数，租期也还有剩余：{here} 认为自己持有锁，直到有效期结束"
+            "{server} completes the majority, so {node} considers the lock acquired",
+            "加上{server:#}已过半，{node:#}认为加锁成功"
         ),
         (Stage::Asking, Stage::Waiting) if *reply == Reply::Ok => say!(
-            "A majority, but too late: while {here} asked, the lease has run out, so it releases the lock everywhere",
-            "过了半数，却太晚了：{here} 加锁期间，租期已经用完，于是全部释放"
+            "{node} has a majority, but the validity time has run out, so it unlocks",
+            "{node:#}虽已过半，但有效期已耗尽，于是解锁"
         ),
         (Stage::Asking, Stage::Waiting) => say!(
-            "No majority can come together any more: {here} unlocks, and tries again after a while",
-            "已不可能过半数：{here} 释放已加的锁，稍后重试"
+            "{node} can no longer reach a majority, so it unlocks and will retry",
+            "{node:#}已不可能过半，先解锁，稍后重试"
         ),
         (Stage::LookingAgain(_), Stage::LookingAgain(_)) if *reply != Reply::Ok => say!(
-            "{here} hears whose token {master} has; {agreed} of the {quorum} that it needs are its own",
-            "{here} 得知 {master} 上是谁的标识：需要 {quorum} 个是自己的，目前有 {agreed} 个"
+            "{node} rechecks {server} and has {agreed} of the {quorum} confirmations it needs",
+            "{node:#}复查{server:#}：已确认 {agreed} 个，需要 {quorum} 个"
         ),
         (Stage::Releasing, Stage::Releasing) => {
-            say!("{master} has answered the release of {here}", "{master} 回复了 {here} 的释放请求")
+            say!("{server} acknowledges {node}'s release", "{server:#}响应了{node:#}的解锁请求")
         }
         (Stage::Releasing, _) => {
-            say!("All masters have answered: the turn of {here} is over", "各主库都已回复：{here} 这一轮结束")
+            say!("All instances have responded, so {node}'s release is complete", "各节点都已响应，{node:#}解锁完成")
         }
         (Stage::Holding(_), Stage::Holding(_)) if after.recipe().renewals() > before.recipe().renewals() => {
-            say!("With {master} a majority has extended the lease of {here}", "加上 {master}，多数主库已为 {here} 续期")
+            say!("With {server}, a majority has extended {node}'s lock", "加上{server:#}，过半节点已为{node:#}续期")
         }
         (_, Stage::Drawing(_) | Stage::LookingAgain(_) | Stage::Holding(_)) if *reply == Reply::Ok && !is_new => say!(
-            "{master} has granted it too: {here} had a majority before, and one grant to spare does good",
-            "在 {master} 上也加锁成功：{here} 早已过半数，多一个更稳妥"
+            "{node} already has a majority and gets a spare grant from {server}",
+            "{node:#}已过半，在{server:#}上也加锁成功"
         ),
         _ => {
             return event.progressed().or_else(|| {
-                Some(say!("{here} needs no answer of {master} any more", "{here} 已不需要 {master} 的回复"))
+                Some(say!("{node} no longer needs {server}'s response", "{node:#}已不需要{server:#}的响应"))
             });
         }
     })
 }
 
-fn fired(event: &Event, timer: Timer) -> Option<Text> {
-    let here = event.here;
+fn on_client_timer(event: &Event, timer: Timer) -> Option<Text> {
+    let node = event.name();
     let (before, after) = (event.before()?, event.after()?);
     Some(match (timer, before.stage(), after.stage()) {
         (Timer::Extend(_), ..) => say!(
-            "A third of the lease is over: {here} asks all masters to extend it",
-            "租期过了三分之一，{here} 请所有主库续期"
+            "A third of the TTL has passed, so {node} extends the lock on all instances",
+            "租期过了 1/3，{node:#}向所有节点续期"
         ),
         (Timer::Reply(_), Stage::Releasing, _) => say!(
-            "Not every master has answered {here}; where the release was lost, the lock stays until its lease ends",
-            "不是每个主库都回复了 {here}；释放请求若丢了，那里的锁要等租期结束"
+            "{node}'s release times out; any instance that missed it keeps the lock until it expires",
+            "{node:#}解锁超时；没收到请求的节点要等锁过期"
         ),
         (Timer::Reply(_), ..) => say!(
-            "Too few masters have answered {here} in time: it unlocks, and tries again after a while",
-            "及时回复 {here} 的主库太少：它释放已加的锁，稍后重试"
+            "{node} times out without a majority, so it unlocks and will retry",
+            "{node:#}超时仍未过半，先解锁，稍后重试"
         ),
     })
 }
 
 // -- Faults ----------------------------------------------------------------------------------------------------------
 
-fn struck(event: &Event) -> Option<Text> {
-    let here = event.here;
+fn on_fault(event: &Event) -> Option<Text> {
+    let node = event.name();
     if event.holder_dies() {
         return Some(say!(
-            "{here} crashes with the lock: it is free when its lease has ended, on each master by itself",
-            "{here} 持锁宕机：要等各主库上的租期结束，锁才会释放"
+            "{node} crashes while holding the lock, which must now expire on each instance",
+            "{node:#}持锁时宕机，只能等各节点上的锁过期"
         ));
     }
-    let holder = name(Event::holder(event.moment.before, event.node)?.client);
+    let holder = event.client_name(Event::holder(event.moment.before, event.node)?);
     let (server, disk) = look::<Server<Message>>(&**event.moment.after.get(event.node.index())?)?;
     match (server, disk.keys().kept(LOCK)) {
         (Some(_), _) => None,
-        (None, Some(_)) => Some(say!(
-            "{here} crashes; that it granted {holder} the lock is in its file",
-            "{here} 宕机；{holder} 在它上面加的锁已写进 AOF"
-        )),
+        (None, Some(_)) => {
+            Some(say!("{node} crashes, but {holder}'s lock is in its AOF", "{node:#}宕机，但{holder:#}的锁已写入 AOF"))
+        }
         (None, None) => Some(say!(
-            "{here} crashes; that it granted {holder} the lock is not on its disk",
-            "{here} 宕机；{holder} 在它上面加的锁没有落盘，随之丢失"
+            "{node} crashes and loses {holder}'s lock, which was not on disk",
+            "{node:#}宕机，{holder:#}的锁未落盘，随之丢失"
         )),
     }
 }

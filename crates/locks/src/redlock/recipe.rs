@@ -1,4 +1,4 @@
-//! How a client takes the lock from a majority of the masters, and gives it back to all of them.
+//! The client side of RedLock: acquires a majority of the instances and releases all of them.
 
 use super::round::Round;
 use super::settings::Settings;
@@ -12,21 +12,21 @@ use faultline_components::redis::{Command, Reply};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// A message around this lock.
+/// A message of this protocol.
 pub type Message = message::Message<Majority>;
 
-/// What a client sets timers for besides what all locks' clients do.
+/// The timers specific to this recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// Masters have not answered the requests of that number.
+    /// The round with this number timed out.
     #[kind("no-reply")]
     Reply(u32),
-    /// Time to have the masters extend the lease, a third of it after the last time.
-    #[word("extend", "续期", "距上次续期又过了三分之一租期，该请各主库续期了。")]
+    /// Extends the lock on all instances every third of its TTL.
+    #[word("extend", "续期", "每隔 1/3 租期，在所有节点上续期。")]
     Extend(u32),
 }
 
-/// What all masters are asked for.
+/// The purpose of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Request {
     Acquire,
@@ -34,7 +34,7 @@ enum Request {
     Release,
 }
 
-/// What a client remembers of its requests to the masters.
+/// The client's state for a lock on several instances.
 #[derive(Clone, Debug, Serialize)]
 pub struct Majority {
     #[serde(skip)]
@@ -43,18 +43,18 @@ pub struct Majority {
     rounds: u32,
     asking: Option<(Request, Round)>,
     extending: Option<Round>,
-    /// The number of the round that asked for the present hold, and the masters that have granted it.
+    /// The round that acquired the current hold, and the instances that granted it.
     acquired_in: u32,
     granted: SortedSet<NodeId>,
-    /// Until when the present hold is valid.
+    /// The end of the current hold's validity.
     valid_until: LocalTime,
-    /// How often it was extended, for whoever watches: whether two states are one does not depend on it.
+    /// Extensions of the current hold. For display only, so it is not part of the hashed state.
     #[serde(skip)]
     extensions: u32,
 }
 
 impl Majority {
-    /// How many masters have granted what it asks for just now, as far as it has heard.
+    /// The number of successful responses in the current round.
     pub fn agreed(&self) -> usize {
         self.asking.as_ref().map_or(0, |(_, round)| round.agreed().len())
     }
@@ -63,7 +63,7 @@ impl Majority {
         self.settings.quorum()
     }
 
-    fn send(&mut self, command: &Command, turn: &mut Turn<Self>) -> Round {
+    fn broadcast(&mut self, command: &Command, turn: &mut Turn<Self>) -> Round {
         let masters: Vec<NodeId> = self.settings.masters().collect();
         self.send_to(&masters, command, turn)
     }
@@ -77,24 +77,24 @@ impl Majority {
         Round::new(number, turn.now(), masters.len() as u8)
     }
 
-    fn ask(&mut self, request: Request, command: &Command, turn: &mut Turn<Self>) {
-        let round = self.send(command, turn);
-        self.await_answers(request, round, turn);
+    fn start_round(&mut self, request: Request, command: &Command, turn: &mut Turn<Self>) {
+        let round = self.broadcast(command, turn);
+        self.await_responses(request, round, turn);
     }
 
-    fn await_answers(&mut self, request: Request, round: Round, turn: &mut Turn<Self>) {
+    fn await_responses(&mut self, request: Request, round: Round, turn: &mut Turn<Self>) {
         turn.set(TimerOf::Own(Timer::Reply(round.number)), self.settings.request_timeout);
         self.asking = Some((request, round));
     }
 
-    fn stop_asking(&mut self, turn: &mut Turn<Self>) {
+    fn end_round(&mut self, turn: &mut Turn<Self>) {
         if let Some((_, round)) = self.asking.take() {
             turn.cancel(TimerOf::Own(Timer::Reply(round.number)));
         }
     }
 
-    /// Asks for the release: of all masters, because one that did not answer may have granted the lock; or, by mistake,
-    /// only of those that said so.
+    /// Releases the lock on all instances, because one that did not respond may have granted it. With
+    /// `unlock=where-granted`, releases only the confirmed grants.
     fn unlock(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Round {
         let everywhere = self.settings.unlocks_everywhere;
         let masters: Vec<NodeId> =
@@ -102,25 +102,25 @@ impl Majority {
         self.send_to(&masters, &release(hold, self.settings.releases_always), turn)
     }
 
-    /// What the answers so far come to.
-    fn judge(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    /// Evaluates the responses so far.
+    fn evaluate(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let Some((request, round)) = &self.asking else { return Progress::Nothing };
         let (quorum, sent) = (self.settings.quorum(), round.sent);
         match request {
             Request::Release if round.is_complete() => {
-                self.stop_asking(turn);
+                self.end_round(turn);
                 Progress::Released
             }
             Request::Acquire if round.has(quorum) => match self.settings.valid_until(sent, turn.now()) {
                 Some(until) => {
-                    self.stop_asking(turn);
+                    self.end_round(turn);
                     self.valid_until = until;
                     Progress::Granted(Some(until))
                 }
                 None => self.fail(hold, turn),
             },
             Request::LookAgain if round.has(quorum) && turn.now() < self.valid_until => {
-                self.stop_asking(turn);
+                self.end_round(turn);
                 Progress::Granted(Some(self.valid_until))
             }
             Request::LookAgain if round.has(quorum) => self.fail(hold, turn),
@@ -129,14 +129,14 @@ impl Majority {
         }
     }
 
-    /// No majority, or too late: what was granted is given back.
+    /// Releases any partial grants after a failed or late round.
     fn fail(&mut self, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        self.stop_asking(turn);
+        self.end_round(turn);
         self.unlock(hold, turn);
         Progress::Refused
     }
 
-    fn extended(&mut self, sent: LocalTime, turn: &mut Turn<Self>) -> Progress {
+    fn on_extended(&mut self, sent: LocalTime, turn: &mut Turn<Self>) -> Progress {
         self.extending = None;
         match self.settings.valid_until(sent, turn.now()) {
             Some(until) => {
@@ -154,8 +154,7 @@ impl Majority {
     }
 }
 
-/// Whether a master's answer agrees to what was asked of it.
-fn agrees(request: Request, reply: &Reply, hold: Hold) -> bool {
+fn is_success(request: Request, reply: &Reply, hold: Hold) -> bool {
     match request {
         Request::Acquire => *reply == Reply::Ok,
         Request::LookAgain => matches!(reply, Reply::Text(token) if *token == hold.token()),
@@ -203,12 +202,12 @@ impl Recipe for Majority {
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.granted = SortedSet::default();
         self.extensions = 0;
-        self.ask(Request::Acquire, &acquire(hold, Some(self.settings.lease)), turn);
+        self.start_round(Request::Acquire, &acquire(hold, Some(self.settings.lease)), turn);
         self.acquired_in = self.rounds;
     }
 
     fn look_again(&mut self, _hold: Hold, turn: &mut Turn<Self>) {
-        self.ask(Request::LookAgain, &whose(), turn);
+        self.start_round(Request::LookAgain, &whose(), turn);
     }
 
     fn holds(&mut self, hold: Hold, turn: &mut Turn<Self>) {
@@ -220,7 +219,7 @@ impl Recipe for Majority {
     fn release(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.stop_extending(hold, turn);
         let round = self.unlock(hold, turn);
-        self.await_answers(Request::Release, round, turn);
+        self.await_responses(Request::Release, round, turn);
     }
 
     fn give_up(&mut self, hold: &mut Hold, turn: &mut Turn<Self>) {
@@ -238,8 +237,8 @@ impl Recipe for Majority {
             self.granted.insert(from);
         }
         if let Some((request, round)) = self.asking.as_mut().filter(|(_, round)| round.number == *number) {
-            round.note(from, agrees(*request, reply, hold));
-            return self.judge(hold, turn);
+            round.note(from, is_success(*request, reply, hold));
+            return self.evaluate(hold, turn);
         }
         let quorum = self.settings.quorum();
         let Some(round) = self.extending.as_mut().filter(|round| round.number == *number) else {
@@ -247,7 +246,7 @@ impl Recipe for Majority {
         };
         round.note(from, *reply == Reply::Integer(1));
         match round.has(quorum).then_some(round.sent) {
-            Some(sent) => self.extended(sent, turn),
+            Some(sent) => self.on_extended(sent, turn),
             None => Progress::Nothing,
         }
     }
@@ -263,7 +262,7 @@ impl Recipe for Majority {
             },
             (Timer::Reply(_), _) => Progress::Nothing,
             (Timer::Extend(_), _) => {
-                self.extending = Some(self.send(&renew(hold, self.settings.lease), turn));
+                self.extending = Some(self.broadcast(&renew(hold, self.settings.lease), turn));
                 turn.set(TimerOf::Own(Timer::Extend(hold.number)), renewed_after(self.settings.lease));
                 Progress::Nothing
             }

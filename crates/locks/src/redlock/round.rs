@@ -1,4 +1,4 @@
-//! One request to all masters at once, and what has come of it so far.
+//! A round of parallel requests to the instances, and its responses.
 
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
@@ -6,13 +6,13 @@ use faultline_sim::sorted::SortedSet;
 /// A round of requests.
 #[derive(Clone, Debug, Serialize)]
 pub struct Round {
-    /// The number of its requests, which the masters' answers repeat.
+    /// The request number, which the responses echo.
     pub number: u32,
-    /// When they were sent.
+    /// The time at which the requests were sent.
     pub sent: LocalTime,
-    /// How many masters were asked.
+    /// The number of instances contacted.
     asked: u8,
-    /// Who has agreed, and who has answered otherwise.
+    /// The instances that responded with success, and with failure.
     agreed: SortedSet<NodeId>,
     declined: SortedSet<NodeId>,
 }
@@ -22,11 +22,11 @@ impl Round {
         Round { number, sent, asked, agreed: SortedSet::default(), declined: SortedSet::default() }
     }
 
-    /// Notes an answer; the first of each master counts.
+    /// Records a response. Only the first from each instance counts.
     pub fn note(&mut self, master: NodeId, agrees: bool) {
         if !self.agreed.contains(&master) && !self.declined.contains(&master) {
-            let answers = if agrees { &mut self.agreed } else { &mut self.declined };
-            answers.insert(master);
+            let responses = if agrees { &mut self.agreed } else { &mut self.declined };
+            responses.insert(master);
         }
     }
 
@@ -34,17 +34,17 @@ impl Round {
         &self.agreed
     }
 
-    /// Whether so many have agreed.
+    /// Whether a quorum has succeeded.
     pub fn has(&self, quorum: u8) -> bool {
         self.agreed.len() >= usize::from(quorum)
     }
 
-    /// Whether so many cannot agree any more.
+    /// Whether a quorum is no longer possible.
     pub fn is_hopeless(&self, quorum: u8) -> bool {
         self.declined.len() + usize::from(quorum) > usize::from(self.asked)
     }
 
-    /// Whether everybody has answered.
+    /// Whether all instances have responded.
     pub fn is_complete(&self) -> bool {
         self.agreed.len() + self.declined.len() >= usize::from(self.asked)
     }

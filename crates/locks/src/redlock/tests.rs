@@ -1,4 +1,4 @@
-//! What the algorithm says, case by case, and that it holds where it should.
+//! Tests of quorum counting, validity time, message cost and safety under faults.
 
 use super::round::Round;
 use super::*;
@@ -19,7 +19,7 @@ fn at(millis: u64) -> LocalTime {
 }
 
 #[test]
-fn the_first_answer_of_each_master_counts() {
+fn only_the_first_response_of_each_instance_counts() {
     let mut round = Round::new(1, at(0), 5);
     for (master, agrees) in [(2, true), (2, true), (3, true), (3, false), (4, false)] {
         round.note(NodeId(master), agrees);
@@ -32,14 +32,14 @@ fn the_first_answer_of_each_master_counts() {
 }
 
 #[test]
-fn validity_is_the_lease_less_what_asking_took_and_what_clocks_may_differ() {
-    // 30 s, less 1 % and 2 ms.
+fn validity_is_the_ttl_minus_elapsed_time_and_clock_drift() {
+    // 30 s, minus 1 % and 2 ms.
     let checked = settings("");
     assert_eq!(checked.drift(), Span::millis(302));
     assert_eq!(checked.valid_until(at(100), at(200)), Some(at(29_798)));
-    assert_eq!(checked.valid_until(at(100), at(29_798)), None, "nothing of it is left");
-    let careless = settings("drift=none");
-    assert_eq!(careless.valid_until(at(100), at(200)), Some(at(30_100)));
+    assert_eq!(checked.valid_until(at(100), at(29_798)), None, "no validity time is left");
+    let without_drift = settings("drift=none");
+    assert_eq!(without_drift.valid_until(at(100), at(200)), Some(at(30_100)));
     let unchecked = settings("validity=unchecked");
     assert_eq!(unchecked.valid_until(at(100), at(60_000)), Some(at(90_000)));
 }
@@ -57,9 +57,9 @@ fn holds(run: &Run, property: &str, what: &str) {
     assert_eq!(judged.verdict, Verdict::Holds, "{what}: {property}");
 }
 
-/// One client alone: of each master it asks for the lock and for the release, and is answered both.
+/// Without contention, each instance gets an acquire and a release request, and responds to both.
 #[test]
-fn an_acquisition_takes_four_messages_for_each_master() {
+fn an_acquisition_takes_four_messages_per_instance() {
     for masters in [1, 3, 5, 7] {
         for (fencing, more) in [("off", 0), ("on", 2 + 2 * masters)] {
             let link = format!("1/redlock?clients=1&masters={masters}&fencing={fencing}");
@@ -69,9 +69,9 @@ fn an_acquisition_takes_four_messages_for_each_master() {
     }
 }
 
-/// Lost and late messages and crashes of a minority break nothing as long as clocks agree. They are drawn at random here.
+/// The faults are random, and the clocks are accurate.
 #[test]
-fn lost_and_late_messages_and_a_minority_that_dies_break_nothing() {
+fn safety_holds_under_drops_delays_and_minority_crashes() {
     for seed in 1..=40 {
         let pick = |purpose, name: u64, count: u64| draw(seed, purpose, &[name]) % count;
         let mut scenario = scenario(&format!("1/redlock?clients=3&turns=2&work=100ms&seed={seed}"));
