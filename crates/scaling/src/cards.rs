@@ -1,4 +1,4 @@
-//! Helpers that the state cards and message labels of this family share.
+//! Shared helpers for this family's state cards and message labels.
 
 use faultline_protocol::prelude::*;
 

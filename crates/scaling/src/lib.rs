@@ -1,4 +1,4 @@
-//! Taking more load than one server and one database can: queues, shards, indexes, services.
+//! The scaling protocols: peak shaving, resharding, unique IDs, search indexes and service chains.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

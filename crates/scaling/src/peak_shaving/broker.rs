@@ -1,13 +1,13 @@
-//! The broker: one durable queue. It hands out one order for each worker, and the next when that one is acknowledged.
+//! The broker: one durable queue, with a prefetch of one unacknowledged order per worker.
 
 use super::message::{Message, Offset, Ticket, Timer};
 use super::settings::{GATE, Policy, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
-/// After so many deliveries of one order the broker waits until the database subscribes again.
+/// After this many deliveries of one order, the broker waits until the database subscribes again.
 const DELIVERIES_MAX: u8 = 6;
-/// From a click to the queue and from the commit to the buyer, an order makes at most so many hops.
+/// The most network hops from the buyer to the queue plus from the commit to the buyer.
 const HOPS: u64 = 6;
 
 #[derive(Clone, Debug, Serialize, Named)]
@@ -20,7 +20,7 @@ pub enum QueueRecord {
     Removed { ticket: Ticket, offset: Offset },
 }
 
-/// What is durable: the orders that are neither acknowledged nor dropped.
+/// The durable state: the orders that are neither acknowledged nor dropped.
 #[derive(Clone, Default, Serialize)]
 pub struct QueueLog {
     orders: BTreeMap<Offset, Ticket>,
@@ -56,14 +56,13 @@ pub struct Queued {
     deliveries: u8,
 }
 
-/// The broker's memory.
 #[derive(Clone, Serialize)]
 pub struct Broker {
     #[serde(skip)]
     pub settings: Settings,
-    /// The oldest first.
+    /// Oldest first.
     pub waiting: VecDeque<Queued>,
-    /// What is handed out and not acknowledged, with a place for each worker.
+    /// Delivered but unacknowledged orders, with one slot per worker.
     pub handed_out: Vec<Option<Queued>>,
     end: Offset,
     /// For the state card only.
@@ -72,7 +71,7 @@ pub struct Broker {
 }
 
 impl Broker {
-    /// The orders that wait or are at work.
+    /// The number of waiting and unacknowledged orders.
     pub fn backlog(&self) -> usize {
         self.waiting.len() + self.handed_out.iter().flatten().count()
     }
@@ -94,27 +93,27 @@ impl Broker {
         self.waiting.push_back(Queued { ticket, offset, since: turn.now(), deliveries: 0 });
         self.backlog_max = self.backlog_max.max(self.backlog() as u32);
         turn.write(QueueRecord::Enqueued { ticket, offset });
-        self.hand_out(turn);
-        force(&dropped, turn);
+        self.dispatch(turn);
+        sync_and_reject(&dropped, turn);
         turn.send(GATE, Message::Queued(ticket));
     }
 
-    /// The removal is not forced to disk: if it is lost, the order only comes twice.
-    fn acknowledged(&mut self, ticket: Ticket, offset: Offset, turn: &mut Turn<Self>) {
-        // After a power loss an offset that was not durable is given out again, so it does not name an order alone.
-        let is_it = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (ticket, offset));
-        let Some(place) = self.handed_out.iter().position(is_it) else { return };
-        self.handed_out[place] = None;
-        turn.cancel(redeliver(place));
+    /// The removal is not fsynced: losing it only causes a redelivery.
+    fn on_ack(&mut self, ticket: Ticket, offset: Offset, turn: &mut Turn<Self>) {
+        // After a power loss an offset that was not durable is reused, so it doesn't identify an order by itself.
+        let is_acked = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (ticket, offset));
+        let Some(slot) = self.handed_out.iter().position(is_acked) else { return };
+        self.handed_out[slot] = None;
+        turn.cancel(redeliver(slot));
         turn.write(QueueRecord::Removed { ticket, offset });
         let dropped = self.drop_late(turn);
-        self.hand_out(turn);
+        self.dispatch(turn);
         if !dropped.is_empty() {
-            force(&dropped, turn);
+            sync_and_reject(&dropped, turn);
         }
     }
 
-    /// Takes out the orders whose result would come after their buyer's time-out.
+    /// Removes the orders whose result would arrive after the client timeout.
     fn drop_late(&mut self, turn: &Turn<Self>) -> Vec<Queued> {
         let Settings { policy, service, latency, timeout, .. } = self.settings;
         let is_late = |order: &&Queued| turn.now().since(order.since) + service + latency.times(HOPS) > timeout;
@@ -122,34 +121,34 @@ impl Broker {
         self.waiting.drain(..count).collect()
     }
 
-    fn hand_out(&mut self, turn: &mut Turn<Self>) {
-        while let Some(place) = self.handed_out.iter().position(Option::is_none) {
+    fn dispatch(&mut self, turn: &mut Turn<Self>) {
+        while let Some(slot) = self.handed_out.iter().position(Option::is_none) {
             let is_newest_first = self.settings.policy == Policy::NewestFirst;
             let next = if is_newest_first { self.waiting.pop_back() } else { self.waiting.pop_front() };
             if next.is_none() {
                 return;
             }
-            self.handed_out[place] = next;
-            self.deliver(place, turn);
+            self.handed_out[slot] = next;
+            self.deliver(slot, turn);
         }
     }
 
-    fn deliver(&mut self, place: usize, turn: &mut Turn<Self>) {
-        let Some(Some(order)) = self.handed_out.get_mut(place) else { return };
+    fn deliver(&mut self, slot: usize, turn: &mut Turn<Self>) {
+        let Some(Some(order)) = self.handed_out.get_mut(slot) else { return };
         turn.send(self.settings.database(), Message::Order { ticket: order.ticket, offset: Some(order.offset) });
         if order.deliveries + 1 < DELIVERIES_MAX {
-            turn.set(redeliver(place), self.settings.redelivery().times(1 << order.deliveries));
+            turn.set(redeliver(slot), self.settings.redelivery().times(1 << order.deliveries));
             order.deliveries += 1;
         }
     }
 }
 
-fn redeliver(place: usize) -> Timer {
-    Timer::Redeliver(place as u32 + 1)
+fn redeliver(slot: usize) -> Timer {
+    Timer::Redeliver(slot as u32 + 1)
 }
 
-/// Forces the log, with the removal of dropped orders. The gate hears of them after that, so that none comes back.
-fn force(dropped: &[Queued], turn: &mut Turn<Broker>) {
+/// Fsyncs the log before rejecting dropped orders, so that a restart can't deliver an order that was rejected.
+fn sync_and_reject(dropped: &[Queued], turn: &mut Turn<Broker>) {
     for &Queued { ticket, offset, .. } in dropped {
         turn.write(QueueRecord::Removed { ticket, offset });
     }
@@ -176,15 +175,15 @@ impl Role for Broker {
             end: log.end,
             backlog_max: log.backlog() as u32,
         };
-        broker.hand_out(turn);
+        broker.dispatch(turn);
         broker
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
             Message::Publish(ticket) => self.publish(ticket, turn),
-            Message::Ack { ticket, offset } => self.acknowledged(ticket, offset, turn),
-            Message::Subscribe => (0..self.handed_out.len()).for_each(|place| self.deliver(place, turn)),
+            Message::Ack { ticket, offset } => self.on_ack(ticket, offset, turn),
+            Message::Subscribe => (0..self.handed_out.len()).for_each(|slot| self.deliver(slot, turn)),
             _ => {}
         }
     }

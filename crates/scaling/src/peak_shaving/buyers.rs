@@ -1,19 +1,18 @@
-//! The buyers, all of them in one node. Each clicks, waits for a result, and after a time-out clicks again or leaves.
+//! The load generator: all buyers in one node. Each sends a request, and retries or gives up after a timeout.
 
 use super::message::{Message, Reply, Ticket, Timer};
-use super::settings::{Chance, GATE, Settings, Way};
+use super::settings::{Chance, GATE, Settings, Strategy};
 use faultline_components::load::arrivals;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
-/// The buyers' memory.
 #[derive(Clone, Serialize)]
 pub struct Buyers {
     #[serde(skip)]
     settings: Settings,
-    /// Who waits, and at which attempt.
+    /// The current attempt of each waiting buyer.
     waiting: BTreeMap<u32, u8>,
-    /// When whose wait ends, the earliest first. Only that one has a timer.
+    /// Earliest first. Only the earliest has a timer.
     deadlines: VecDeque<(LocalTime, u32)>,
     timer: Option<Timer>,
     /// For the state card only.
@@ -21,7 +20,6 @@ pub struct Buyers {
     pub(super) outcomes: Outcomes,
 }
 
-/// How the waits have ended so far.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Outcomes {
     pub bought: u32,
@@ -36,7 +34,7 @@ impl Buyers {
         self.waiting.contains_key(&buyer)
     }
 
-    fn expect(&self, buyer: u32, turn: &mut Turn<Self>) {
+    fn schedule_arrival(&self, buyer: u32, turn: &mut Turn<Self>) {
         let Settings { buyers, rate, chance, .. } = self.settings;
         if buyer > buyers {
             return;
@@ -49,7 +47,7 @@ impl Buyers {
         turn.set(Timer::Arrival(buyer), gap);
     }
 
-    fn click(&mut self, buyer: u32, attempt: u8, turn: &mut Turn<Self>) {
+    fn send_request(&mut self, buyer: u32, attempt: u8, turn: &mut Turn<Self>) {
         let clicks = if (buyer, attempt) == (1, 0) { self.settings.clicks } else { 1 };
         for click in 0..clicks {
             turn.send(GATE, Message::Buy(Ticket { buyer, attempt, click }));
@@ -58,18 +56,18 @@ impl Buyers {
         self.deadlines.push_back((turn.now().after(self.settings.timeout), buyer));
     }
 
-    fn time_out(&mut self, buyer: u32, turn: &mut Turn<Self>) {
+    fn on_timeout(&mut self, buyer: u32, turn: &mut Turn<Self>) {
         self.timer = None;
         self.deadlines.pop_front();
         self.outcomes.timeouts += 1;
         self.outcomes.is_timing_out = true;
         if let Some(attempt) = self.waiting.remove(&buyer).filter(|attempt| *attempt < self.settings.retries) {
-            self.click(buyer, attempt + 1, turn);
+            self.send_request(buyer, attempt + 1, turn);
         }
     }
 
-    /// Keeps the timer on the earliest deadline of a buyer who still waits.
-    fn watch(&mut self, turn: &mut Turn<Self>) {
+    /// Keeps the timer on the earliest deadline of a waiting buyer.
+    fn arm_timer(&mut self, turn: &mut Turn<Self>) {
         while self.deadlines.front().is_some_and(|(_, buyer)| !self.waits(*buyer)) {
             self.deadlines.pop_front();
         }
@@ -104,16 +102,16 @@ impl Role for Buyers {
             timer: None,
             outcomes: Outcomes::default(),
         };
-        // After a crash the crowd does not come a second time.
+        // The load doesn't start again after a crash.
         if turn.now() == LocalTime::default() {
-            buyers.expect(1, turn);
+            buyers.schedule_arrival(1, turn);
         }
         buyers
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         let Message::Answer { ticket, reply } = *message else { return };
-        let has_queue = self.settings.way != Way::Direct;
+        let has_queue = self.settings.way != Strategy::Direct;
         if self.waiting.get(&ticket.buyer).is_some_and(|attempt| reply.ends_wait(ticket, *attempt, has_queue)) {
             self.waiting.remove(&ticket.buyer);
             if reply == Reply::Bought {
@@ -122,20 +120,20 @@ impl Role for Buyers {
             } else {
                 self.outcomes.rejected += 1;
             }
-            self.watch(turn);
+            self.arm_timer(turn);
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match *timer {
             Timer::Arrival(buyer) => {
-                self.click(buyer, 0, turn);
-                self.expect(buyer + 1, turn);
+                self.send_request(buyer, 0, turn);
+                self.schedule_arrival(buyer + 1, turn);
             }
-            Timer::Retry(buyer) | Timer::GiveUp(buyer) => self.time_out(buyer, turn),
+            Timer::Retry(buyer) | Timer::GiveUp(buyer) => self.on_timeout(buyer, turn),
             _ => {}
         }
-        self.watch(turn);
+        self.arm_timer(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {

@@ -1,11 +1,11 @@
-//! State cards and message labels: the stock in both places, the backlog, and what buyers were told.
+//! State cards and message labels: the stock in Redis and in the database, the backlog, and the buyers' results.
 
 use super::broker::Broker;
 use super::buyers::Buyers;
 use super::database::OrderDatabase;
 use super::message::{Decision, Message, Reply, Ticket};
 use super::redis::Redis;
-use super::settings::{BUYERS, Settings, Way};
+use super::settings::{BUYERS, Settings, Strategy};
 use super::tables::{Anomaly, Tables};
 use crate::cards::{band, checked, fraction, joined, listed, number};
 use faultline_protocol::prelude::*;
@@ -40,7 +40,7 @@ fn buyers_card(buyers: Option<&Buyers>) -> Card {
     let timeouts = outcomes.map(|outcomes| outcomes.timeouts);
     let timing_out = band(BandKind::Wrong, ["requests time out", "timeouts"], ["请求超时", "超时"]);
     Card::new(Icon::Client)
-        .optional(Text::new("told bought", "抢购成功"), number(outcomes.map(|outcomes| outcomes.bought)))
+        .optional(Text::new("succeeded", "抢购成功"), number(outcomes.map(|outcomes| outcomes.bought)))
         .optional(Text::new("rejected", "被拒绝"), number(outcomes.map(|outcomes| outcomes.rejected)))
         .with(Text::new("timeouts", "超时"), checked(number(timeouts), timeouts > Some(0)))
         .band(timing_out.filter(|_| outcomes.is_some_and(|outcomes| outcomes.is_timing_out)))
@@ -90,7 +90,7 @@ fn redis_card(redis: Option<&Redis>, in_database: Option<i64>) -> Card {
     let (left, marks) = (redis.left, redis.marks.len() as i64);
     let differing = in_database.filter(|stock| *stock != left);
     let alert = match differing {
-        _ if left + marks > redis.settings.stock.into() => Some(Text::new("Returned twice", "重复回补")),
+        _ if left + marks > redis.settings.stock.into() => Some(Text::new("Released twice", "重复回补")),
         Some(stock) if left < stock => Some(Text::new("Stock leaked", "少卖")),
         Some(_) => Some(Text::new("Stock too high", "库存虚高")),
         None => None,
@@ -110,7 +110,7 @@ fn broker_card(broker: Option<&Broker>, backlog: u32, now: LocalTime, settings: 
             band(BandKind::Waiting, ["queue full", "full"], ["队列已满", "已满"])
         }
         Some(wait) if wait + settings.service > settings.timeout => {
-            band(BandKind::Wrong, ["wait exceeds the timeout", "too long"], ["排队时间超过超时", "积压过久"])
+            band(BandKind::Wrong, ["wait exceeds the timeout", "too long"], ["排队已超时", "积压过久"])
         }
         Some(_) => band(BandKind::Waiting, ["orders wait in the queue", "backlog"], ["订单排队", "排队"]),
         None => None,
@@ -149,7 +149,7 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
     if settings.hold > Span::ZERO {
         card = card.optional(Text::new("lock queue", "等行锁"), number(for_lock));
     }
-    if settings.way == Way::Direct && settings.buyers > settings.workers {
+    if settings.way == Strategy::Direct && settings.buyers > settings.workers {
         card = card.optional(Text::new("queued", "排队"), number(for_worker));
     }
     card.field(Text::new("paid", "已支付"), literal(disk.paid)).band(regime).alert(alert)
@@ -175,7 +175,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::NoneLeft(ticket) => (ticket, "no stock", "无库存"),
         Message::Taken(ticket) => (ticket, "reserved", "预扣成功"),
         Message::Marked(ticket) => (ticket, "duplicate", "重复请求"),
-        Message::PutBack(ticket) => (ticket, "put back", "回补"),
+        Message::PutBack(ticket) => (ticket, "release", "回补"),
         Message::Publish(ticket) => (ticket, "publish", "投递"),
         Message::Queued(ticket) => (ticket, "queued", "已入队"),
         Message::Rejected(ticket) => (ticket, "rejected", "队列拒绝"),

@@ -1,8 +1,8 @@
-//! What a sale came to, folded step by step: the charts and figures of a load, and the measures of a run.
+//! A sale's statistics, accumulated step by step: the charts and figures of a load test, and the measures of a run.
 
 use super::closed_forms;
 use super::message::{Decision, Message, Reply, Ticket, Timer};
-use super::settings::{GATE, Settings, Way};
+use super::settings::{GATE, Settings, Strategy};
 use super::tables::Transaction;
 use faultline_check::chart::{self, Chart, Charting, Figure, Line, Seen, Series, Shape};
 use faultline_check::measure::{Measure, Total, Unit};
@@ -12,13 +12,13 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::{Ending, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A period of the charts has room for so many arrivals, and for two orders of each worker.
+/// A chart period spans at least this many arrivals, and two service times.
 const ARRIVALS_IN_PERIOD: u64 = 5;
 
 pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let period = Span::micros(ARRIVALS_IN_PERIOD * 1_000_000 / u64::from(settings.rate)).max(settings.service.times(2));
-    let mut sale = Sale::new(settings.stock, settings.way != Way::Direct, period);
+    let mut sale = Sale::new(settings.stock, settings.way != Strategy::Direct, period);
     if reading.faults.is_empty() {
         sale.formulas = closed_forms::figures(&settings);
     }
@@ -36,14 +36,14 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
     sale.totals().into_iter().map(measure).collect()
 }
 
-/// A buyer who still waits, or of whom an order is still in the backlog.
+/// A buyer who is still waiting, or still has an order in the backlog.
 #[derive(Default)]
-struct Visit {
-    clicked: Instant,
-    /// None once the buyer waits no more.
+struct BuyerState {
+    first_sent: Instant,
+    /// `None` once the buyer has stopped waiting.
     attempt: Option<u8>,
     has_given_up: bool,
-    is_told_bought: bool,
+    is_confirmed: bool,
     is_decided: bool,
     has_order: bool,
 }
@@ -52,21 +52,21 @@ struct Sale {
     stock: u64,
     has_queue: bool,
     formulas: Vec<Figure>,
-    visits: BTreeMap<u32, Visit>,
-    /// The clicks that have reached the queue, or the database where there is none, and have no result.
+    buyers: BTreeMap<u32, BuyerState>,
+    /// The pending requests that have reached the queue or, without one, the database.
     open: BTreeSet<Ticket>,
     settled: u32,
     traffic: Traffic,
     transactions: Rate,
-    /// Those whose buyer had left, or had been decided before.
+    /// Transactions for a buyer who had given up or already had a result.
     wasted: Rate,
     backlog: Line,
     sold: Line,
     answered: u64,
     refused: u64,
     gave_up: u64,
-    told_none_left: u64,
-    bought_in_vain: u64,
+    sold_out_responses: u64,
+    false_confirmations: u64,
     longest_wait: Span,
 }
 
@@ -76,7 +76,7 @@ impl Sale {
             stock: stock.into(),
             has_queue,
             formulas: Vec::new(),
-            visits: BTreeMap::new(),
+            buyers: BTreeMap::new(),
             open: BTreeSet::new(),
             settled: 0,
             traffic: Traffic::new(period),
@@ -87,25 +87,25 @@ impl Sale {
             answered: 0,
             refused: 0,
             gave_up: 0,
-            told_none_left: 0,
-            bought_in_vain: 0,
+            sold_out_responses: 0,
+            false_confirmations: 0,
             longest_wait: Span::ZERO,
         }
     }
 
-    fn fired(&mut self, timer: Timer, at: Instant) {
+    fn on_timer(&mut self, timer: Timer, at: Instant) {
         match timer {
             Timer::Arrival(buyer) => {
                 self.traffic.asked(at);
-                self.visits.insert(buyer, Visit { clicked: at, attempt: Some(0), ..Visit::default() });
+                self.buyers.insert(buyer, BuyerState { first_sent: at, attempt: Some(0), ..BuyerState::default() });
             }
             Timer::Retry(buyer) => {
-                self.visits.entry(buyer).and_modify(|visit| visit.attempt = visit.attempt.map(|attempt| attempt + 1));
+                self.buyers.entry(buyer).and_modify(|state| state.attempt = state.attempt.map(|attempt| attempt + 1));
             }
             Timer::GiveUp(buyer) => {
-                let Some(visit) = self.visits.get_mut(&buyer) else { return };
-                (visit.attempt, visit.has_given_up) = (None, true);
-                self.longest_wait = self.longest_wait.max(at.since(visit.clicked));
+                let Some(state) = self.buyers.get_mut(&buyer) else { return };
+                (state.attempt, state.has_given_up) = (None, true);
+                self.longest_wait = self.longest_wait.max(at.since(state.first_sent));
                 self.gave_up += 1;
                 self.traffic.failed(at);
                 self.settle(buyer);
@@ -114,15 +114,15 @@ impl Sale {
         }
     }
 
-    fn told(&mut self, ticket: Ticket, reply: Reply, at: Instant) {
-        let Some(visit) = self.visits.get_mut(&ticket.buyer) else { return };
-        if visit.attempt.take_if(|attempt| reply.ends_wait(ticket, *attempt, self.has_queue)).is_none() {
+    fn on_response(&mut self, ticket: Ticket, reply: Reply, at: Instant) {
+        let Some(state) = self.buyers.get_mut(&ticket.buyer) else { return };
+        if state.attempt.take_if(|attempt| reply.ends_wait(ticket, *attempt, self.has_queue)).is_none() {
             return;
         }
-        let took = at.since(visit.clicked);
-        visit.is_told_bought = reply == Reply::Bought;
+        let took = at.since(state.first_sent);
+        state.is_confirmed = reply == Reply::Bought;
         self.longest_wait = self.longest_wait.max(took);
-        self.told_none_left += u64::from(matches!(reply, Reply::SoldOut | Reply::Failed));
+        self.sold_out_responses += u64::from(matches!(reply, Reply::SoldOut | Reply::Failed));
         if reply == Reply::Busy {
             self.refused += 1;
             self.traffic.failed(at);
@@ -133,19 +133,19 @@ impl Sale {
         self.settle(ticket.buyer);
     }
 
-    fn decided(&mut self, ticket: Ticket, decision: Decision, at: Instant) {
-        let mut is_wanted = false;
-        if let Some(visit) = self.visits.get_mut(&ticket.buyer) {
-            visit.has_order |= decision != Decision::NoStock;
-            if !std::mem::replace(&mut visit.is_decided, true) {
-                is_wanted = !visit.has_given_up;
-                self.longest_wait = self.longest_wait.max(at.since(visit.clicked));
+    fn on_decision(&mut self, ticket: Ticket, decision: Decision, at: Instant) {
+        let mut is_useful = false;
+        if let Some(state) = self.buyers.get_mut(&ticket.buyer) {
+            state.has_order |= decision != Decision::NoStock;
+            if !std::mem::replace(&mut state.is_decided, true) {
+                is_useful = !state.has_given_up;
+                self.longest_wait = self.longest_wait.max(at.since(state.first_sent));
             }
         }
-        // An order that expires is no work for a click.
+        // Closing an expired order serves no request.
         if decision != Decision::Expired {
             self.transactions.count(at);
-            if !is_wanted {
+            if !is_useful {
                 self.wasted.count(at);
             }
         }
@@ -163,13 +163,13 @@ impl Sale {
         self.settle(ticket.buyer);
     }
 
-    /// Forgets a buyer who waits no more and has nothing in the backlog. So a load goes on until the backlog is gone.
+    /// Retires a buyer who has stopped waiting and has nothing in the backlog, so a load test lasts until that drains.
     fn settle(&mut self, buyer: u32) {
         let next_open = self.open.range(Ticket { buyer, attempt: 0, click: 0 }..).next();
-        let Some(visit) = self.visits.get(&buyer) else { return };
-        if visit.attempt.is_none() && next_open.is_none_or(|ticket| ticket.buyer != buyer) {
-            self.bought_in_vain += u64::from(visit.is_told_bought && !visit.has_order);
-            self.visits.remove(&buyer);
+        let Some(state) = self.buyers.get(&buyer) else { return };
+        if state.attempt.is_none() && next_open.is_none_or(|ticket| ticket.buyer != buyer) {
+            self.false_confirmations += u64::from(state.is_confirmed && !state.has_order);
+            self.buyers.remove(&buyer);
             self.settled += 1;
         }
     }
@@ -178,20 +178,20 @@ impl Sale {
         let count = |id, en, zh, value| (id, Text::new(en, zh), Unit::Count, value);
         let sold = self.sold.value();
         let unsold = self.stock.saturating_sub(sold);
-        let wait = Text::new("Longest time from click to result", "从点击到出结果的最长时间");
+        let wait = Text::new("Maximum latency", "最大延迟");
         [
-            count("answered", "Useful answers", "有效答复", self.answered),
-            count("refused", "Told “busy”", "被告知繁忙", self.refused),
-            count("gave-up", "Left without a result", "没等到结果就离开", self.gave_up),
+            count("answered", "Buyers with a result", "拿到结果的买家", self.answered),
+            count("refused", "Rejected as busy", "因繁忙被拒绝", self.refused),
+            count("gave-up", "Timed out and gave up", "超时放弃", self.gave_up),
             ("longest-wait", wait, Unit::Micros, self.longest_wait.as_micros()),
-            count("backlog", "Largest backlog", "最大积压", self.backlog.greatest()),
+            count("backlog", "Peak backlog", "最大积压", self.backlog.greatest()),
             count("transactions", "Transactions", "事务数", self.transactions.total()),
-            count("wasted", "Work for nobody", "白做的事务", self.wasted.total()),
-            count("sold", "Pieces sold", "卖出件数", sold),
-            count("unsold", "Pieces not sold", "未售出件数", unsold),
+            count("wasted", "Wasted transactions", "无效事务", self.wasted.total()),
+            count("sold", "Units sold", "卖出件数", sold),
+            count("unsold", "Units unsold", "未售出件数", unsold),
             count("oversold", "Oversold", "超卖", sold.saturating_sub(self.stock)),
-            count("undersold", "Undersold", "少卖", unsold.min(self.told_none_left)),
-            count("bought-in-vain", "Told “bought” in vain", "误报抢购成功", self.bought_in_vain),
+            count("undersold", "Undersold", "少卖", unsold.min(self.sold_out_responses)),
+            count("bought-in-vain", "False confirmations", "误报抢购成功", self.false_confirmations),
         ]
     }
 }
@@ -205,18 +205,18 @@ impl Charting for Sale {
             self.wasted.pass(at);
         }
         if let (StepKind::Fire(_), Some(timer)) = (seen.kind, seen.timer.and_then(|timer| timer.get())) {
-            return self.fired(*timer, at);
+            return self.on_timer(*timer, at);
         }
         let Some((from, message)) = seen.message.and_then(|it| Some((it.from, it.payload.get()?))) else { return };
         match (seen.kind, message) {
-            (StepKind::Deliver(_), &Message::Answer { ticket, reply }) => self.told(ticket, reply, at),
+            (StepKind::Deliver(_), &Message::Answer { ticket, reply }) => self.on_response(ticket, reply, at),
             (StepKind::Deliver(_), &(Message::Publish(ticket) | Message::Order { ticket, .. })) if from == GATE => {
                 self.enters_backlog(ticket, at);
             }
             (StepKind::Send(_), &Message::Rejected(ticket)) => self.leaves_backlog(ticket, at),
             (StepKind::Send(_), &Message::Decided { ticket, decision, sold }) => {
                 self.sold.set(at, sold.into());
-                self.decided(ticket, decision, at);
+                self.on_decision(ticket, decision, at);
             }
             _ => {}
         }
@@ -240,27 +240,24 @@ impl Charting for Sale {
         let backlog = chart(
             "backlog",
             Text::new("Backlog", "积压"),
-            Text::new("Orders that wait or are at work.", "排队中和处理中的订单。"),
+            Text::new("Orders that are queued or in progress.", "排队中和处理中的订单。"),
             Shape::Steps,
             line(Text::new("orders", "订单"), &self.backlog),
         );
         let work = chart(
             "transactions",
-            Text::new("Transactions a second", "每秒事务数"),
+            Text::new("Transactions per second", "每秒事务数（TPS）"),
             Text::new(
-                "One is for nobody if its buyer has left, or has been decided before.",
-                "买家已经离开，或者早已有了结论，这个事务就算白做。",
+                "A transaction is wasted if its buyer has given up or already has a result.",
+                "买家已放弃或已有结果的事务，算作无效事务。",
             ),
             Shape::Slopes,
-            vec![
-                self.transactions.series(Text::new("all", "全部")),
-                self.wasted.series(Text::new("for nobody", "白做")),
-            ],
+            vec![self.transactions.series(Text::new("all", "全部")), self.wasted.series(Text::new("wasted", "无效"))],
         );
         let sold = chart(
             "sold",
-            Text::new("Pieces sold", "卖出件数"),
-            Text::new("Orders that stand in the database.", "数据库里的有效订单。"),
+            Text::new("Units sold", "卖出件数"),
+            Text::new("Active orders in the database.", "数据库里的有效订单。"),
             Shape::Steps,
             line(Text::new("sold", "卖出"), &self.sold),
         );

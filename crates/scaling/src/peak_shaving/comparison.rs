@@ -1,4 +1,4 @@
-//! One burst under the four ways, with the same buyers and the same database.
+//! The comparison of the four strategies, with the same burst and the same database.
 
 use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
 use faultline_protocol::prelude::*;
@@ -17,50 +17,57 @@ const COLUMNS: &[Column] = &[
 pub static COMPARISON: Comparison = Comparison {
     id: "burst",
     family: Family::Scaling,
-    question: Text::new("One burst: who gets an answer, and how soon?", "同一波高峰：谁能得到答复，要等多久？"),
+    question: Text::new(
+        "One burst: how many requests get a result, and how soon?",
+        "同一波流量高峰：多少请求能拿到结果，要等多久？",
+    ),
     about: Text::new(
-        "24 buyers come at 50 a second, and the database takes 20. Each waits half a second, and tries three times. \
-         Each number is the median over the seeds, and opens the run that it comes from.",
-        "24 个买家以每秒 50 人的速度到来，数据库每秒处理 20 单。每人等半秒，最多试三次。\
-         每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
+        "24 buyers arrive at 50 requests/s, and the database handles 20. Each makes up to three attempts with a 500 ms \
+         timeout. Each number is the median across seeds, and opens the run behind it.",
+        "24 个买家以 50 QPS 到达，数据库每秒处理 20 单。超时 500 毫秒，每人最多请求三次。\
+         每个数字都是不同随机种子下的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
-        "A queue adds no capacity. It answers more buyers here because a late result is still pushed to them. \
-         Bound it to keep the wait short, at the price of refusing some. \
-         Where pieces are few, take them in Redis first: the wait is shortest, but a lost order leaves a piece unsold.",
-        "队列不会提高处理能力；这里得到答复的人更多，是因为晚到的结果还能推送给买家。\
-         给队列设上限，等待就短了，代价是拒绝一部分人。\
-         库存很少时先在 Redis 预扣：等待最短，但丢一单就少卖一件。",
+        "A queue adds no capacity. More buyers get a result here only because late results are still pushed to them. \
+         Bounding the queue caps the latency, at the cost of shedding load. \
+         When stock is scarce, reserve it in Redis first: latency is lowest, but a lost order leaves a unit unsold.",
+        "队列不会提高处理能力；这里拿到结果的人更多，是因为晚到的结果仍会推送给买家。\
+         有界队列能限制延迟，代价是拒绝一部分请求。\
+         库存很少时先在 Redis 预扣：延迟最低，但丢一单就少卖一件。",
     ),
     ways: &[
-        way(Text::new("Straight to the database", "直接写数据库"), &["way=direct"], &[&["drop=g:order.1:db"]]),
-        way(Text::new("Queue", "无界队列"), &["way=queue"], NOT_PUBLISHED),
-        way(Text::new("Queue of 8", "有界队列（8 单）"), &["way=bounded-queue", "limit=8"], NOT_PUBLISHED),
-        way(Text::new("Stock in advance", "Redis 预扣库存"), &["way=in-advance"], NOT_PUBLISHED),
+        strategy(Text::new("Direct to the database", "直接写数据库"), &["way=direct"], &[&["drop=g:order.1:db"]]),
+        strategy(Text::new("Unbounded queue", "无界队列"), &["way=queue"], NOT_PUBLISHED),
+        strategy(Text::new("Bounded queue (8)", "有界队列（8 单）"), &["way=bounded-queue", "limit=8"], NOT_PUBLISHED),
+        strategy(Text::new("Reserve in Redis", "Redis 预扣库存"), &["way=in-advance"], NOT_PUBLISHED),
     ],
     searched: None,
     trials: &[
         Trial {
-            title: Text::new("A piece for everybody", "库存充足"),
-            note: Text::new("24 pieces: Redis can turn nobody away.", "24 件库存，Redis 一个人也挡不掉。"),
+            title: Text::new("Enough stock", "库存充足"),
+            note: Text::new("With 24 units, Redis filters out no requests.", "24 件库存，Redis 拦不下任何请求。"),
             loads: &[Load::of(Text::NONE, &[BURST, "stock=24"])],
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three pieces", "只有三件"),
-            note: Text::new("“Sold out” is a useful answer too.", "“已售罄”也算有效答复。"),
+            title: Text::new("Three units", "只有三件"),
+            note: Text::new("“Sold out” counts as a result too.", "“已售罄”也算拿到结果。"),
             loads: &[Load::of(Text::NONE, &[BURST, "stock=3"])],
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three pieces, and an order is lost", "只有三件，还丢了一单"),
-            note: Text::new("The first order is lost as it leaves the gate.", "第一单从入口发出后丢失。"),
+            title: Text::new("Three units and a lost order", "只有三件，还丢了一单"),
+            note: Text::new("The first order is dropped as it leaves the gateway.", "第一单从网关发出后丢失。"),
             loads: &[Load { name: Text::NONE, link: &[BURST, "stock=3"], accident: Some(0) }],
             columns: &[Column::Cost("answered"), Column::Cost("unsold")],
         },
     ],
 };
 
-const fn way(name: Text, parameters: &'static [&'static str], accidents: &'static [&'static [&'static str]]) -> Way {
+const fn strategy(
+    name: Text,
+    parameters: &'static [&'static str],
+    accidents: &'static [&'static [&'static str]],
+) -> Way {
     Way { name, protocol: "peak-shaving", parameters, accidents }
 }

@@ -1,13 +1,13 @@
-//! The database with its workers. A transaction works for a while, locks its row of stock, and commits.
+//! The order database and its workers. A transaction does its work, locks its stock row, and commits.
 
 use super::message::{Decision, Message, Offset, Ticket, Timer};
-use super::settings::{FIRST_MASTER, GATE, Mistake, Settings, Update, Way};
+use super::settings::{FIRST_MASTER, GATE, Mistake, Settings, Strategy, Update};
 use super::tables::{OrderKey, Tables, Transaction};
 use faultline_components::load::{Pool, Worker};
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
-/// The interventions: a buyer's payment arrives, unpaid orders expire, Redis is set by the orders.
+/// The interventions: a payment callback, expiry of unpaid orders, and reconciliation of Redis.
 pub const PAY: &str = "pay";
 pub const EXPIRE: &str = "expire";
 pub const RECONCILE: &str = "reconcile";
@@ -22,7 +22,6 @@ pub struct Job {
     pub row: u32,
 }
 
-/// The database's memory.
 #[derive(Clone, Serialize)]
 pub struct OrderDatabase {
     #[serde(skip)]
@@ -33,9 +32,9 @@ pub struct OrderDatabase {
     received: u32,
     /// Whether each worker's row had stock when its transaction began.
     saw_stock: Vec<bool>,
-    /// For each row: the worker that has its lock, and those that wait for it.
+    /// For each row: the holder of its lock, and the waiters.
     pub locks: Vec<Pool<Worker>>,
-    /// The orders that were unpaid when the job that closes them looked.
+    /// The orders that were unpaid when the expiry job read them.
     expiring: Vec<OrderKey>,
     master: NodeId,
 }
@@ -45,7 +44,7 @@ impl OrderDatabase {
         self.pool.serving().find(|(busy, _)| *busy == worker).map(|(_, job)| *job)
     }
 
-    /// The orders at work, then those that wait for a worker.
+    /// The orders in progress, then those waiting for a worker.
     pub fn jobs(&self) -> impl Iterator<Item = &Job> {
         self.pool.serving().map(|(_, job)| job).chain(&self.pool.waiting)
     }
@@ -90,7 +89,7 @@ impl OrderDatabase {
         self.commit(worker, turn);
     }
 
-    /// The one local transaction: the unique key, the condition on the stock, the order.
+    /// One local transaction: the unique key check, the conditional stock update and the order insert.
     fn decide(&mut self, worker: Worker, Job { ticket, row, .. }: Job, turn: &mut Turn<Self>) -> Decision {
         if self.settings.mistake != Mistake::NoUniqueKey
             && let Some((_, order)) = self.tables.orders_of(ticket.buyer).next()
@@ -118,20 +117,20 @@ impl OrderDatabase {
         if let Some((worker, next)) = self.pool.start_next() {
             self.begin(worker, next, turn);
         }
-        // Also for a duplicate: the commit that it has met may not be durable yet.
+        // Needed for a duplicate too: the original commit may not be durable yet.
         turn.fsync();
-        self.announce(job.ticket, decision, turn);
+        self.respond(job.ticket, decision, turn);
         if self.settings.mistake != Mistake::AckFirst {
             self.acknowledge(job, turn);
         }
     }
 
-    /// Tells the gate. A click that has no standing order of its own gives its piece back to Redis.
-    fn announce(&self, ticket: Ticket, decision: Decision, turn: &mut Turn<Self>) {
+    /// Responds to the gateway, and releases the reservation of a request that has no active order.
+    fn respond(&self, ticket: Ticket, decision: Decision, turn: &mut Turn<Self>) {
         turn.send(GATE, Message::Decided { ticket, decision, sold: self.tables.sold });
-        let keeps_piece =
+        let keeps_reservation =
             self.tables.orders_of(ticket.buyer).any(|(_, order)| order.ticket == ticket && !order.is_closed);
-        if self.settings.way == Way::InAdvance && !keeps_piece {
+        if self.settings.way == Strategy::InAdvance && !keeps_reservation {
             turn.send(self.master, Message::PutBack(ticket));
         }
     }
@@ -164,7 +163,7 @@ impl OrderDatabase {
         true
     }
 
-    /// `update … where state = 'unpaid'`: an order may have been paid since it was read.
+    /// `UPDATE … WHERE status = 'unpaid'`: an order may have been paid since it was read.
     fn close(&mut self, turn: &mut Turn<Self>) {
         let mut closed = Vec::new();
         for key @ (buyer, number) in std::mem::take(&mut self.expiring) {
@@ -177,12 +176,12 @@ impl OrderDatabase {
         if !closed.is_empty() {
             turn.fsync();
         }
-        closed.into_iter().for_each(|ticket| self.announce(ticket, Decision::Expired, turn));
+        closed.into_iter().for_each(|ticket| self.respond(ticket, Decision::Expired, turn));
     }
 
-    /// Orders that are still under way are not counted: it is exact only when the sale is quiet.
+    /// Ignores orders in flight, so it is exact only when there are none.
     fn reconcile(&self, turn: &mut Turn<Self>) -> bool {
-        if self.settings.way != Way::InAdvance {
+        if self.settings.way != Strategy::InAdvance {
             return false;
         }
         let tables = turn.disk();
@@ -209,7 +208,7 @@ impl Role for OrderDatabase {
             expiring: Vec::new(),
             master: FIRST_MASTER,
         };
-        if settings.way != Way::Direct && turn.now() > LocalTime::default() {
+        if settings.way != Strategy::Direct && turn.now() > LocalTime::default() {
             turn.send(settings.broker(), Message::Subscribe);
         }
         if database.tables.rows.is_empty() {

@@ -1,10 +1,9 @@
-//! The gate: the service that buyers talk to. It keeps nothing about a click, which travels with its ticket.
+//! The gateway: a stateless service between the buyers and the backend. Each message carries its request's ticket.
 
 use super::message::{Decision, Message, Reply, Ticket, Timer};
-use super::settings::{BUYERS, FIRST_MASTER, Mistake, Settings, Way};
+use super::settings::{BUYERS, FIRST_MASTER, Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 
-/// The gate's memory.
 #[derive(Clone, Serialize)]
 pub struct Gate {
     #[serde(skip)]
@@ -16,31 +15,33 @@ impl Gate {
     fn buy(&self, ticket: Ticket, turn: &mut Turn<Self>) {
         let settings = &self.settings;
         match settings.way {
-            Way::Direct => turn.send(settings.database(), Message::Order { ticket, offset: None }),
-            Way::Queue | Way::BoundedQueue => turn.send(settings.broker(), Message::Publish(ticket)),
-            Way::InAdvance if settings.mistake == Mistake::TwoCommands => turn.send(self.master, Message::Get(ticket)),
-            Way::InAdvance => turn.send(self.master, Message::Take(ticket)),
+            Strategy::Direct => turn.send(settings.database(), Message::Order { ticket, offset: None }),
+            Strategy::Queue | Strategy::BoundedQueue => turn.send(settings.broker(), Message::Publish(ticket)),
+            Strategy::InAdvance if settings.mistake == Mistake::TwoCommands => {
+                turn.send(self.master, Message::Get(ticket))
+            }
+            Strategy::InAdvance => turn.send(self.master, Message::Take(ticket)),
         }
     }
 
-    fn rejected(&self, ticket: Ticket, turn: &mut Turn<Self>) {
-        if self.settings.way == Way::InAdvance {
+    fn on_rejected(&self, ticket: Ticket, turn: &mut Turn<Self>) {
+        if self.settings.way == Strategy::InAdvance {
             turn.send(self.master, Message::PutBack(ticket));
         }
-        answer(ticket, Reply::Busy, turn);
+        respond(ticket, Reply::Busy, turn);
     }
 
     fn reply_to(&self, decision: Decision) -> Reply {
         match decision {
             Decision::Ordered | Decision::Duplicate => Reply::Bought,
-            Decision::NoStock if self.settings.way == Way::Direct => Reply::SoldOut,
+            Decision::NoStock if self.settings.way == Strategy::Direct => Reply::SoldOut,
             Decision::NoStock => Reply::Failed,
             Decision::Expired => Reply::Closed,
         }
     }
 }
 
-fn answer(ticket: Ticket, reply: Reply, turn: &mut Turn<Gate>) {
+fn respond(ticket: Ticket, reply: Reply, turn: &mut Turn<Gate>) {
     turn.send(BUYERS, Message::Answer { ticket, reply });
 }
 
@@ -55,17 +56,17 @@ impl Role for Gate {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
-        let promises_too_much = self.settings.mistake == Mistake::BoughtAtOnce;
+        let confirms_early = self.settings.mistake == Mistake::BoughtAtOnce;
         match *message {
             Message::Buy(ticket) => self.buy(ticket, turn),
             Message::SomeLeft(ticket) => turn.send(self.master, Message::Decrement(ticket)),
-            Message::NoneLeft(ticket) => answer(ticket, Reply::SoldOut, turn),
-            Message::Marked(ticket) => answer(ticket, Reply::Repeated, turn),
+            Message::NoneLeft(ticket) => respond(ticket, Reply::SoldOut, turn),
+            Message::Marked(ticket) => respond(ticket, Reply::Repeated, turn),
             Message::Taken(ticket) => turn.send(self.settings.broker(), Message::Publish(ticket)),
-            Message::Queued(ticket) if promises_too_much => answer(ticket, Reply::Bought, turn),
-            Message::Queued(ticket) => answer(ticket, Reply::Accepted, turn),
-            Message::Rejected(ticket) => self.rejected(ticket, turn),
-            Message::Decided { ticket, decision, .. } => answer(ticket, self.reply_to(decision), turn),
+            Message::Queued(ticket) if confirms_early => respond(ticket, Reply::Bought, turn),
+            Message::Queued(ticket) => respond(ticket, Reply::Accepted, turn),
+            Message::Rejected(ticket) => self.on_rejected(ticket, turn),
+            Message::Decided { ticket, decision, .. } => respond(ticket, self.reply_to(decision), turn),
             Message::NewMaster => self.master = from,
             _ => {}
         }

@@ -1,15 +1,15 @@
-//! What travels, and what is waited for. Whatever belongs to a click is about the number of its buyer.
+//! Messages and timers. The subject of a request's messages is its buyer's number.
 
 use faultline_components::load::Worker;
 use faultline_protocol::prelude::*;
 
-/// One click of one buyer.
+/// The ID of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Ticket {
     pub buyer: u32,
-    /// How many time-outs came before it.
+    /// From 0.
     pub attempt: u8,
-    /// Which of the clicks that were made at once.
+    /// Distinguishes simultaneous duplicate submissions.
     pub click: u8,
 }
 
@@ -19,115 +19,115 @@ impl About for Ticket {
     }
 }
 
-/// An order's place in the broker's log.
+/// An order's position in the broker's log.
 pub type Offset = u32;
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// A buyer clicks.
-    #[request("buy", "抢购", "买家点击抢购。")]
+    /// A buyer's request for one unit.
+    #[request("buy", "抢购", "买家的抢购请求。")]
     Buy(Ticket),
     #[named_by(reply)]
     Answer { ticket: Ticket, reply: Reply },
 
-    /// One script: if a piece is left and the buyer has none, take it and mark the buyer.
-    #[request("take", "预扣", "一个脚本：还有库存、买家也没抢过，就扣一件并标记买家。")]
+    /// An atomic Lua script: if a unit is left and the buyer has no marker, decrement the stock and set the marker.
+    #[request("take" = "reserve", "预扣", "原子执行的 Lua 脚本：有库存且买家没有去重标记，就扣减并写入标记。")]
     Take(Ticket),
-    /// Only look whether a piece is left.
-    #[request("get" = "GET", "GET", "只查询还有没有库存。")]
+    /// Reads the stock without reserving any.
+    #[request("get" = "GET", "GET", "只查询库存，不预扣。")]
     Get(Ticket),
-    /// Take a piece and mark the buyer, whatever is left.
-    #[request("decr" = "DECR", "DECR", "不管还剩多少，扣一件并标记买家。")]
+    /// Decrements the stock unconditionally and sets the buyer's marker.
+    #[request("decr" = "DECR", "DECR", "无条件扣减一件，并写入去重标记。")]
     Decrement(Ticket),
-    /// Redis has pieces left at this moment.
-    #[word("some-left" = "some left", "还有库存", "此刻 Redis 里还有库存。")]
+    /// Redis has stock at this moment.
+    #[word("some-left" = "in stock", "有库存", "此刻 Redis 里还有库存。")]
     SomeLeft(Ticket),
-    /// Redis has no piece left.
-    #[word("none-left" = "none left", "没有库存", "Redis 里没有库存了。")]
+    /// Redis has no stock left.
+    #[word("none-left" = "out of stock", "无库存", "Redis 里没有库存了。")]
     NoneLeft(Ticket),
-    /// A piece is set aside for this click.
-    #[word("taken", "预扣成功", "已为这次点击预扣一件。")]
+    /// A unit is reserved for this request.
+    #[word("taken" = "reserved", "预扣成功", "已为这个请求预扣一件。")]
     Taken(Ticket),
-    /// The buyer has taken a piece before.
-    #[word("marked", "已有标记", "这个买家已经预扣过一件。")]
+    /// The buyer already has a reservation.
+    #[word("marked" = "already reserved", "已预扣过", "这个买家已经预扣过一件。")]
     Marked(Ticket),
-    /// The piece of this click is free again.
-    #[request("put-back" = "put back", "回补", "把这次点击预扣的一件还回去。")]
+    /// Releases this request's reservation.
+    #[request("put-back" = "release", "回补", "回补这个请求预扣的库存。")]
     PutBack(Ticket),
-    /// The database's stock, and the orders that stand.
-    #[request("reset", "校准", "数据库里的库存和有效订单。")]
+    /// Overwrites Redis with the database's stock and active orders.
+    #[request("reset", "校准", "用数据库的库存和有效订单覆盖 Redis。")]
     #[about]
     Reset { left: i64, orders: Vec<Ticket> },
-    /// The master passes on a command that changed something.
-    #[word("replicate", "复制", "主库把改动了数据的命令发给从库。")]
+    /// The primary sends a write command to the replica.
+    #[word("replicate", "复制", "主库把写命令发给从库。")]
     #[about]
     Replicate(Box<Message>),
-    /// The replica is the master from now on.
-    #[word("new-master" = "new master", "新主库", "从库已升为主库。")]
+    /// The replica has been promoted to primary.
+    #[word("new-master" = "new primary", "新主库", "从库已升为主库。")]
     NewMaster,
 
-    /// Put this order into the queue.
-    #[request("publish", "投递", "把订单放进队列。")]
+    /// Publishes the order to the queue.
+    #[request("publish", "投递", "把订单发送到消息队列。")]
     Publish(Ticket),
-    /// The order is on the broker's disk.
+    /// The broker has persisted the order.
     #[word("queued", "已入队", "订单已在消息队列落盘。")]
     Queued(Ticket),
-    /// The queue refuses the order, or drops it unserved.
+    /// The broker rejects the order, or drops it unprocessed.
     #[abort("rejected", "队列拒绝", "队列拒收这一单，或者不处理就丢弃。")]
     Rejected(Ticket),
-    /// Make an order of this click.
+    /// Creates the order for this request.
     ///
     /// It has an offset if it comes from the broker.
-    #[request("order", "下单", "为这次点击创建订单。")]
+    #[request("order", "下单", "为这个请求创建订单。")]
     Order { ticket: Ticket, offset: Option<Offset> },
-    /// The broker may forget this order, and hand out the next.
-    #[word("ack", "确认", "队列可以删掉这一单，再发下一单。")]
+    /// The broker may delete this order and deliver the next.
+    #[word("ack", "ack", "消费确认：队列可以删除这一单，再投递下一单。")]
     Ack { ticket: Ticket, offset: Offset },
-    /// The database is back, and wants what it has not acknowledged.
-    #[request("subscribe", "重新订阅", "数据库恢复了，请重发还没确认的订单。")]
+    /// The database has restarted, and asks for its unacknowledged orders.
+    #[request("subscribe", "重新订阅", "数据库已重启，请求重新投递未确认的订单。")]
     Subscribe,
-    /// `sold` is how many orders stand after it.
+    /// `sold` is the number of active orders after this transaction.
     #[named_by(decision)]
     Decided { ticket: Ticket, decision: Decision, sold: u32 },
 }
 
-/// What the database has made of a click.
+/// The outcome of an order's transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Decision {
     /// The order is committed.
-    #[commit("ordered", "下单成功", "订单已提交。")]
+    #[commit("ordered" = "committed", "下单成功", "订单已提交。")]
     Ordered,
-    /// The buyer has an order already.
+    /// The buyer already has an order.
     #[word("duplicate", "订单已存在", "这个买家已经有订单了。")]
     Duplicate,
-    /// There is no piece for this buyer.
-    #[abort("no-stock" = "no stock", "库存不足", "没有库存给这个买家。")]
+    /// The order is rejected for lack of stock.
+    #[abort("no-stock" = "no stock", "库存不足", "库存不足，订单被拒绝。")]
     NoStock,
-    /// The order has expired, and its piece is in stock again.
-    #[abort("expired", "订单过期", "订单已过期，库存已退回。")]
+    /// The order has expired, and its stock is restored.
+    #[abort("expired", "订单过期", "订单已过期，库存已回补。")]
     Expired,
 }
 
-/// What a buyer is told.
+/// The response to a buyer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Reply {
     /// The order is in the queue; the result will follow.
     #[word("accepted", "排队中", "订单已入队，结果稍后通知。")]
     Accepted,
-    /// An earlier click has taken a piece; wait for its result.
-    #[word("repeated", "请勿重复点击", "之前的点击已经预扣过，请等它的结果。")]
+    /// An earlier request has reserved a unit; its result will follow.
+    #[word("repeated" = "duplicate request", "重复请求", "之前的请求已经预扣，请等待结果。")]
     Repeated,
-    /// The buyer has a piece.
+    /// The purchase has succeeded.
     #[commit("bought", "抢购成功", "买家抢到了一件。")]
     Bought,
-    /// There is no piece left.
+    /// There is no stock left.
     #[abort("sold-out" = "sold out", "已售罄", "没有库存了。")]
     SoldOut,
-    /// The order was accepted, and the database had no piece for it.
-    #[abort("failed", "抢购失败", "订单排上了队，但数据库里没有库存给它。")]
+    /// The order was accepted, but the database had no stock for it.
+    #[abort("failed", "抢购失败", "订单已入队，但数据库库存不足。")]
     Failed,
-    /// Too many are waiting.
-    #[abort("busy", "系统繁忙", "排队的人太多。")]
+    /// The request was shed because the queue is overloaded.
+    #[abort("busy", "系统繁忙", "队列过载，请求被拒绝。")]
     Busy,
     /// The order is closed.
     #[abort("closed", "订单已关闭", "订单已被关闭。")]
@@ -135,35 +135,35 @@ pub enum Reply {
 }
 
 impl Reply {
-    /// Whether it ends the wait of a buyer who is at that attempt. The result of a queued order is pushed to the buyer.
-    /// Without a queue it is the response to one request, and nobody reads that after the request's time-out.
+    /// Whether it is final for a buyer at that attempt. The result of a queued order is pushed, so it counts for any
+    /// attempt. Without a queue it is the response to one request, and is ignored once that request has timed out.
     pub fn ends_wait(self, ticket: Ticket, attempt: u8, has_queue: bool) -> bool {
         !matches!(self, Reply::Accepted | Reply::Repeated) && (has_queue || ticket.attempt == attempt)
     }
 }
 
-/// Each is about its first field: a buyer, a place for a delivery (from 1), or the number of a transaction.
+/// A timer's subject is its first field: a buyer, a delivery slot (from 1) or a transaction number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// The next buyer comes.
+    /// The next buyer arrives.
     #[word("arrival", "到达", "下一个买家到来。")]
     Arrival(u32),
-    /// A buyer has waited in vain, and clicks again.
-    #[word("retry", "超时重试", "买家等不到结果，再点一次。")]
+    /// A request times out, and the buyer retries.
+    #[word("retry", "超时重试", "请求超时，买家重试。")]
     Retry(u32),
-    /// A buyer has waited in vain, and leaves.
-    #[word("give-up" = "give up", "超时离开", "买家等不到结果，不再等了。")]
+    /// The last attempt times out, and the buyer gives up.
+    #[word("give-up" = "give up", "超时放弃", "最后一次请求也超时，买家放弃。")]
     GiveUp(u32),
-    /// The broker has waited long enough for an acknowledgement.
-    #[word("redeliver", "重新投递", "队列等待确认超时。")]
+    /// The broker's ack timeout expires.
+    #[word("redeliver", "重新投递", "队列等待 ack 超时。")]
     Redeliver(u32),
-    /// A transaction has come to its update of the stock.
+    /// A transaction reaches its stock update.
     #[word("update", "扣库存", "事务执行到更新库存这一步。")]
     Update(u32, Worker),
-    /// A transaction has had the row for as long as it needs it.
-    #[word("unlock", "释放行锁", "事务用完了库存这一行。")]
+    /// A transaction commits and releases its row lock.
+    #[word("unlock", "释放行锁", "事务提交，释放库存行的锁。")]
     Unlock(u32, Worker),
-    /// The job that has read the unpaid orders closes them.
+    /// The expiry job closes the unpaid orders that it has read.
     #[word("close", "关单", "任务关闭刚才查到的未支付订单。")]
     Close,
 }

@@ -1,23 +1,24 @@
-//! # Shaving a peak
+//! # Peak shaving and flash sales
 //!
-//! **The problem.** For a minute 5,000 orders come every second, and the database takes 2,000. And in a flash sale
-//! 10,000 buyers want the same 100 pieces.
+//! **The problem.** For a minute, 5,000 orders/s arrive at a database that can commit 2,000. In a flash sale, 10,000
+//! buyers also compete for the same 100 units.
 //!
-//! **The idea.** A *queue* before the database lets it work at its own pace. That moves load in time and removes none:
-//! the backlog grows by the difference of the two rates, and so does the wait. So the queue is *bounded* by how long
-//! buyers wait, and the rest hears “busy” at once. Where pieces are few, one script in Redis *takes a piece in advance*
-//! and marks the buyer, and only who got one goes on. Redis' number is a guess. The last word is one local transaction:
-//! a unique key for the buyer, `stock = stock - 1 where stock > 0`, and the order. What it refuses is *put back*.
+//! **The idea.** A *queue* in front of the database levels the load but adds no capacity: the backlog, and with it the
+//! latency, grows by the difference between the two rates. So the queue is *bounded* by the client timeout, and the
+//! excess is shed at once. When stock is scarce, a Lua script in Redis atomically *reserves* a unit and marks the
+//! buyer, and only requests with a reservation go on. The database remains the source of truth, with one local
+//! transaction: a unique key on the buyer, `stock = stock - 1 WHERE stock > 0`, and the order. If it rejects the order,
+//! the reservation is *released*.
 //!
-//! **What can go wrong.** Looking and taking in two steps *oversells*, in the database and in Redis alike. A piece that
-//! is taken in advance and never ordered *undersells*. An overloaded server that serves the oldest first works for
-//! buyers who have gone. And “accepted” promises an answer, not a piece.
+//! **What can go wrong.** A non-atomic check-then-act *oversells*, in the database and in Redis alike. A reservation
+//! that never becomes an order *undersells*. An overloaded FIFO queue serves requests that have already timed out. And
+//! “accepted” promises a result, not a unit.
 //!
-//! **Where to read.** In the order of a click: [`buyers`], [`gate`], [`redis`], [`broker`], [`database`] with its
-//! [`tables`]. The roles are small ones of this folder's own, so that a million clicks stay cheap.
+//! **Where to read.** In the order of a request: [`buyers`], [`gate`], [`redis`], [`broker`], [`database`] with its
+//! [`tables`]. These roles are lighter than the shared components, so that a million requests stay cheap.
 //!
 //! **Sources.** J. Little, *A Proof for the Queuing Formula: L = λW*, 1961. · L. Kleinrock, *Queueing Systems*, vol. 1
-//! (M/M/1/K). · B. Maurer, *Fail at Scale*, 2015 (newest first). · RabbitMQ, *Queue Length Limit*. · Redis, *Scripting
+//! (M/M/1/K). · B. Maurer, *Fail at Scale*, 2015 (adaptive LIFO). · RabbitMQ, *Queue Length Limit*. · Redis, *Scripting
 //! with Lua*.
 
 pub mod broker;
@@ -51,9 +52,9 @@ use faultline_sim::trace::{self, Ending, Trace};
 use gate::Gate;
 use properties::claim;
 use redis::Redis;
-use settings::{FSYNC, Settings, Way};
+use settings::{FSYNC, Settings, Strategy};
 
-/// The protocol of this folder.
+/// The peak-shaving protocol.
 pub struct PeakShaving;
 
 faultline_protocol::scenarios!(PeakShaving, "peak_shaving");
@@ -62,7 +63,7 @@ impl Definition for PeakShaving {
     type Settings = Settings;
     const ID: &'static str = "peak-shaving";
     const FAMILY: Family = Family::Scaling;
-    const NAME: Text = Text::new("Shaving a peak", "削峰与秒杀");
+    const NAME: Text = Text::new("Peak shaving", "削峰与秒杀");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -79,9 +80,9 @@ impl Definition for PeakShaving {
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         let is = |claim: Claim| claim.id == property.id;
         if is(claim::COUNTS_AGREE) || is(claim::PUT_BACK_ONCE) {
-            settings.way == Way::InAdvance
+            settings.way == Strategy::InAdvance
         } else if is(claim::ANSWERED) || is(claim::NOT_LOST) {
-            settings.way != Way::Direct
+            settings.way != Strategy::Direct
         } else {
             !is(claim::LAST_PIECES_FOUND) || settings.rows > 1
         }
@@ -95,13 +96,13 @@ impl Definition for PeakShaving {
         let (fsync, title) = (Distribution::Fixed(FSYNC), Text::new);
         let mut nodes = vec![
             node::<Buyers>("u", title("Buyers", "买家"), Position::Initiator, fsync, settings),
-            node::<Gate>("g", title("Gateway", "秒杀入口"), Position::Decider, fsync, settings),
+            node::<Gate>("g", title("Gateway", "网关"), Position::Decider, fsync, settings),
         ];
         let servers = [("r", Text::same("Redis")), ("r2", title("Replica", "从库"))];
         for (number, (name, title)) in (2..).zip(servers).take(settings.redis_servers().into()) {
             nodes.push(node::<Redis>(name, title, Position::Service(number), fsync, settings));
         }
-        if settings.way != Way::Direct {
+        if settings.way != Strategy::Direct {
             nodes.push(node::<Broker>("mq", title("Queue", "消息队列"), Position::Service(1), fsync, settings));
         }
         nodes.push(node::<OrderDatabase>("db", title("Database", "数据库"), Position::Store, fsync, settings));
@@ -139,7 +140,7 @@ impl Definition for PeakShaving {
         Some(charting::charting)
     }
 
-    /// A request is one buyer. The stock stays what it is.
+    /// Each request is one buyer; the stock is not scaled.
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
         let mut values = values.clone();
         values.set("buyers", Value::Number(requests));

@@ -1,4 +1,4 @@
-//! What the run lets one see: the stock in both places, the queue, and the orders.
+//! Panels: the stock in Redis and in the database, the queue, and the orders.
 
 use super::broker::Broker;
 use super::database::OrderDatabase;
@@ -9,30 +9,30 @@ use super::tables::{Order, Tables, share};
 use faultline_components::load::Worker;
 use faultline_protocol::prelude::*;
 
-/// A list shows so many lines, and then how many more there are.
+/// Longer lists end with a count of the rest.
 const LINES_MAX: usize = 8;
 
 pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let at = |node: NodeId| &*world.nodes()[node.index()];
     let Some((running, disk)) = look::<OrderDatabase>(at(settings.database())) else { return Vec::new() };
-    let shelf =
-        |node, name, rows| Database { node, name, unit: Text::new("pieces", "件"), rows, journals: Vec::new() };
+    let stock_table =
+        |node, name, rows| Database { node, name, unit: Text::new("units", "件"), rows, journals: Vec::new() };
     let mut databases = Vec::new();
     for node in (FIRST_MASTER.0..).take(settings.redis_servers().into()).map(NodeId) {
         let Some((Some(redis), _)) = look::<Redis>(at(node)) else { continue };
         let name = if redis.is_master { Text::same("Redis") } else { Text::new("Replica", "从库") };
-        databases.push(shelf(node, name, vec![row("stock".to_owned(), settings.stock.into(), redis.left)]));
+        databases.push(stock_table(node, name, vec![row("stock".to_owned(), settings.stock.into(), redis.left)]));
     }
-    databases.push(shelf(settings.database(), Text::new("Database", "数据库"), stock(running, disk, settings)));
+    databases.push(stock_table(settings.database(), Text::new("Database", "数据库"), stock(running, disk, settings)));
 
-    let (at_work, waiting) = (|ticket| letter(ticket, AT_WORK), |ticket| letter(ticket, WAITING));
+    let (in_progress, waiting) = (|ticket| letter(ticket, RUNNING), |ticket| letter(ticket, WAITING));
     let mut boxes = Vec::new();
     if let Some((Some(broker), _)) = look::<Broker>(at(settings.broker())) {
-        let handed_out = broker.handed_out.iter().flatten().map(|order| at_work(order.ticket));
+        let handed_out = broker.handed_out.iter().flatten().map(|order| in_progress(order.ticket));
         let letters = handed_out.chain(broker.waiting.iter().map(|order| waiting(order.ticket)));
         boxes.push(mailbox(settings.broker(), Text::new("Queue", "队列"), letters, broker.backlog()));
     } else if let Some(OrderDatabase { pool, .. }) = running {
-        let serving = pool.serving().map(|(_, job)| at_work(job.ticket));
+        let serving = pool.serving().map(|(_, job)| in_progress(job.ticket));
         let letters = serving.chain(pool.waiting.iter().map(|job| waiting(job.ticket)));
         let count = pool.serving().count() + pool.waiting.len();
         boxes.push(mailbox(settings.database(), Text::new("Requests", "请求"), letters, count));
@@ -64,7 +64,7 @@ fn stock(running: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) ->
     (0..settings.rows).map(of).collect()
 }
 
-const AT_WORK: Face = Face::new("at work", "处理中", Mood::Busy);
+const RUNNING: Face = Face::new("running", "处理中", Mood::Busy);
 const WAITING: Face = Face::new("waiting", "排队中", Mood::Waiting);
 
 fn letter(Ticket { buyer, .. }: Ticket, Face { word, mood }: Face) -> Letter {
@@ -76,7 +76,7 @@ fn order(order: &Order) -> Letter {
         (false, false) => Face::new("ordered", "已下单", Mood::Decided(Outcome::Commit)),
         (true, false) => Face::new("paid", "已支付", Mood::Decided(Outcome::Commit)),
         (false, true) => Face::new("closed", "已关闭", Mood::Decided(Outcome::Abort)),
-        (true, true) => Face::new("paid, and closed", "已支付，却被关闭", Mood::Decided(Outcome::Abort)),
+        (true, true) => Face::new("paid but closed", "已支付，却被关闭", Mood::Decided(Outcome::Abort)),
     };
     letter(order.ticket, state)
 }

@@ -1,42 +1,41 @@
-//! Redis, as far as a sale needs it: one number and the buyers' marks, in memory, with an asynchronous replica.
+//! A minimal Redis: a stock counter and per-buyer deduplication markers, in memory, with an asynchronous replica.
 
 use super::message::{Message, Ticket, Timer};
 use super::settings::{FIRST_MASTER, GATE, Mistake, REPLICA, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
-/// The intervention that makes the replica the master.
+/// The intervention that promotes the replica.
 pub const FAIL_OVER: &str = "fail-over";
 
-/// What Redis has in memory.
 #[derive(Clone, Serialize)]
 pub struct Redis {
     #[serde(skip)]
     pub settings: Settings,
     pub is_master: bool,
-    /// How many pieces may still be taken.
+    /// Units that can still be reserved.
     pub left: i64,
-    /// Who has taken one, and by which click.
+    /// For each buyer with a reservation, the request that made it.
     pub marks: BTreeMap<u32, Ticket>,
 }
 
 impl Redis {
-    /// Why a click gets no piece, if it gets none.
-    fn refusal(&self, ticket: Ticket) -> Option<Message> {
+    /// The response to a request that can't reserve a unit.
+    fn rejection(&self, ticket: Ticket) -> Option<Message> {
         if self.marks.contains_key(&ticket.buyer) {
             return Some(Message::Marked(ticket));
         }
         (self.left <= 0).then_some(Message::NoneLeft(ticket))
     }
 
-    /// Carries out a command that writes, and says whether it changed anything.
+    /// Applies a write command, and returns whether it changed anything.
     fn apply(&mut self, command: &Message) -> bool {
         match command {
             Message::Decrement(ticket) => {
                 self.left -= 1;
                 self.marks.insert(ticket.buyer, *ticket);
             }
-            // The mark goes with the piece, so the same piece cannot come back twice.
+            // Removing the marker makes the release idempotent.
             Message::PutBack(ticket) if self.marks.get(&ticket.buyer) == Some(ticket) => {
                 self.marks.remove(&ticket.buyer);
                 self.left += 1;
@@ -57,7 +56,7 @@ impl Redis {
         }
     }
 
-    fn take(&mut self, from: NodeId, ticket: Ticket, turn: &mut Turn<Self>) {
+    fn reserve(&mut self, from: NodeId, ticket: Ticket, turn: &mut Turn<Self>) {
         turn.send(from, Message::Taken(ticket));
         self.write(&Message::Decrement(ticket), turn);
     }
@@ -69,7 +68,7 @@ impl Role for Redis {
     type Durable = Diskless;
     type Setup = Settings;
 
-    /// The stock is loaded before the sale. After a crash the key is missing, which the script takes for “none left”.
+    /// The stock is preloaded. After a crash the key is missing, which the script treats as out of stock.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let left = if turn.now() == LocalTime::default() { settings.stock.into() } else { 0 };
         Redis { settings: *settings, is_master: turn.me() == FIRST_MASTER, left, marks: BTreeMap::new() }
@@ -77,14 +76,14 @@ impl Role for Redis {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match (message, self.is_master) {
-            (Message::Take(ticket), true) => match self.refusal(*ticket) {
-                Some(refusal) => turn.send(from, refusal),
-                None => self.take(from, *ticket, turn),
+            (Message::Take(ticket), true) => match self.rejection(*ticket) {
+                Some(rejection) => turn.send(from, rejection),
+                None => self.reserve(from, *ticket, turn),
             },
             (Message::Get(ticket), true) => {
-                turn.send(from, self.refusal(*ticket).unwrap_or(Message::SomeLeft(*ticket)))
+                turn.send(from, self.rejection(*ticket).unwrap_or(Message::SomeLeft(*ticket)))
             }
-            (Message::Decrement(ticket), true) => self.take(from, *ticket, turn),
+            (Message::Decrement(ticket), true) => self.reserve(from, *ticket, turn),
             (Message::PutBack(_) | Message::Reset { .. }, true) => self.write(message, turn),
             (Message::Replicate(command), false) => _ = self.apply(command),
             _ => {}

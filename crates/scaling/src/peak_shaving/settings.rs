@@ -1,80 +1,80 @@
-//! The protocol's parameters, who is which node, and the times that follow from them.
+//! The protocol's parameters, node layout and derived timings.
 
 use super::properties::claim;
 use faultline_components::timing::LATENCY;
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
 
-/// How long the disks of the broker and the database take.
+/// The fsync latency of the broker and the database.
 pub const FSYNC: Span = Span::micros(500);
 
 settings! {
     pub struct Settings {
-        way: Way = choice("way")
-            .named("Way", "削峰方案")
-            .help("What stands between the buyers and the database.", "买家和数据库之间放什么。"),
+        way: Strategy = choice("way")
+            .named("Strategy", "削峰方案")
+            .help("How requests reach the database.", "请求以什么方式到达数据库。"),
         stock: u32 = number("stock", 1..=1_000_000, 100)
             .named("Stock", "库存")
-            .help("How many pieces there are. Each buyer may have one.", "商品件数，每人限购一件。"),
+            .help("Units on sale, limited to one per buyer.", "商品件数，每人限购一件。"),
         buyers: u32 = number("buyers", 1..=2_000, 12)
             .named("Buyers", "买家人数")
-            .help("Under load there is one for each request.", "压测时，一个请求就是一个买家。"),
+            .help("In a load test, each request is one buyer.", "压测时，一个请求就是一个买家。"),
         rate: u32 = number("arrivals", 1..=100_000, 5_000)
-            .named("Buyers a second", "每秒到达人数")
-            .help("How fast they come, until all have come.", "买家按这个速率到达，直到来齐。"),
+            .named("Arrival rate (requests/s)", "到达速率（QPS）")
+            .help("New buyers per second, not counting retries.", "每秒新到的买家数，不含重试。"),
         workers: u32 = number("workers", 1..=1_000, 8)
             .named("Workers", "工作线程数")
-            .help("How many transactions run at once.", "最多同时执行多少个事务。"),
+            .help("The maximum number of concurrent transactions.", "并发事务数的上限。"),
         service: Span = time("service", Span::millis(1)..=Span::seconds(10), Span::millis(4))
-            .named("Time for an order", "每单耗时")
+            .named("Service time", "每单耗时")
             .help(
-                "From one order to a worker's next. Eight workers at 4 ms take 2,000 a second.",
-                "一个线程从接一单到接下一单的时间。8 个线程、每单 4 毫秒，就是每秒 2,000 单。",
+                "A worker's time per order. Eight workers at 4 ms process 2,000 orders/s.",
+                "一个线程处理一单的总耗时。8 个线程、每单 4 毫秒，就是每秒 2,000 单。",
             ),
         chance: Chance = choice("random")
-            .named("Left to chance", "随机因素")
-            .help("Which times are drawn from an exponential distribution.", "哪些时间服从指数分布。"),
+            .named("Randomness", "随机因素")
+            .help("Which times are exponentially distributed.", "哪些时间服从指数分布。"),
         timeout: Span = time("timeout", Span::millis(20)..=Span::seconds(3_600), Span::seconds(3))
-            .named("Time-out", "等待超时")
-            .help("How long a buyer waits for the result of a click.", "买家点一次之后，最多等多久。"),
+            .named("Client timeout", "客户端超时")
+            .help("How long a buyer waits for the result of one attempt.", "买家等待单次请求结果的最长时间。"),
         retries: u8 = number("retries", 0..=5, 2)
             .named("Retries", "重试次数")
-            .help("How often a buyer clicks again after a time-out.", "超时之后，买家再点几次。"),
+            .help("How many times a buyer retries after a timeout.", "超时后最多重试几次。"),
         clicks: u8 = number("clicks", 1..=100, 1)
-            .named("Clicks of buyer 1", "买家 1 连点次数")
-            .help("The first buyer clicks so often at once.", "第一个买家一口气点这么多次。"),
+            .named("Submissions by buyer 1", "买家 1 的提交次数")
+            .help("Simultaneous identical requests, as from a double click.", "同时发出的相同请求数，模拟重复提交。"),
         limit: u32 = number("limit", 1..=1_000_000, 5_900)
-            .named("Places in the queue", "队列上限")
+            .named("Queue limit", "队列长度上限")
             .help(
-                "For the bounded queue and behind Redis. Orders at work count too.",
-                "用于有界队列和预扣库存方案，正在处理的订单也算在内。",
+                "The length of the bounded queue, including unacknowledged orders.",
+                "有界队列的最大长度，包含已投递但未确认的订单。",
             )
             .source(
-                "Little 1961: 3 s at 2,000 a second are 6,000, less a margin for the network",
+                "Little 1961: 3 s × 2,000/s = 6,000, less a margin for the network",
                 "Little 1961：每秒 2,000 单，3 秒是 6,000 单，再给网络留些余量",
             ),
         policy: Policy = choice("policy")
-            .named("Policy of the queue", "排队策略")
-            .help("Which order is served next, and which is refused.", "先处理哪一单，拒绝哪一单。")
+            .named("Queue policy", "排队策略")
+            .help("Which order is served next, and which is rejected.", "先处理哪一单，拒绝哪一单。")
             .source(
-                "RabbitMQ's queue length limit: reject-publish, drop-head; Maurer 2015: newest first",
-                "RabbitMQ 队列长度上限：reject-publish、drop-head；Maurer 2015：后进先出",
+                "RabbitMQ's queue length limit: overflow=reject-publish or drop-head; Maurer 2015: LIFO",
+                "RabbitMQ 队列长度上限：overflow=reject-publish 或 drop-head；Maurer 2015：后进先出",
             ),
         update: Update = choice("update")
-            .named("The database's check", "数据库扣库存")
-            .help("How a transaction makes sure that a piece is left.", "事务怎样确认还有库存。"),
+            .named("Stock check in the database", "数据库扣库存")
+            .help("How a transaction checks that a unit is left.", "事务如何校验库存。"),
         hold: Span = time("hold", Span::ZERO..=Span::seconds(10), Span::ZERO)
-            .named("Row lock held for", "行锁持有时间")
+            .named("Row lock hold time", "行锁持有时间")
             .help(
-                "The last part of an order's time, from the update to the commit. At 0 nobody waits for the row.",
-                "每单耗时中，从更新库存到提交的那一段。设为 0 就没有行锁等待。",
+                "The part of the service time from the stock update to the commit. At 0 there is no lock contention.",
+                "每单耗时中，从更新库存到提交的那一段。设为 0 则没有锁竞争。",
             ),
         rows: u32 = number("rows", 1..=10, 1)
-            .named("Rows of stock", "库存分桶数")
-            .help("The stock is split evenly. A hash of the buyer picks one row.", "库存均分到几行，按买家哈希选一行。"),
+            .named("Stock buckets", "库存分桶数")
+            .help("The stock is split evenly across rows, and buyers are hashed to a row.", "库存均分到几行，按买家哈希选一行。"),
         has_replica: bool = off("replica")
-            .named("Redis has a replica", "Redis 从库")
-            .help("It hears of each change after the master has answered.", "主库先答复，再把变更异步发给从库。")
+            .named("Redis replica", "Redis 从库")
+            .help("The primary responds first, then replicates asynchronously.", "主库先返回，再异步复制给从库。")
             .source("Redis documentation, Replication", "Redis 文档 Replication"),
         latency: Span = LATENCY,
         mistake: Mistake = mistakes(),
@@ -82,60 +82,60 @@ settings! {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
-    /// stock taken in advance, then a bounded queue
+pub enum Strategy {
+    /// reserve in Redis, then a bounded queue
     #[word("in-advance", "Redis 预扣库存，再进有界队列")]
     InAdvance,
-    /// straight to the database
+    /// direct to the database
     #[word("direct", "直接写数据库")]
     Direct,
-    /// a queue without a limit
+    /// unbounded queue
     #[word("queue", "无界队列")]
     Queue,
-    /// a bounded queue
+    /// bounded queue
     #[word("bounded-queue", "有界队列")]
     BoundedQueue,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Chance {
-    /// nothing
+    /// none
     #[word("nothing", "无")]
     Nothing,
-    /// the gaps between buyers
+    /// arrival intervals
     #[word("arrivals", "到达间隔")]
     Arrivals,
-    /// the gaps, and the work for an order
+    /// arrival intervals and service times
     #[word("both", "到达间隔和每单耗时")]
     Both,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Policy {
-    /// oldest first; when full, refuse the newest
-    #[word("oldest-first", "先进先出，满了拒绝新来的")]
+    /// FIFO; when full, reject the newest
+    #[word("oldest-first", "先进先出，队满拒绝新请求")]
     OldestFirst,
-    /// oldest first; when full, drop the oldest
-    #[word("drop-oldest", "先进先出，满了丢弃最早的")]
+    /// FIFO; when full, drop the oldest
+    #[word("drop-oldest", "先进先出，队满丢弃最早的")]
     DropOldest,
-    /// oldest first; drop what would be late
-    #[word("drop-late", "先进先出，丢弃来不及的")]
+    /// FIFO; drop orders that would time out
+    #[word("drop-late", "先进先出，丢弃将超时的")]
     DropLate,
-    /// newest first
+    /// LIFO
     #[word("newest-first", "后进先出")]
     NewestFirst,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Update {
-    /// update … where stock > 0
-    #[word("conditional", "条件更新：where stock > 0")]
+    /// UPDATE … WHERE stock > 0
+    #[word("conditional", "条件更新：WHERE stock > 0")]
     Conditional,
-    /// read the stock, then subtract one
-    #[mistake("read-then-write", "先查库存，再减一", claim::NOT_OVERSOLD)]
+    /// check-then-act: read, then decrement
+    #[mistake("read-then-write", "先查库存，再扣减", claim::NOT_OVERSOLD)]
     ReadThenWrite,
-    /// none: it trusts Redis
-    #[word("unchecked", "不检查，相信 Redis")]
+    /// none: trust Redis
+    #[word("unchecked", "不校验，信任 Redis")]
     Unchecked,
 }
 
@@ -147,24 +147,24 @@ pub enum Mistake {
     /// GET, then DECR: two commands
     #[mistake("two-commands", "先 GET 再 DECR，分成两条命令", claim::NOT_OVERSOLD)]
     TwoCommands,
-    /// orders have no unique key
+    /// no unique key on orders
     #[mistake("no-unique-key", "订单表没有唯一键", claim::ONE_EACH)]
     NoUniqueKey,
-    /// says “bought” as soon as the order is queued
+    /// reports “bought” as soon as the order is queued
     #[mistake("bought-at-once", "一入队就显示“抢购成功”", claim::BOUGHT_IS_TRUE)]
     BoughtAtOnce,
-    /// puts a piece back without looking at the mark
+    /// releases a reservation without checking its marker
     #[mistake("put-back-blindly", "回补库存时不检查标记", claim::PUT_BACK_ONCE)]
     PutBackBlindly,
-    /// acknowledges before the transaction
-    #[mistake("ack-first", "先确认消息，再执行事务", claim::NOT_LOST)]
+    /// acks before the transaction
+    #[mistake("ack-first", "先 ack，再执行事务", claim::NOT_LOST)]
     AckFirst,
-    /// closes an order without looking at its state again
+    /// closes an order without rechecking its status
     #[mistake("close-blindly", "关单时不再校验订单状态", claim::PAID_STAYS)]
     CloseBlindly,
 }
 
-/// The buyers and the gate come first, then Redis and the broker where the way has them, then the database.
+/// Node order: buyers, gateway, Redis and the broker if the strategy uses them, database.
 pub const BUYERS: NodeId = NodeId(0);
 pub const GATE: NodeId = NodeId(1);
 pub const FIRST_MASTER: NodeId = NodeId(2);
@@ -172,7 +172,7 @@ pub const REPLICA: NodeId = NodeId(3);
 
 impl Settings {
     pub fn redis_servers(&self) -> u8 {
-        if self.way == Way::InAdvance { 1 + u8::from(self.has_replica) } else { 0 }
+        if self.way == Strategy::InAdvance { 1 + u8::from(self.has_replica) } else { 0 }
     }
 
     pub fn broker(&self) -> NodeId {
@@ -180,44 +180,44 @@ impl Settings {
     }
 
     pub fn database(&self) -> NodeId {
-        NodeId(self.broker().0 + u8::from(self.way != Way::Direct))
+        NodeId(self.broker().0 + u8::from(self.way != Strategy::Direct))
     }
 
-    /// How many orders the queue holds, if it is bounded.
+    /// The queue limit, if the queue is bounded.
     pub fn places(&self) -> Option<u32> {
-        matches!(self.way, Way::BoundedQueue | Way::InAdvance).then_some(self.limit)
+        matches!(self.way, Strategy::BoundedQueue | Strategy::InAdvance).then_some(self.limit)
     }
 
-    /// What an order's time has in it besides the work before the update. Behind a queue a worker gets its next order
-    /// after the commit's fsync and a round trip. Counting these in gives all ways the same capacity.
+    /// The part of the service time after the stock update. Behind a queue, a worker gets its next order only after an
+    /// fsync and a round trip. Including these gives every strategy the same capacity.
     fn overhead(&self) -> Span {
-        if self.way == Way::Direct { self.hold } else { self.hold + FSYNC + self.latency.times(2) }
+        if self.way == Strategy::Direct { self.hold } else { self.hold + FSYNC + self.latency.times(2) }
     }
 
-    /// How long a transaction takes until it updates the stock.
+    /// The time from the start of a transaction to its stock update.
     pub fn work(&self) -> Distribution {
         let mean = self.service - self.overhead().min(self.service);
         if self.chance == Chance::Both { Distribution::Exponential { mean } } else { Distribution::Fixed(mean) }
     }
 
-    /// How long the broker waits for an acknowledgement at first: far longer than a worker takes.
+    /// The broker's initial ack timeout: far longer than a worker takes.
     pub fn redelivery(&self) -> Span {
         Span::seconds(1) + self.service.times(20) + self.hold.times(self.workers.into())
     }
 
-    /// Longer than it takes all buyers to come and all their clicks to be worked off.
+    /// An upper bound on the time until every request has arrived and been processed.
     pub fn lasting(&self) -> Span {
         let (buyers, attempts) = (u64::from(self.buyers), u64::from(self.retries) + 1);
-        let for_one = 1_000_000 / u64::from(self.rate) + attempts * self.service.as_micros();
+        let per_buyer = 1_000_000 / u64::from(self.rate) + attempts * self.service.as_micros();
         let rest = self.timeout.times(attempts) + self.redelivery().times(100);
-        Span::micros((2 * buyers * for_one + rest.as_micros()).min(TIME_MAX_MICROS))
+        Span::micros((2 * buyers * per_buyer + rest.as_micros()).min(TIME_MAX_MICROS))
     }
 
     pub fn conflict(&self) -> Option<Text> {
         let least = self.overhead();
         (self.service <= least).then(|| {
             say!(
-                "service must be above {least}: it includes hold and, behind a queue, an fsync and a round trip",
+                "service must exceed {least}: it includes hold and, behind a queue, an fsync and a round trip",
                 "service 必须大于 {least}：它包含 hold，有队列时还包含一次刷盘和一次往返"
             )
         })
@@ -227,9 +227,13 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "limit" => self.places().is_some(),
-            "policy" => self.way != Way::Direct,
-            "replica" => self.way == Way::InAdvance,
+            "policy" => self.way != Strategy::Direct,
+            "replica" => self.way == Strategy::InAdvance,
             _ => true,
         }
     }
 }
+
+#[deprecated = "renamed to `Strategy`"]
+#[doc(hidden)]
+pub type Way = Strategy;

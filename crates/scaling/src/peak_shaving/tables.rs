@@ -1,4 +1,4 @@
-//! What the database keeps: the rows of stock, the orders, and whom it has refused. One record is one transaction.
+//! The database's durable tables: stock rows, orders and rejected buyers. Each log record is one transaction.
 
 use super::message::Ticket;
 use faultline_protocol::prelude::*;
@@ -9,20 +9,20 @@ pub type OrderKey = (u32, u32);
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Transaction {
-    /// The stock is entered before the sale.
+    /// The stock is loaded before the sale.
     #[word("stocked", "录入库存", "开售前录入库存。")]
     #[about]
     Stocked { pieces: u32, rows: u32 },
-    /// An order is inserted, and the stock is one less.
+    /// An order is inserted, and the stock is decremented.
     #[commit("sale", "成交", "插入订单，库存减一。")]
     Sale { ticket: Ticket, row: u32 },
-    /// This buyer gets no piece, however often the order comes.
-    #[abort("refusal", "拒单", "这个买家没抢到，订单再来几次结果也一样。")]
+    /// The buyer is rejected, and so is any redelivery of the order.
+    #[abort("refusal" = "rejection", "拒单", "拒绝这个买家，重复投递的结果也一样。")]
     Refusal(u32),
     /// An order is paid.
     #[word("payment", "支付", "订单已支付。")]
     Payment { buyer: u32, number: u32 },
-    /// An order is closed, and the stock is one more.
+    /// An order is closed, and the stock is incremented.
     #[word("closure", "关单", "关闭订单，库存加一。")]
     Closure { buyer: u32, number: u32 },
 }
@@ -37,7 +37,7 @@ pub struct Order {
 
 #[derive(Clone, Default, Serialize)]
 pub struct Tables {
-    /// The pieces left in each row; no rows before the stock is entered.
+    /// The units left in each row; empty until the stock is loaded.
     pub rows: Vec<i64>,
     pub orders: BTreeMap<OrderKey, Order>,
     /// How many orders are not closed.
@@ -60,7 +60,7 @@ pub(super) enum Anomaly {
     PaidOrderClosed,
 }
 
-/// The pieces that a row begins with.
+/// A row's initial stock.
 pub fn share(pieces: u32, rows: u32, row: u32) -> i64 {
     i64::from(pieces / rows + u32::from(row < pieces % rows))
 }
@@ -74,7 +74,7 @@ impl Tables {
         self.rows.get(row as usize).is_some_and(|left| *left > 0)
     }
 
-    /// A buyer's orders, the oldest first.
+    /// A buyer's orders, oldest first.
     pub fn orders_of(&self, buyer: u32) -> impl Iterator<Item = (&OrderKey, &Order)> {
         self.orders.range((buyer, 0)..=(buyer, u32::MAX))
     }
@@ -91,9 +91,9 @@ impl Tables {
         self.has_order(buyer) || self.has_refused(buyer)
     }
 
-    fn add(&mut self, row: u32, pieces: i64) {
+    fn add(&mut self, row: u32, units: i64) {
         if let Some(left) = self.rows.get_mut(row as usize) {
-            *left += pieces;
+            *left += units;
         }
     }
 }
@@ -118,9 +118,9 @@ impl Durable for Tables {
                 self.add(row, -1);
             }
             Transaction::Refusal(buyer) => {
-                let place = buyer as usize / 8;
-                self.refused.resize(self.refused.len().max(place + 1), 0);
-                self.refused[place] |= 1 << (buyer % 8);
+                let byte = buyer as usize / 8;
+                self.refused.resize(self.refused.len().max(byte + 1), 0);
+                self.refused[byte] |= 1 << (buyer % 8);
             }
             Transaction::Payment { buyer, number } => {
                 self.orders.entry((buyer, number)).and_modify(|order| order.is_paid = true);

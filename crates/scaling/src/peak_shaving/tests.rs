@@ -1,7 +1,7 @@
-//! Loads held to the closed forms and to `tests/vectors/data`; the numbers that scenarios and the comparison speak of;
-//! and what the sound ways withstand.
+//! Load tests against the closed forms and `tests/vectors/data`, the figures quoted by scenarios and the comparison,
+//! and fault tolerance.
 
-use super::closed_forms::{Burst, ONE, refused_share};
+use super::closed_forms::{Burst, ONE, blocking_probability};
 use super::comparison::COMPARISON;
 use super::properties::claim::*;
 use super::settings::Settings;
@@ -28,13 +28,13 @@ fn figure(report: &LoadReport, id: &str) -> u64 {
 }
 
 #[track_caller]
-fn is_near(value: u64, expected: f64, share: f64) {
+fn assert_near(value: u64, expected: f64, share: f64) {
     assert!((value as f64 - expected).abs() <= expected * share, "{value} is not near {expected}");
 }
 
-/// The formula at the table's rates, and the roles at a hundredth of them: so counts shrink, and times stay.
+/// The formula uses the table's rates and the simulation a hundredth of them, which scales counts but not times.
 #[test]
-fn a_burst_leaves_the_backlog_of_the_table() {
+fn burst_backlog_matches_the_reference_table() {
     for line in table(include_str!("../../../../tests/vectors/data/burst_backlog.csv")) {
         let [rate, seconds, capacity, limit, backlog, wait, over, refused] = line.map(|it| it.parse().unwrap_or(0.0));
         let link = |scale: f64| {
@@ -52,17 +52,17 @@ fn a_burst_leaves_the_backlog_of_the_table() {
         assert_eq!(Burst::of(&Settings::of(&values)), expected);
 
         let report = under_load(&link(100.0), (rate * seconds / 100.0) as u32);
-        is_near(figure(&report, "backlog"), backlog / 100.0, 0.01);
-        is_near(figure(&report, "refused"), refused / 100.0, 0.01);
-        is_near(figure(&report, "longest-wait"), wait * 1e6, 0.01);
-        is_near(report.lasted.as_micros(), over * 1e6, 0.01);
+        assert_near(figure(&report, "backlog"), backlog / 100.0, 0.01);
+        assert_near(figure(&report, "refused"), refused / 100.0, 0.01);
+        assert_near(figure(&report, "longest-wait"), wait * 1e6, 0.01);
+        assert_near(report.lasted.as_micros(), over * 1e6, 0.01);
         assert_eq!(figure(&report, "wait-formula"), expected.wait.as_micros());
     }
 }
 
-/// `tests/queueing.rs` has the queues without a limit.
+/// `tests/queueing.rs` covers unbounded queues.
 #[test]
-fn a_bounded_queue_refuses_the_share_of_the_table() {
+fn bounded_queue_rejections_match_the_reference_table() {
     let lines = table::<10>(include_str!("../../../../tests/vectors/data/queueing.csv"));
     let bounded: Vec<_> = lines.iter().filter(|line| line[0] == "M/M/1/K").collect();
     assert_eq!(bounded.len(), 12);
@@ -72,31 +72,31 @@ fn a_bounded_queue_refuses_the_share_of_the_table() {
             "1/peak-shaving?way=bounded-queue&limit={places}&arrivals={rate}&workers=1&service=100ms&random=both\
              &latency=10us&timeout=1h&retries=0"
         );
-        let formula = refused_share(&Settings::of(&scenario(&link).values));
+        let formula = blocking_probability(&Settings::of(&scenario(&link).values));
         assert!((formula as f64 / ONE as f64 - share).abs() < 1e-5, "{link}");
         if [("2", "0.8"), ("5", "1.5")].contains(&(places, load)) {
             let report = under_load(&link, 2_000);
-            is_near(figure(&report, "refused"), share * 2_000.0, 0.1);
-            is_near(figure(&report, "refused-formula"), share * 2_000.0, 0.01);
+            assert_near(figure(&report, "refused"), share * 2_000.0, 0.1);
+            assert_near(figure(&report, "refused-formula"), share * 2_000.0, 0.01);
         }
     }
 }
 
 #[test]
-fn a_crowd_meets_a_hundred_pieces() {
-    let came_to = |way: &str| {
+fn outcomes_of_500_buyers_competing_for_100_units() {
+    let outcome = |way: &str| {
         let report = under_load(&format!("1/peak-shaving?{way}"), 500);
         ["transactions", "oversold", "undersold", "bought-in-vain"].map(|id| figure(&report, id))
     };
-    assert_eq!(came_to("way=in-advance"), [100, 0, 0, 0]);
-    assert_eq!(came_to("way=direct"), [500, 0, 0, 0]);
-    assert_eq!(came_to("way=direct&update=read-then-write"), [500, 7, 0, 0], "one for each of the other workers");
-    assert_eq!(came_to("way=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
-    assert_eq!(came_to("drop=g:publish.1:mq"), [99, 0, 1, 0]);
+    assert_eq!(outcome("way=in-advance"), [100, 0, 0, 0]);
+    assert_eq!(outcome("way=direct"), [500, 0, 0, 0]);
+    assert_eq!(outcome("way=direct&update=read-then-write"), [500, 7, 0, 0], "one for each of the other workers");
+    assert_eq!(outcome("way=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
+    assert_eq!(outcome("drop=g:publish.1:mq"), [99, 0, 1, 0]);
 }
 
 #[test]
-fn the_scenarios_come_to_what_they_say() {
+fn scenario_answers_match_their_runs() {
     assert_eq!(measured(&run("1/peak-shaving-oversold"), "sold"), 3);
     assert_eq!(measured(&run("1/peak-shaving-in-advance"), "transactions"), 2);
     assert_eq!(["answered", "sold"].map(|id| measured(&run("1/peak-shaving-direct"), id)), [14, 24]);
@@ -108,20 +108,20 @@ fn the_scenarios_come_to_what_they_say() {
     let wait = |change| measured(&run(&format!("1/peak-shaving-hot-row?{change}")), "longest-wait");
     assert_eq!(wait("workers=10"), wait(""));
     assert!(wait("rows=10") < 500_000);
-    for (mended, claim) in [
+    for (fixed, claim) in [
         ("undersold?crash=g@before:publish.1:mq&restart=g@16ms&do=db@100ms:reconcile", COUNTS_AGREE),
         ("ack-first?retries=2", ANSWERED),
         ("direct?workers=6", NOT_OVERRUN),
         ("endless-rush?way=bounded-queue", IN_TIME),
         ("oldest-first?policy=drop-late", IN_TIME),
     ] {
-        assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{mended}"))), claim), "{mended}");
+        assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{fixed}"))), claim), "{fixed}");
     }
     assert!(!holds(&Run::of(scenario("1/peak-shaving-redis-fail-over?update=unchecked")), NOT_OVERSOLD));
 }
 
 #[test]
-fn the_sound_way_keeps_its_promises_under_faults() {
+fn the_default_strategy_is_safe_under_faults() {
     for seed in 0..48 {
         let node = ["g", "r", "mq", "db"][seed % 4];
         let policy = ["oldest-first", "drop-oldest", "drop-late", "newest-first"][seed / 4 % 4];
@@ -136,13 +136,13 @@ fn the_sound_way_keeps_its_promises_under_faults() {
         for claim in [NOT_OVERSOLD, ONE_EACH, BOUGHT_IS_TRUE, NOT_LOST, PUT_BACK_ONCE, PAID_STAYS, COUNTS_AGREE] {
             assert!(holds(&run, claim), "{link}: {claim}");
         }
-        // The broker says only once that it has dropped an order, and may die before that.
+        // The broker reports a dropped order only once, and may crash before it does.
         assert!(holds(&run, ANSWERED) || (node == "mq" && policy.starts_with("drop")), "{link}");
     }
 }
 
 #[test]
-fn the_advice_of_the_comparison_is_what_its_numbers_say() {
+fn the_comparison_advice_matches_its_figures() {
     let mut tabulation = Tabulation::new(&COMPARISON, 5, Share::WHOLE, Catalogue(crate::PROTOCOLS)).unwrap();
     while !tabulation.go_on(100_000) {}
     let table = tabulation.table();

@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, the protocol's words, and what may be done to it.
+//! The protocol's summary, scope, terms and interventions.
 
 use super::broker::QueueRecord;
 use super::database::{EXPIRE, PAY, RECONCILE};
@@ -8,58 +8,57 @@ use super::tables::Transaction;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "More buyers come than the database can serve, and more than there are pieces. Redis lets as many through as it \
-     has pieces. A bounded queue feeds them to the database at its own pace. The database has the last word.",
-    "买家来得比数据库处理得快，人数也比库存多。Redis 有几件库存就放几个人过去，有界队列按数据库的节奏把订单交给它，\
-     最终以数据库为准。",
+    "A flash sale brings more requests than the database can serve, and more buyers than stock. Redis reserves the \
+     stock, a bounded queue levels the load, and the database is the source of truth.",
+    "秒杀时，请求量超过数据库的处理能力，买家也比库存多。Redis 预扣库存，有界队列削峰，最终以数据库为准。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "Buyers who wait, click again and leave. Behind a queue, the result of any of their clicks ends the wait. \
-         Without one, they read only the answer to the latest.",
-        "买家会等待、重试，也会离开。有队列时，收到任何一次点击的结果都算数；没有队列时，只接收最近一次请求的答复。",
+        "Buyers who time out, retry and give up. With a queue, the result of any attempt counts. Without one, only the \
+         response to the latest attempt does.",
+        "买家会超时、重试和放弃。有队列时，任何一次请求的结果都有效；没有队列时，只接收最近一次请求的响应。",
     ),
     Text::new(
-        "A script in Redis with a mark for each buyer; an asynchronous replica.",
-        "Redis 预扣脚本和买家标记；异步复制的从库。",
+        "A Lua script in Redis with a deduplication marker per buyer; an asynchronous replica.",
+        "Redis 的 Lua 预扣脚本和买家去重标记；异步复制的从库。",
     ),
     Text::new(
-        "A durable queue with a limit, four policies, acknowledgements and redelivery.",
-        "持久化队列：长度上限、四种排队策略、确认和重新投递。",
+        "A durable queue with a length limit, four policies, acks and redelivery.",
+        "持久化队列：长度上限、四种排队策略、ack 和重新投递。",
     ),
     Text::new(
-        "Workers, row locks, a unique key and a conditional update; orders that expire unpaid.",
-        "工作线程、行锁、唯一键和条件更新；未支付订单过期关闭。",
+        "Workers, row locks, a unique key and a conditional update; expiry of unpaid orders.",
+        "工作线程、行锁、唯一键和条件更新；未支付订单超时关闭。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A database that slows down under overload. Here every order costs the same, a refused one too.",
-        "数据库过载后变慢。这里每单耗时都一样，拒单也不例外。",
+        "A database that slows down under overload: every transaction costs the same, even a rejected order.",
+        "数据库过载后变慢：这里每个事务耗时相同，拒单也不例外。",
     ),
     Text::new(
-        "The capacity of the gate, Redis and the broker: they are never the bottleneck.",
-        "入口、Redis 和消息队列自身的容量：它们不会成为瓶颈。",
+        "The capacity of the gateway, Redis and the broker: they are never the bottleneck.",
+        "网关、Redis 和消息队列自身的容量：它们不会成为瓶颈。",
     ),
-    Text::new("Polling for the result: it is pushed to the buyer, once.", "轮询结果：这里只向买家推送一次。"),
+    Text::new("Polling for the result: it is pushed to the buyer once.", "轮询结果：这里只向买家推送一次。"),
     Text::new(
-        "Workers as processes of their own: they crash with the database.",
-        "独立部署的消费者：这里它们和数据库一起宕机。",
+        "Consumers as separate processes: the workers crash with the database.",
+        "独立部署的消费者：这里工作线程随数据库一起宕机。",
     ),
     Text::new(
-        "Orders that are dropped in silence, as by RabbitMQ's drop-head: here their buyers hear “busy”.",
+        "Silent drops, as with RabbitMQ's drop-head: the buyer of a dropped order gets “busy”.",
         "像 RabbitMQ 的 drop-head 那样静默丢弃：这里订单被丢弃时，买家会看到“系统繁忙”。",
     ),
-    Text::new("Rate limits, captchas and bots.", "入口限流、验证码和防刷。"),
+    Text::new("Rate limiting, captchas and bots.", "网关限流、验证码和防刷。"),
     Text::new(
-        "Sentinel, and a replica that catches up. Who restarts after a fail-over turns to the old master.",
+        "Sentinel and replica resynchronisation. A node that restarts after a failover connects to the old primary.",
         "哨兵和从库重新同步。主从切换后重启的节点仍会连旧主库。",
     ),
     Text::new(
-        "Timers for payment, expiry and reconciling: each happens when you ask for it.",
-        "支付、关单和对账的定时触发：这里都由你手动触发。",
+        "Scheduled payment, expiry and reconciliation: you trigger each by hand.",
+        "支付、关单和对账的定时任务：这里都是手动触发。",
     ),
 ];
 
@@ -75,7 +74,7 @@ pub const INTERVENTIONS: &[Intervention] = &[
         key: RECONCILE,
         name: Text::new("Reconcile Redis", "对账，校准 Redis"),
         help: Text::new(
-            "Redis gets the database's stock and buyers. It is exact while no order is under way.",
+            "Overwrites Redis with the database's stock and buyers. It is exact only if no order is in flight.",
             "用数据库的库存和订单覆盖 Redis。没有在途订单时才准确。",
         ),
         applies: |node, topology| is_database(node, topology) && topology.named("r").is_some(),
@@ -83,22 +82,28 @@ pub const INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: FAIL_OVER,
-        name: Text::new("Fail over to the replica", "升为主库"),
-        help: Text::new("It becomes the master with the number that it has.", "从库带着现有的库存数升为主库。"),
+        name: Text::new("Fail over to the replica", "主从切换"),
+        help: Text::new(
+            "Promotes the replica, whose stock count may be stale.",
+            "从库升为主库，它的库存数可能是旧值。",
+        ),
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],
     },
     Intervention {
         key: EXPIRE,
-        name: Text::new("A job reads the unpaid orders", "查出未支付订单，准备关闭"),
-        help: Text::new("A moment later it closes them, and their pieces go back.", "片刻之后关闭这些订单，退回库存。"),
+        name: Text::new("Expire unpaid orders", "超时关单"),
+        help: Text::new(
+            "A job reads the unpaid orders, then closes them and restores their stock.",
+            "任务先查出未支付订单，随后关单并回补库存。",
+        ),
         applies: is_database,
         arguments: &[],
     },
     Intervention {
         key: PAY,
-        name: Text::new("A payment arrives", "收到支付通知"),
-        help: Text::new("The buyer's order is paid, unless it is closed.", "订单只要还没关闭，就记为已支付。"),
+        name: Text::new("Payment callback", "支付回调"),
+        help: Text::new("Marks the buyer's order as paid, unless it is closed.", "订单只要还没关闭，就记为已支付。"),
         applies: is_database,
         arguments: &[Argument::subject("buyer", "buyer", "买家", 1..=2_000)],
     },
