@@ -1,4 +1,4 @@
-//! State cards and message labels: calls and retries at each layer, the database's queue, and what users get.
+//! State cards and message labels: calls and retries at each layer, the database's queue, and the users' results.
 
 use super::guards::Breaker;
 use super::message::{Call, Deadline, Message};
@@ -29,7 +29,7 @@ fn users_card(users: Option<&Users>, settings: &Settings) -> Card {
         .with(Text::new("failed", "失败"), checked(number(failed), failed > Some(0)))
         .optional(Text::new("succeeded", "成功"), number(users.map(|users| users.answered)))
         .optional(Text::new("requests", "请求"), number(users.map(|users| users.clicks)));
-    // With two paths, or only a few requests, the latest outcomes are no regime.
+    // With two paths, or only a few requests, the latest outcomes don't indicate an outage.
     let is_load = settings.is_load() && settings.second_path == SecondPath::None;
     match users.filter(|_| is_load) {
         Some(users) if users.is_in_outage() => {
@@ -75,7 +75,7 @@ fn database_card(store: Option<&Store>, requests: u32, settings: &Settings) -> C
             band(BandKind::Waiting, ["queue full", "full"], ["队列已满", "已满"])
         }
         (None, waiting) if settings.service_time().times(waiting.into()) >= settings.timeout => {
-            band(BandKind::Wrong, ["queue wait exceeds the timeout", "overload"], ["排队时间超过超时", "过载"])
+            band(BandKind::Wrong, ["queue wait exceeds the timeout", "overload"], ["排队已超时", "过载"])
         }
         _ => None,
     });

@@ -1,7 +1,7 @@
-//! A run as charts: what users get, the calls at each layer, the stores' backlog, and who their work is for. Folded
-//! step by step; only calls that are still awaited are kept.
+//! A run's statistics: request outcomes, calls per layer, database backlog and wasted work. They are accumulated step
+//! by step, keeping only pending calls.
 
-use super::is_store;
+use super::is_database;
 use super::measures::closed_form;
 use super::message::{Answer, Message, Origin, Timer};
 use super::settings::{Settings, USERS};
@@ -21,31 +21,31 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
 }
 
 #[derive(Clone, Copy)]
-struct Awaited {
+struct PendingCall {
     since: Instant,
     parent: Option<Origin>,
-    is_store_call: bool,
+    is_database_call: bool,
 }
 
-/// What is counted of a run, for its charts and its measures.
+/// The counters behind a run's charts and measures.
 pub(super) struct Tally {
     topology: Topology,
     killing: Vec<bool>,
     closed_form: Option<Figure>,
-    awaited: BTreeMap<Origin, Awaited>,
-    /// How many of the awaited calls are to a store: now, and at the peak.
+    pending: BTreeMap<Origin, PendingCall>,
+    /// Pending database calls: now, and at the peak.
     in_flight: u64,
     pub in_flight_max: u64,
     traffic: Traffic,
-    /// For each node: the calls sent to it, and at a store those that it has not answered.
+    /// For each node: the calls sent to it, and a database's backlog.
     calls: Vec<Rate>,
     backlogs: Vec<Line>,
     useful: Rate,
     pub wasted: Rate,
-    clicks: u64,
+    requests: u64,
     answered: u64,
-    time_to_answers: Span,
-    /// When the first and the last click were made that failed.
+    total_latency: Span,
+    /// The start times of the first and last failed requests.
     failing: Option<(Instant, Instant)>,
 }
 
@@ -60,28 +60,29 @@ impl Charting for Tally {
         match (seen.kind, message, seen.timer.and_then(|timer| timer.get::<Timer>())) {
             (StepKind::Send(_), Some((to, Message::Call(call))), _) => {
                 self.calls[to.index()].count(at);
-                let awaited = Awaited { since: at, parent: call.parent, is_store_call: is_store(to, &self.topology) };
-                self.in_flight += u64::from(awaited.is_store_call);
+                let pending =
+                    PendingCall { since: at, parent: call.parent, is_database_call: is_database(to, &self.topology) };
+                self.in_flight += u64::from(pending.is_database_call);
                 self.in_flight_max = self.in_flight_max.max(self.in_flight);
-                self.awaited.insert(Origin { caller: node, ticket: call.ticket }, awaited);
+                self.pending.insert(Origin { caller: node, ticket: call.ticket }, pending);
                 if node == USERS {
-                    self.clicks += 1;
+                    self.requests += 1;
                     self.traffic.asked(at);
                 }
             }
             (StepKind::Send(_), ..) => self.change_backlog(node, at, |calls| calls.saturating_sub(1)),
             (StepKind::Deliver(_), Some((_, message)), _) => match message.answer() {
-                Some((ticket, answer)) => self.ended(Origin { caller: node, ticket }, answer == Answer::Reply, at),
+                Some((ticket, answer)) => self.complete(Origin { caller: node, ticket }, answer == Answer::Reply, at),
                 None => self.change_backlog(node, at, |calls| calls + 1),
             },
             (StepKind::Fire(_), _, Some(&Timer::TimeOut(ticket))) => {
-                self.ended(Origin { caller: node, ticket }, false, at);
+                self.complete(Origin { caller: node, ticket }, false, at);
             }
-            (StepKind::Fire(_), _, Some(&Timer::Done(origin))) if self.is_wanted(origin) => self.useful.count(at),
+            (StepKind::Fire(_), _, Some(&Timer::Done(origin))) if self.is_useful(origin) => self.useful.count(at),
             (StepKind::Fire(_), _, Some(Timer::Done(_))) => self.wasted.count(at),
             (StepKind::Strike(fault), ..) if self.killing.get(usize::from(fault)) == Some(&true) => {
-                self.awaited.retain(|origin, _| origin.caller != node);
-                self.in_flight = self.awaited.values().filter(|call| call.is_store_call).count() as u64;
+                self.pending.retain(|origin, _| origin.caller != node);
+                self.in_flight = self.pending.values().filter(|call| call.is_database_call).count() as u64;
                 self.change_backlog(node, at, |_| 0);
             }
             _ => {}
@@ -104,34 +105,34 @@ impl Charting for Tally {
         let line = |node, points| named(node, &self.topology, points);
         let calls_at = |node: NodeId| line(node, self.calls[node.index()].series(Text::NONE).points);
         let backlogs: Vec<Series> =
-            self.stores().map(|node| line(node, self.backlogs[node.index()].points())).collect();
+            self.databases().map(|node| line(node, self.backlogs[node.index()].points())).collect();
         let [requests, latency] = self.traffic.charts();
         vec![
             requests,
             chart(
                 "calls",
-                Text::new("Calls a second, by layer", "各层每秒收到的调用"),
+                Text::new("Calls per second, by layer", "各层每秒收到的调用"),
                 Text::new("Sent to each node, retries included.", "发往各节点的调用，包含重试。"),
                 Shape::Slopes,
                 self.nodes().skip(1).map(calls_at).collect(),
             ),
             chart(
                 "work",
-                Text::new("Calls that stores carry out, a second", "数据库每秒处理的调用"),
+                Text::new("Database calls executed per second", "数据库每秒处理的调用"),
                 Text::new(
-                    "Useful: when it is done, every caller up to the user still waits for it.",
-                    "处理完时，从直接调用方到用户都还在等它，才算有用。",
+                    "Goodput counts a call only if every caller up to the user is still waiting when it finishes.",
+                    "执行完时，从直接调用方到用户都还在等待，才计入有效吞吐。",
                 ),
                 Shape::Slopes,
                 vec![
-                    self.useful.series(Text::new("useful", "有用")),
-                    self.wasted.series(Text::new("for nobody", "无用功")),
+                    self.useful.series(Text::new("goodput", "有效吞吐")),
+                    self.wasted.series(Text::new("wasted", "无效调用")),
                 ],
             ),
             chart(
                 "backlog",
-                Text::new("Calls at the store", "数据库积压的调用"),
-                Text::new("They have arrived and are not answered.", "已经到达、尚未答复的调用。"),
+                Text::new("Database backlog", "数据库积压的调用"),
+                Text::new("Calls that have arrived and have no response yet.", "已经到达、尚未响应的调用。"),
                 Shape::Steps,
                 backlogs,
             ),
@@ -140,18 +141,18 @@ impl Charting for Tally {
     }
 
     fn figures(&self) -> Vec<Figure> {
-        let per_click = (self.store_calls() * 1_000).checked_div(self.clicks);
+        let per_request = (self.database_calls() * 1_000).checked_div(self.requests);
         let wasted = (self.wasted.total() * 100).checked_div(self.wasted.total() + self.useful.total());
         let mut figures = self.outcomes();
         figures.extend([
             figure(
                 "calls-per-click",
-                "Calls at the store for a click",
-                "每次点击的数据库调用数",
+                "Database calls per request",
+                "每个请求的数据库调用数",
                 Unit::Thousandths,
-                per_click,
+                per_request,
             ),
-            figure("wasted-share", "Share of the store's work for nobody", "数据库无用功占比", Unit::Percent, wasted),
+            figure("wasted-share", "Wasted share of database work", "数据库无效调用占比", Unit::Percent, wasted),
         ]);
         figures.extend(self.closed_form.clone());
         figures
@@ -168,7 +169,7 @@ impl Tally {
             topology: topology.clone(),
             killing: killing(faults),
             closed_form: None,
-            awaited: BTreeMap::new(),
+            pending: BTreeMap::new(),
             in_flight: 0,
             in_flight_max: 0,
             traffic: Traffic::new(period),
@@ -176,55 +177,60 @@ impl Tally {
             backlogs: vec![Line::new(); topology.nodes.len()],
             useful: Rate::new(period),
             wasted: Rate::new(period),
-            clicks: 0,
+            requests: 0,
             answered: 0,
-            time_to_answers: Span::ZERO,
+            total_latency: Span::ZERO,
             failing: None,
         }
     }
 
-    /// What users got.
     pub fn outcomes(&self) -> Vec<Figure> {
-        let mean = self.time_to_answers.as_micros().checked_div(self.answered);
+        let mean = self.total_latency.as_micros().checked_div(self.answered);
         let share = (self.answered * 1_000).checked_div(self.traffic.settled().into());
         let outage = self.failing.map(|(first, last)| last.since(first).as_micros());
         let mut figures = Vec::from(self.traffic.figures());
         figures.extend([
-            figure("latency-mean", "Time to an answer, mean", "平均响应时间", Unit::Micros, mean),
-            figure("availability", "Share of clicks answered", "点击成功率", Unit::Thousandths, share),
-            figure("outage", "First to last click that failed", "首个到最后一个失败点击的间隔", Unit::Micros, outage),
+            figure("latency-mean", "Mean latency", "平均响应时间", Unit::Micros, mean),
+            figure("availability", "Availability", "可用性（请求成功率）", Unit::Thousandths, share),
+            figure(
+                "outage",
+                "Outage (first to last failed request)",
+                "故障时长（首个到末个失败请求）",
+                Unit::Micros,
+                outage,
+            ),
         ]);
         figures
     }
 
-    pub fn store_calls(&self) -> u64 {
-        self.stores().map(|node| self.calls[node.index()].total()).sum()
+    pub fn database_calls(&self) -> u64 {
+        self.databases().map(|node| self.calls[node.index()].total()).sum()
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> {
         (0..self.topology.nodes.len() as u8).map(NodeId)
     }
 
-    fn stores(&self) -> impl Iterator<Item = NodeId> {
-        self.nodes().filter(|node| is_store(*node, &self.topology))
+    fn databases(&self) -> impl Iterator<Item = NodeId> {
+        self.nodes().filter(|node| is_database(*node, &self.topology))
     }
 
     fn change_backlog(&mut self, node: NodeId, at: Instant, change: fn(u64) -> u64) {
-        if is_store(node, &self.topology) {
+        if is_database(node, &self.topology) {
             let backlog = &mut self.backlogs[node.index()];
             backlog.set(at, change(backlog.value()));
         }
     }
 
-    fn ended(&mut self, origin: Origin, is_answered: bool, at: Instant) {
-        let Some(Awaited { since, parent, is_store_call }) = self.awaited.remove(&origin) else { return };
-        self.in_flight -= u64::from(is_store_call);
+    fn complete(&mut self, origin: Origin, is_answered: bool, at: Instant) {
+        let Some(PendingCall { since, parent, is_database_call }) = self.pending.remove(&origin) else { return };
+        self.in_flight -= u64::from(is_database_call);
         if parent.is_some() {
             return;
         }
         if is_answered {
             self.answered += 1;
-            self.time_to_answers += at.since(since);
+            self.total_latency += at.since(since);
             self.traffic.answered(at, at.since(since));
         } else {
             let (first, last) = self.failing.unwrap_or((since, since));
@@ -233,8 +239,8 @@ impl Tally {
         }
     }
 
-    /// Whether everybody from this call's caller up to the user still waits.
-    fn is_wanted(&self, origin: Origin) -> bool {
-        self.awaited.get(&origin).is_some_and(|call| call.parent.is_none_or(|parent| self.is_wanted(parent)))
+    /// Whether every caller up to the user is still waiting for this call.
+    fn is_useful(&self, origin: Origin) -> bool {
+        self.pending.get(&origin).is_some_and(|call| call.parent.is_none_or(|parent| self.is_useful(parent)))
     }
 }

@@ -1,15 +1,15 @@
-//! What stands between a service and one callee: a budget for retries, and a breaker.
+//! The retry budget and the circuit breaker that guard the calls to one dependency.
 
 use super::message::Ticket;
 use faultline_protocol::prelude::*;
 
-/// Retries that first tries have earned, in hundredths.
+/// A token bucket of retries, in hundredths, filled by first attempts.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Budget(u32);
 
 impl Budget {
     const RETRY: u32 = 100;
-    /// A calm hour must not save up for a storm.
+    /// Keeps a long healthy period from funding a retry storm.
     const SAVED_MAX: u32 = 10 * Budget::RETRY;
 
     pub fn earn(&mut self, percent: u32) {
@@ -22,19 +22,19 @@ impl Budget {
     }
 }
 
-/// A breaker opens when half of so many latest calls have failed. Resilience4j's default is 100.
+/// A breaker opens when half of this many recent calls have failed. Resilience4j's default is 100.
 pub const WINDOW: u32 = 10;
-/// Then it stops all calls for so long. Resilience4j's default is 60 s.
+/// How long it then rejects all calls. Resilience4j's default is 60 s.
 pub const OPEN_FOR: Span = Span::seconds(5);
 
 /// A circuit breaker.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Breaker {
-    /// Calls pass. One bit for each of the latest, set where it failed.
+    /// Calls pass. One bit per recent call, set if it failed.
     Closed { failures: u32 },
-    /// Calls fail at once.
+    /// Calls fail fast.
     Open { since: LocalTime, last_refusal: LocalTime },
-    /// One call is finding out whether the callee is back.
+    /// One probe is testing whether the callee has recovered.
     HalfOpen { probe: Ticket },
 }
 
@@ -45,13 +45,13 @@ impl Breaker {
         matches!(self, Breaker::Closed { .. })
     }
 
-    /// How long it had been open at its last refusal, if it should have let a probe through by then.
+    /// How long it had been open at its last rejection, if it should have let a probe through by then.
     pub(super) fn overdue(&self) -> Option<Span> {
         let Breaker::Open { since, last_refusal } = *self else { return None };
         Some(last_refusal.since(since)).filter(|open| *open >= OPEN_FOR)
     }
 
-    /// Whether this call may leave. One that `counts_refusals` takes each for a fresh failure of the callee.
+    /// Whether this call may be sent. With `counts_refusals`, each rejection counts as a new failure of the callee.
     pub fn admits(&mut self, call: Ticket, now: LocalTime, counts_refusals: bool) -> bool {
         match self {
             Breaker::Closed { .. } => true,
@@ -68,7 +68,7 @@ impl Breaker {
         }
     }
 
-    /// A call has ended.
+    /// Records a call's outcome.
     pub fn record(&mut self, call: Ticket, failed: bool, now: LocalTime) {
         let open = Breaker::Open { since: now, last_refusal: now };
         *self = match *self {
@@ -78,7 +78,7 @@ impl Breaker {
             }
             Breaker::HalfOpen { probe } if probe == call && failed => open,
             Breaker::HalfOpen { probe } if probe == call => Breaker::NEW,
-            // It left before the breaker opened, and tells nothing new.
+            // The call was sent before the breaker opened, so its outcome is stale.
             unchanged => unchanged,
         };
     }

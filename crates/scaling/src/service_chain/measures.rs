@@ -1,4 +1,4 @@
-//! What a run cost, and what it should cost by the closed forms.
+//! A run's measures, and their closed-form predictions.
 
 use super::charting::{Tally, figure};
 use super::settings::{ROUND_TRIP, SecondPath, Settings};
@@ -16,10 +16,10 @@ fn measure(Figure { id, name, unit, value }: Figure, extent: Extent) -> Measure 
 pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let mut tally = Tally::new(topology, faults, Span::seconds(1));
     chart::read(trace, &mut tally);
-    let (calls, wasted) = (Some(tally.store_calls()), Some(tally.wasted.total()));
+    let (calls, wasted) = (Some(tally.database_calls()), Some(tally.wasted.total()));
     let costs = [
-        figure("store-calls", "Calls to the store", "数据库调用次数", Unit::Count, calls),
-        figure("wasted-calls", "Calls carried out for nobody", "白做的数据库调用", Unit::Count, wasted),
+        figure("store-calls", "Database calls", "数据库调用次数", Unit::Count, calls),
+        figure("wasted-calls", "Wasted calls", "无效调用", Unit::Count, wasted),
     ];
     let worker_limit = [
         figure(
@@ -44,8 +44,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     costs.into_iter().chain(tally.outcomes()).chain(worker_limit).map(ended).collect()
 }
 
-/// For one path below its capacity: the availability aⁿ of services that fail by themselves and never retry, or the
-/// mean time S/(1 − ρ) of M/M/1 with the network's added. Both leave time-outs and full queues aside.
+/// For a single path below capacity: the availability aⁿ of services that fail independently and never retry, or the
+/// mean M/M/1 response time S/(1 − ρ) plus network latency. Both ignore timeouts and full queues.
 pub(super) fn closed_form(settings: &Settings) -> Option<Measure> {
     if settings.second_path != SecondPath::None || settings.rate >= settings.capacity {
         return None;
@@ -56,8 +56,8 @@ pub(super) fn closed_form(settings: &Settings) -> Option<Measure> {
         let share = (u64::from(1_000 - settings.errors).pow(layers) + whole / 2) / whole;
         figure(
             "availability-expected",
-            "Share of clicks answered, by aⁿ",
-            "点击成功率，按 aⁿ 计算",
+            "Availability (predicted: aⁿ)",
+            "可用性（理论值：aⁿ）",
             Unit::Thousandths,
             Some(share),
         )
@@ -66,8 +66,8 @@ pub(super) fn closed_form(settings: &Settings) -> Option<Measure> {
         let mean = 1_000_000 / u64::from(settings.capacity - settings.rate) + network;
         figure(
             "latency-expected",
-            "Mean time to an answer, by M/M/1",
-            "平均响应时间，按 M/M/1 计算",
+            "Mean latency (predicted: M/M/1)",
+            "平均响应时间（理论值：M/M/1）",
             Unit::Micros,
             Some(mean),
         )

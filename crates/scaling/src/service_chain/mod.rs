@@ -1,26 +1,26 @@
-//! # A chain of services
+//! # Retries in a chain of services
 //!
-//! **The problem.** One system has become several that call each other. A click needs all of them, so their delays
-//! add up and their chances of success multiply. Each hides what it can of this by trying again.
+//! **The problem.** A monolith has been split into services that call each other. A request needs all of them, so their
+//! latencies add up and their availabilities multiply. Each masks what failures it can by retrying.
 //!
-//! **What goes wrong.** Retries multiply too: three tries at each of five layers are 243 calls at the store. And they
-//! feed themselves. Once a call waits in the store's queue for longer than its caller does, every call times out and
-//! is repeated; if the repeats are more than the store can do, the queue grows although its first cause is long gone.
-//! The store is fully busy then, and all of its work is for callers who have left. (It takes workers enough to fill
-//! that queue: a service with fewer than the store serves within a time-out holds the flood back.)
+//! **What goes wrong.** *Retry amplification*: three attempts at each of five layers are 243 database calls. Retries
+//! also sustain themselves. Once the database's queueing delay exceeds the timeout, every call times out and is
+//! retried; if the retries exceed its capacity, the queue keeps growing long after the trigger has gone. This is a
+//! *metastable failure*: the database is fully busy, and its goodput is zero. (It takes enough workers to fill that
+//! queue: a pool smaller than the number of calls served within one timeout acts as a concurrency limit.)
 //!
-//! **The idea.** Bound what a click may cost. One layer retries, or each from a *budget* that first tries earn. A
-//! *deadline* travels with the call, and whoever is late stops. A full queue refuses at once, and a refusal is final.
-//! A *breaker* stops calling what keeps failing, and a *pool* for each callee keeps workers for the others.
+//! **The idea.** Bound the cost of a request. Retry at one layer only, or within a *retry budget* earned by first
+//! attempts. Propagate a *deadline*, and drop work that can't meet it. *Shed load* when a queue is full, and don't
+//! retry the rejection. A *circuit breaker* stops calls to a failing dependency, and a *bulkhead* (one pool per
+//! dependency) keeps workers free for the others.
 //!
-//! **Where to read.** [`service`] is one layer, with the [`guards`] on its calls; [`store`] is the bottleneck, and
-//! [`users`] the load. [`settings`] says who calls whom.
+//! **Where to read.** [`service`] is one layer, with its budget and breaker in [`guards`]; [`store`] is the database,
+//! and [`users`] the load generator. [`settings`] defines the call graph.
 //!
 //! **Sources.** M. Brooker, *Timeouts, retries, and backoff with jitter*. · B. Beyer et al., *Site Reliability
 //! Engineering*, chapters 21 and 22. · N. Bronson et al., *Metastable Failures in Distributed Systems*, 2021. · gRPC,
 //! *Deadlines*. · Resilience4j, *CircuitBreaker*.
 
-mod alarms;
 mod cards;
 mod charting;
 pub mod guards;
@@ -34,6 +34,7 @@ pub mod settings;
 pub mod store;
 #[cfg(test)]
 mod tests;
+mod timer_queue;
 pub mod users;
 mod words;
 mod worker_limit;
@@ -51,12 +52,12 @@ use settings::{Breakers, LATENCY, SecondPath, Settings};
 use store::Store;
 use users::Users;
 
-/// The protocol of this folder.
+/// The service-chain protocol.
 pub struct ServiceChain;
 
 faultline_protocol::scenarios!(ServiceChain, "service_chain");
 
-fn is_store(node: NodeId, topology: &Topology) -> bool {
+fn is_database(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with("db")
 }
 
@@ -64,7 +65,7 @@ impl Definition for ServiceChain {
     type Settings = Settings;
     const ID: &'static str = "service-chain";
     const FAMILY: Family = Family::Scaling;
-    const NAME: Text = Text::new("Chain of services", "服务调用链");
+    const NAME: Text = Text::new("Service chain", "服务调用链");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -81,7 +82,7 @@ impl Definition for ServiceChain {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        // Nobody has a disk.
+        // No node has a disk.
         let fsync = Distribution::Fixed(Span::ZERO);
         let service = |name, number| {
             node::<Service>(name, Text::new("Service", "服务"), Position::Service(number), fsync, settings)
@@ -151,7 +152,7 @@ impl Definition for ServiceChain {
         let settings = Some(Settings::of(values)).filter(Settings::is_load)?;
         let mut values = values.clone();
         values.set("clicks", Value::Number(requests));
-        // Room for arrivals that happen to come slowly.
+        // Leaves a margin for slow random arrivals.
         let lasting = settings.between_clicks().times(2 * u64::from(requests) + 20) + settings.patience;
         Some((values, lasting.min(Span::micros(TIME_MAX_MICROS))))
     }

@@ -1,4 +1,4 @@
-//! What the run lets one see: how busy each layer is, and where calls wait.
+//! The panel of each layer's load and queue.
 
 use super::service::Service;
 use super::store::Store;

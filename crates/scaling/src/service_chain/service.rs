@@ -1,9 +1,9 @@
-//! One layer. A worker takes a call, calls the next layer, and is held until it has answered its own caller.
+//! A thread-per-request service. A worker accepts a call, calls the next layer, and blocks until it can respond.
 
-use super::alarms::Alarms;
 use super::guards::{Breaker, Budget};
 use super::message::{Answer, Call, Deadline, Message, Origin, Ticket, Timer};
 use super::settings::{Breakers, Mistake, ROUND_TRIP, Retries, SecondPath, Settings};
+use super::timer_queue::TimerQueue;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 use faultline_sim::role::Turn as RoleTurn;
@@ -11,17 +11,17 @@ use std::collections::VecDeque;
 
 type Turn<'a> = RoleTurn<'a, Service>;
 
-/// A call that was accepted and is not answered.
+/// An accepted call that has no response yet.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Job {
     pub origin: Origin,
     deadline: Option<LocalTime>,
-    /// How often the next layer was called for it.
+    /// Attempts so far to call the next layer.
     pub tries: u32,
 }
 
 impl Job {
-    /// Whether a call that left then could not be answered before the deadline.
+    /// Whether a call sent at that time would miss the deadline.
     fn is_late(&self, at: LocalTime) -> bool {
         self.deadline.is_some_and(|deadline| deadline.since(at) <= ROUND_TRIP)
     }
@@ -34,7 +34,7 @@ struct Workers {
     waiting: VecDeque<Job>,
 }
 
-/// A service's memory. Of each pair, the second is for the second path, where that forks off here.
+/// A service's state. In each pair, the second element is for the second path, if that branches off here.
 #[derive(Clone, Serialize)]
 pub struct Service {
     #[serde(skip)]
@@ -49,9 +49,9 @@ pub struct Service {
     pools: [Workers; 2],
     budgets: [Budget; 2],
     pub breakers: [Breaker; 2],
-    /// Jobs by the try that they wait for, and by the try after which they back off.
-    calling: Alarms<Job>,
-    backing_off: Alarms<Job>,
+    /// Jobs by their pending attempt, and by the failed attempt after which they back off.
+    calling: TimerQueue<Job>,
+    backing_off: TimerQueue<Job>,
 }
 
 impl Role for Service {
@@ -64,15 +64,15 @@ impl Role for Service {
         Service {
             settings: *settings,
             me: turn.me(),
-            // An answer to a call from before a crash must match no new one.
+            // A response to a call from before a crash must not match a new call.
             next_serial: turn.now().as_micros() << 20,
             received: 0,
             retries: 0,
             pools: Default::default(),
             budgets: Default::default(),
             breakers: [Breaker::NEW; 2],
-            calling: Alarms::new(),
-            backing_off: Alarms::new(),
+            calling: TimerQueue::new(),
+            backing_off: TimerQueue::new(),
         }
     }
 
@@ -80,14 +80,14 @@ impl Role for Service {
         if let Message::Call(call) = message {
             self.accept(from, call, turn);
         } else if let Some((ticket, answer)) = message.answer() {
-            self.try_ended(ticket, answer, turn);
+            self.complete_attempt(ticket, answer, turn);
         }
-        self.go_on(turn);
+        self.dispatch(turn);
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
-            Timer::TimeOut(ticket) => self.try_ended(ticket, Answer::Error, turn),
+            Timer::TimeOut(ticket) => self.complete_attempt(ticket, Answer::Error, turn),
             Timer::BackOff(ticket) => {
                 if let Some(job) = self.backing_off.remove(ticket) {
                     self.call(job, turn);
@@ -95,7 +95,7 @@ impl Role for Service {
             }
             Timer::Click(_) | Timer::Done(_) | Timer::WellAgain => {}
         }
-        self.go_on(turn);
+        self.dispatch(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
@@ -112,8 +112,8 @@ impl Service {
     fn accept(&mut self, caller: NodeId, call: &Call, turn: &mut Turn) {
         self.received = self.received.saturating_add(1);
         let origin = Origin { caller, ticket: call.ticket };
-        let luck = turn.draw("error", &[self.me.0.into(), call.ticket.click.into(), call.ticket.serial]);
-        if one_of(luck, 1_000) < u64::from(self.settings.errors) {
+        let random = turn.draw("error", &[self.me.0.into(), call.ticket.click.into(), call.ticket.serial]);
+        if one_of(random, 1_000) < u64::from(self.settings.errors) {
             return origin.answer(Answer::Error, turn);
         }
         let size = self.pool_size();
@@ -124,8 +124,8 @@ impl Service {
         pool.waiting.push_back(Job { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)), tries: 0 });
     }
 
-    /// Gives idle workers the jobs that wait, and sets the timers.
-    fn go_on(&mut self, turn: &mut Turn) {
+    /// Assigns queued jobs to idle workers, and arms the timers.
+    fn dispatch(&mut self, turn: &mut Turn) {
         for pool in 0..self.pools.len() {
             while self.pools[pool].busy < self.pool_size() {
                 let Some(job) = self.pools[pool].waiting.pop_front() else { break };
@@ -137,7 +137,7 @@ impl Service {
         self.backing_off.arm(turn);
     }
 
-    /// Makes the job's next try.
+    /// Makes the job's next attempt.
     fn call(&mut self, mut job: Job, turn: &mut Turn) {
         let (settings, now, click) = (self.settings, turn.now(), job.origin.ticket.click);
         if job.is_late(now) {
@@ -162,8 +162,8 @@ impl Service {
         self.calling.add(Timer::TimeOut, ticket, now.after(wait), job);
     }
 
-    /// A try is answered, or has timed out. What comes for it after that is thrown away.
-    fn try_ended(&mut self, ticket: Ticket, answer: Answer, turn: &mut Turn) {
+    /// Handles an attempt's response or timeout. A late response is discarded.
+    fn complete_attempt(&mut self, ticket: Ticket, answer: Answer, turn: &mut Turn) {
         let Some(job) = self.calling.remove(ticket) else { return };
         let (settings, now) = (self.settings, turn.now());
         if settings.breakers != Breakers::Off {
@@ -212,7 +212,7 @@ impl Service {
     }
 }
 
-/// What a service lets one see.
+/// Accessors for monitors, cards and narration.
 impl Service {
     /// Workers that have a job.
     pub fn busy(&self) -> u32 {
@@ -224,22 +224,22 @@ impl Service {
         self.pools.iter().map(|pool| pool.waiting.len() as u32).sum()
     }
 
-    /// The job that waits for this try.
+    /// The job that is waiting for this attempt.
     pub fn awaiting(&self, ticket: Ticket) -> Option<&Job> {
         self.calling.get(ticket)
     }
 
-    /// Whether a job backs off after this try.
+    /// Whether a job is backing off after this attempt.
     pub fn backs_off(&self, ticket: Ticket) -> bool {
         self.backing_off.get(ticket).is_some()
     }
 
-    /// The breaker that this click's calls must pass.
+    /// The breaker that this request's calls must pass.
     pub fn breaker(&self, click: u32) -> &Breaker {
         &self.breakers[self.breaker_of(click)]
     }
 
-    /// Whether a breaker keeps its calls from that node. Clicks 1 and 2 stand for the two paths.
+    /// Whether a breaker blocks its calls to that node. Requests 1 and 2 represent the two paths.
     pub fn shuns(&self, node: NodeId) -> bool {
         [1, 2].into_iter().any(|click| self.settings.callee(self.me, click) == node && !self.breaker(click).is_closed())
     }

@@ -1,4 +1,4 @@
-//! The bottleneck: one worker behind a queue. Only a deadline tells it that a caller has gone.
+//! The database, which is the bottleneck: one worker behind a FIFO queue. Without deadlines it can't see timeouts.
 
 use super::message::{Answer, Message, Origin, Timer};
 use super::settings::Settings;
@@ -8,12 +8,12 @@ use faultline_sim::role::Turn as RoleTurn;
 
 type Turn<'a> = RoleTurn<'a, Store>;
 
-/// The intervention by which it queues calls and begins none, for so many milliseconds.
+/// The intervention that makes it queue calls but execute none, for a number of milliseconds.
 pub const STALL: &str = "stall";
-/// The intervention by which it answers every new call with an error, for so many milliseconds.
+/// The intervention that makes it fail every new call, for a number of milliseconds.
 pub const FAIL: &str = "fail";
 
-/// What an intervention has done to it.
+/// An injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Trouble {
     Stalled,
@@ -26,7 +26,6 @@ struct Query {
     deadline: Option<LocalTime>,
 }
 
-/// The store's memory.
 #[derive(Clone, Serialize)]
 pub struct Store {
     #[serde(skip)]
@@ -91,7 +90,7 @@ impl Role for Store {
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.trouble {
-            Some(Trouble::Stalled) => Face::new("Stalled", "卡住", Mood::Waiting),
+            Some(Trouble::Stalled) => Face::new("Stalled", "卡顿", Mood::Waiting),
             Some(Trouble::Failing) => Face::new("Failing", "报错中", Mood::Waiting),
             None if self.is_busy() => Face::new("Busy", "处理中", Mood::Busy),
             None => Face::new("Idle", "空闲", Mood::Idle),
@@ -100,19 +99,19 @@ impl Role for Store {
 }
 
 impl Store {
-    /// Begins the oldest call that has the usual time of one left.
+    /// Starts the oldest call whose deadline leaves the mean service time, and rejects older ones.
     fn begin_next(&mut self, turn: &mut Turn) {
         if self.trouble == Some(Trouble::Stalled) {
             return;
         }
-        let usual = self.settings.service_time();
+        let mean = self.settings.service_time();
         while let Some((worker, Query { origin, deadline })) = self.pool.start_next() {
-            if deadline.is_some_and(|deadline| deadline.since(turn.now()) < usual) {
+            if deadline.is_some_and(|deadline| deadline.since(turn.now()) < mean) {
                 self.pool.finish(worker);
                 origin.answer(Answer::Late, turn);
             } else {
                 let draw = turn.draw("service", &[origin.ticket.click.into(), origin.ticket.serial]);
-                turn.set(Timer::Done(origin), self.settings.around(usual).sample(draw));
+                turn.set(Timer::Done(origin), self.settings.around(mean).sample(draw));
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The arithmetic of retries, the closed forms of queues, and what the cures withstand.
+//! Retry amplification, queueing against the closed forms, and the mitigations under faults.
 
 use super::properties::claim::{ANSWERED, BREAKER_PROBES, CONTAINED, FEW_CALLS, GOODPUT, NO_WASTE, RECOVERS};
 use crate::tests::{can_break, scenario};
@@ -24,12 +24,12 @@ fn figure(report: &LoadReport, id: &str) -> u64 {
 }
 
 #[track_caller]
-fn is_near(measured: u64, expected: f64, tolerance: f64) {
+fn assert_near(measured: u64, expected: f64, tolerance: f64) {
     assert!((measured as f64 / expected - 1.0).abs() <= tolerance, "{measured} for {expected}");
 }
 
 #[test]
-fn tries_multiply_unless_one_layer_makes_them() {
+fn attempts_multiply_unless_only_one_layer_retries() {
     for (depth, calls) in [(1, 3), (2, 9), (3, 27), (5, 243)] {
         assert_eq!(measured(&run(&format!("-243-calls?depth={depth}")), "store-calls"), calls);
         assert_eq!(measured(&run(&format!("-243-calls?depth={depth}&retries=first")), "store-calls"), 3);
@@ -37,15 +37,15 @@ fn tries_multiply_unless_one_layer_makes_them() {
 }
 
 #[test]
-fn each_budget_adds_a_tenth() {
-    for (depth, per_click) in [(1, 1_100.0), (2, 1_210.0)] {
+fn each_retry_budget_adds_ten_percent() {
+    for (depth, per_request) in [(1, 1_100.0), (2, 1_210.0)] {
         let report = loaded(&format!("?depth={depth}&retries=budget&do=db@1ms:fail.600000"), 300);
-        is_near(figure(&report, "calls-per-click"), per_click, 0.005);
+        assert_near(figure(&report, "calls-per-click"), per_request, 0.005);
     }
 }
 
 #[test]
-fn a_healthy_click_costs_what_the_form_says() {
+fn events_per_request_match_the_help_text() {
     for (depth, events) in [(2, 8), (5, 14)] {
         let cost = |clicks| loaded(&format!("?depth={depth}"), clicks).events;
         assert_eq!(cost(20) - cost(10), 10 * events);
@@ -53,7 +53,7 @@ fn a_healthy_click_costs_what_the_form_says() {
 }
 
 #[test]
-fn the_outage_is_still_there_after_ten_minutes() {
+fn the_metastable_failure_persists_for_ten_minutes() {
     let report = loaded("-outage-stays", 1_800);
     assert!(figure(&report, "answered") <= 4 && figure(&report, "wasted-share") >= 99);
     assert!(report.events < 50 * 1_800, "a larger load would be cut off");
@@ -68,7 +68,7 @@ fn one_layer_recovers_below_a_third_of_the_capacity_and_a_budget_above() {
     }
 }
 
-/// 200 workers can put no more than 0.2 s of work into this store's queue at a time.
+/// 200 workers can put no more than 0.2 s of work into this database's queue at a time.
 #[test]
 fn at_a_thousand_calls_a_second_the_outage_needs_many_workers() {
     let answered = |workers| {
@@ -99,7 +99,7 @@ fn a_recovery_by_the_worker_limit_is_explained() {
 }
 
 #[test]
-fn a_worker_limit_that_is_never_reached_gets_no_credit() {
+fn a_worker_limit_that_is_never_reached_is_not_mentioned() {
     for rest in ["-worker-limit?faults=none", "-one-layer"] {
         let run = run(rest);
         assert_eq!(measured(&run, "queued-calls"), 0, "{rest}");
@@ -109,7 +109,7 @@ fn a_worker_limit_that_is_never_reached_gets_no_credit() {
 }
 
 #[test]
-fn each_cure_mends_its_scenario() {
+fn each_mitigation_fixes_its_scenario() {
     for (rest, claim) in [
         ("-outage-stays?retries=budget", RECOVERS),
         ("-outage-stays?queue=5", RECOVERS),
@@ -131,12 +131,12 @@ fn each_cure_mends_its_scenario() {
 fn availabilities_multiply() {
     let report = loaded("-failures-multiply", 2_000);
     assert_eq!(figure(&report, "availability-expected"), 729);
-    is_near(figure(&report, "availability"), 729.0, 0.04);
+    assert_near(figure(&report, "availability"), 729.0, 0.04);
 }
 
-/// The rows that settle within a few thousand clicks.
+/// Uses the rows that converge within a few thousand requests.
 #[test]
-fn the_store_queues_as_published() {
+fn database_queueing_matches_the_reference_table() {
     let mut tried = 0;
     for [system, _, places, load, refused, _, time, ..] in
         table::<10>(include_str!("../../../../tests/vectors/data/queueing.csv"))
@@ -149,8 +149,8 @@ fn the_store_queues_as_published() {
         let rate = load.parse::<f64>().unwrap() * 1_000.0;
         let report = loaded(&format!("?depth=1&timing=random&capacity=1000&load={rate}&queue={queue}"), 5_000);
         // A service time is 1 ms, and the network adds four.
-        is_near(figure(&report, "latency-mean") - 4_000, time.parse::<f64>().unwrap() * 1_000.0, 0.08);
-        is_near(figure(&report, "availability"), (1.0 - refused.parse().unwrap_or(0.0)) * 1_000.0, 0.04);
+        assert_near(figure(&report, "latency-mean") - 4_000, time.parse::<f64>().unwrap() * 1_000.0, 0.08);
+        assert_near(figure(&report, "availability"), (1.0 - refused.parse().unwrap_or(0.0)) * 1_000.0, 0.04);
         tried += 1;
     }
     assert_eq!(tried, 3);
@@ -158,7 +158,7 @@ fn the_store_queues_as_published() {
 }
 
 #[test]
-fn budgets_deadlines_and_breakers_keep_their_promises_under_faults() {
+fn budgets_deadlines_and_breakers_hold_under_faults() {
     for seed in 1..=30 {
         let (retries, node) = (["first", "budget"][seed % 2], ["a", "b", "db", "x"][seed / 2 % 4]);
         let (at, path) = (100 * seed, ["service", "shared-store"][seed / 8 % 2]);
@@ -173,7 +173,7 @@ fn budgets_deadlines_and_breakers_keep_their_promises_under_faults() {
 }
 
 #[test]
-fn a_deadline_stands_crashes_and_losses_but_not_a_delay() {
+fn deadlines_tolerate_crashes_and_drops_but_not_delays() {
     let link = "1/service-chain?clicks=1&deadlines=on";
     assert_eq!(can_break(link, NO_WASTE, "crash=1,drop=1"), None);
     assert!(can_break(link, NO_WASTE, "delay=1").is_some());

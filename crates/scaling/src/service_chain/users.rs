@@ -1,31 +1,30 @@
-//! All users in one node. They click at their own rate however the site is doing, and each clicks once.
+//! The open-loop load generator: all users in one node. Each sends one request and never retries.
 
-use super::alarms::Alarms;
 use super::message::{Answer, Call, Deadline, Message, Ticket, Timer};
 use super::settings::{FIRST_SERVICE, Settings};
+use super::timer_queue::TimerQueue;
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 
 type Turn<'a> = RoleTurn<'a, Users>;
 
-/// Leaves room for faults that are there from the beginning.
-const FIRST_CLICK: Span = Span::millis(10);
+/// Leaves time to inject a fault before the first request.
+const FIRST_REQUEST: Span = Span::millis(10);
 
-/// An outage is judged by this many latest requests.
-const LATEST_CLICKS: u32 = 5;
+/// The number of recent requests that define an outage.
+const OUTAGE_WINDOW: u32 = 5;
 
-/// The users' memory.
 #[derive(Clone, Serialize)]
 pub struct Users {
     #[serde(skip)]
     pub settings: Settings,
-    /// When each click was made that is still waited for.
-    awaited: Alarms<LocalTime>,
+    /// The start time of each pending request.
+    awaited: TimerQueue<LocalTime>,
     pub clicks: u32,
     pub answered: u32,
-    /// The click that failed last.
+    /// The latest failed request.
     pub failed: Option<u32>,
-    /// One bit for each click that has ended, the latest lowest: set where it failed.
+    /// One bit per completed request, the latest lowest; set if it failed.
     pub failures: u32,
     /// These two are for the state card only.
     #[serde(skip)]
@@ -41,13 +40,13 @@ impl Role for Users {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
-        // After a crash the load is over.
+        // The load doesn't start again after a crash.
         if turn.now() == LocalTime::default() {
-            turn.set(Timer::Click(1), FIRST_CLICK);
+            turn.set(Timer::Click(1), FIRST_REQUEST);
         }
         Users {
             settings: *settings,
-            awaited: Alarms::new(),
+            awaited: TimerQueue::new(),
             clicks: 0,
             answered: 0,
             failed: None,
@@ -59,15 +58,15 @@ impl Role for Users {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
         if let Some((ticket, answer)) = message.answer() {
-            self.ended(ticket, answer == Answer::Reply);
+            self.complete(ticket, answer == Answer::Reply);
         }
         self.awaited.arm(turn);
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
-            Timer::Click(click) => self.click(click, turn),
-            Timer::TimeOut(ticket) => self.ended(ticket, false),
+            Timer::Click(click) => self.send_request(click, turn),
+            Timer::TimeOut(ticket) => self.complete(ticket, false),
             Timer::BackOff(_) | Timer::Done(_) | Timer::WellAgain => {}
         }
         self.awaited.arm(turn);
@@ -84,7 +83,7 @@ impl Role for Users {
 }
 
 impl Users {
-    fn click(&mut self, click: u32, turn: &mut Turn) {
+    fn send_request(&mut self, click: u32, turn: &mut Turn) {
         let settings = self.settings;
         self.clicks = click;
         let ticket = Ticket { click, serial: 0 };
@@ -97,7 +96,7 @@ impl Users {
         }
     }
 
-    fn ended(&mut self, ticket: Ticket, is_answered: bool) {
+    fn complete(&mut self, ticket: Ticket, is_answered: bool) {
         if self.awaited.remove(ticket).is_none() {
             return;
         }
@@ -113,10 +112,10 @@ impl Users {
 
     /// Whether most of the latest requests have failed.
     pub(super) fn is_in_outage(&self) -> bool {
-        2 * (self.failures & ((1 << LATEST_CLICKS) - 1)).count_ones() > LATEST_CLICKS
+        2 * (self.failures & ((1 << OUTAGE_WINDOW) - 1)).count_ones() > OUTAGE_WINDOW
     }
 
-    /// When that click was made, if it is still waited for.
+    /// The start time of a request that is still pending.
     pub fn waiting_since(&self, ticket: Ticket) -> Option<LocalTime> {
         self.awaited.get(ticket).copied()
     }

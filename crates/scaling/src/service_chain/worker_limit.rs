@@ -3,7 +3,7 @@
 //! A worker waits for one call at a time, so calls that time out reach the database at no more than one per worker and
 //! timeout. If the database can execute that many, retries can't keep it overloaded.
 
-use super::is_store;
+use super::is_database;
 use super::message::{Message, Timer};
 use super::properties::{claim, owed_to_users};
 use super::settings::{Settings, USERS};
@@ -25,7 +25,7 @@ pub(super) fn queued_calls(trace: &Trace, topology: &Topology) -> u64 {
         // A fault can stop the handler before it sends anything.
         let is_interrupted = event + 1 < events && matches!(trace.event(event + 1).kind, StepKind::Strike(_));
         node != USERS
-            && !is_store(node, topology)
+            && !is_database(node, topology)
             && !is_interrupted
             && matches!(trace.message(message).payload.get(), Some(Message::Call(_)))
             && !steps.iter().any(|step| matches!(step.kind, StepKind::Send(_)))
@@ -33,7 +33,7 @@ pub(super) fn queued_calls(trace: &Trace, topology: &Topology) -> u64 {
     (0..events).filter(is_queued).count() as u64
 }
 
-/// How long the database takes for so many calls, at its mean speed in this run.
+/// How long the database takes for this many calls, at its mean speed in this run.
 pub(super) fn work_of(calls: u64, trace: &Trace) -> Option<Span> {
     let (mut micros, mut begun) = (0_u64, 0);
     for step in &trace.steps {

@@ -1,21 +1,21 @@
-//! Any number of waits behind one timer, so that a backlog costs the driver nothing.
+//! A timer queue: any number of deadlines behind one simulator timer, so that a backlog costs the driver nothing.
 
 use super::message::{Ticket, Timer};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
-/// Calls that are waited for, each with what its node remembers of it.
+/// Pending calls, each with its deadline and its caller's context.
 #[derive(Clone, Serialize)]
-pub struct Alarms<T> {
+pub struct TimerQueue<T> {
     waits: BTreeMap<Ticket, (LocalTime, T)>,
     by_time: BTreeMap<(LocalTime, Ticket), Timer>,
-    /// The one that the driver knows of.
+    /// The timer that is set in the driver.
     armed: Option<Timer>,
 }
 
-impl<T> Alarms<T> {
-    pub fn new() -> Alarms<T> {
-        Alarms { waits: BTreeMap::new(), by_time: BTreeMap::new(), armed: None }
+impl<T> TimerQueue<T> {
+    pub fn new() -> TimerQueue<T> {
+        TimerQueue { waits: BTreeMap::new(), by_time: BTreeMap::new(), armed: None }
     }
 
     pub fn add(&mut self, timer: fn(Ticket) -> Timer, ticket: Ticket, due: LocalTime, value: T) {
@@ -37,7 +37,7 @@ impl<T> Alarms<T> {
         self.waits.is_empty()
     }
 
-    /// Sets the timer for the earliest wait. Every handler that adds or removes one ends with this.
+    /// Sets the timer for the earliest deadline. Every handler that adds or removes one must end with this.
     pub fn arm<R: Role<Timer = Timer>>(&mut self, turn: &mut Turn<R>) {
         let earliest = self.by_time.first_key_value();
         if self.armed.as_ref() == earliest.map(|(_, timer)| timer) {
