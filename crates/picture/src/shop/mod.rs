@@ -1,16 +1,16 @@
-//! The shop as marks with the classes of `static/shop.css`: how far its design goes, its customers, and its parts.
+//! The shop's picture, styled by `static/shop.css`: the throughput limit, response times and tiers.
 
-mod customers;
-mod parts;
-mod reach;
+mod latency;
+mod limit;
 #[cfg(test)]
 mod tests;
+mod tiers;
 
 use super::marks::Group;
 use faultline_scenario::shop::Findings;
 use faultline_text::Language;
 
-/// The room that there is, in pixels.
+/// The available width in pixels, and the language.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
     pub width: f64,
@@ -23,7 +23,7 @@ impl Room {
     }
 }
 
-/// Three drawings, one under the other. Their heights depend on the room alone, so nothing moves when the design changes.
+/// Three stacked drawings. Their heights depend only on the width, so nothing moves when the design changes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub height: f64,
@@ -32,21 +32,21 @@ pub struct Picture {
 
 impl Picture {
     pub fn of(findings: &Findings, room: Room) -> Picture {
-        let parts_top = reach::HEIGHT + customers::height(room);
-        let mut groups = vec![reach::draw(findings, room), customers::draw(findings, room, reach::HEIGHT)];
-        groups.extend(parts::draw(findings, room, parts_top));
-        Picture { height: parts_top + parts::height(room), groups }
+        let tiers_top = limit::HEIGHT + latency::height(room);
+        let mut groups = vec![limit::draw(findings, room), latency::draw(findings, room, limit::HEIGHT)];
+        groups.extend(tiers::draw(findings, room, tiers_top));
+        Picture { height: tiers_top + tiers::height(room), groups }
     }
 }
 
-/// What the picture shows, for those who cannot see it.
+/// The picture's alternative text.
 pub fn told(findings: &Findings, language: Language) -> String {
-    let parts = findings.outcome.iter().flat_map(|outcome| &outcome.parts);
-    let parts = parts.map(|usage| {
+    let tiers = findings.outcome.iter().flat_map(|outcome| &outcome.parts);
+    let tiers = tiers.map(|usage| {
         let (name, warning) = (usage.part.name(), usage.saturation().warning());
         let text = format!("{} {}% {}", name.in_language(language), usage.percent(), warning.in_language(language));
         text.trim_end().to_owned()
     });
-    let all: Vec<String> = reach::words(findings, language).into_iter().flatten().chain(parts).collect();
+    let all: Vec<String> = limit::labels(findings, language).into_iter().flatten().chain(tiers).collect();
     all.join(if language == Language::English { ", " } else { "，" })
 }

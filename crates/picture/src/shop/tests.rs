@@ -12,7 +12,7 @@ fn has_path(picture: &Picture, wanted: &str) -> bool {
     marks.any(|mark| matches!(mark, Mark::Path { class, .. } if *class == wanted))
 }
 
-/// Each text with the line that it stands on, and where it begins and ends.
+/// Each label with its baseline and its left and right edges.
 fn texts(picture: &Picture) -> Vec<(&str, f64, f64, f64)> {
     let marks = picture.groups.iter().flat_map(|group| &group.marks);
     let placed = marks.filter_map(|mark| {
@@ -28,12 +28,12 @@ fn texts(picture: &Picture) -> Vec<(&str, f64, f64, f64)> {
 const DESK: Room = Room { width: 880.0, language: Language::English };
 
 #[test]
-fn streams_jam_and_the_paper_tears_only_where_the_shop_fails() {
+fn congestion_and_the_violation_marker_appear_only_under_overload() {
     let [calm, full] = ["1/shop", "1/shop?load=1000"].map(|link| Picture::of(&findings(link), DESK));
     for class in ["jam", "torn", "edge full", "left"] {
         assert!(!has_path(&calm, class) && has_path(&full, class), "{class}");
     }
-    // A frame that is hidden has no width.
+    // A hidden frame has no width.
     assert!(has_path(&Picture::of(&findings("1/shop?load=1000"), Room { width: 0.0, ..DESK }), "torn"));
     assert_eq!(Picture::of(&Findings::of(&Design::default()), DESK).height, full.height);
 }
@@ -49,7 +49,7 @@ fn boxes_show_offered_load_and_mark_a_tier_near_saturation() {
 }
 
 #[test]
-fn words_stay_apart_and_within_the_room() {
+fn labels_neither_overlap_nor_overflow() {
     for link in [
         "1/shop?load=1000",
         "1/shop?load=1000&on=index",

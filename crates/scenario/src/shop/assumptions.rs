@@ -1,25 +1,25 @@
-//! What the shop's customers do and what its machines can do: the numbers that a visitor may change.
+//! The model's editable assumptions: the request mix, capacities and machine counts.
 
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// Each within the range of its [`Field`].
+/// Each value is within the range of its [`Field`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assumptions {
-    /// Of a hundred requests; the rest open a product's page.
+    /// Percentages of all requests; the rest are product pages.
     pub searches: u32,
     pub own_orders: u32,
     pub orders: u32,
-    /// What a search and an order cost a database, in simple queries.
+    /// The database cost of a search and of an order, in simple queries.
     pub search_queries: u32,
     pub order_queries: u32,
-    /// What one machine does in a second.
+    /// The capacity of one machine, per second.
     pub server: u32,
     pub database: u32,
     pub cache: u32,
     pub index: u32,
     pub queue: u32,
-    /// Of a hundred product pages.
+    /// The cache hit rate, in percent.
     pub hits: u32,
     /// Servers behind the load balancer, or of each service once the shop is split.
     pub servers: u32,
@@ -30,20 +30,20 @@ pub struct Assumptions {
     /// Overrides `copies` for the order database.
     pub order_copies: Option<u32>,
     pub shards: u32,
-    /// For how many seconds a customer waits.
+    /// The client timeout, in seconds.
     pub patience: u32,
 }
 
-/// One of the assumptions, as a link and a form have it.
+/// One assumption, as a link parameter and a form field.
 pub struct Field {
     pub key: &'static str,
     pub name: Text,
     pub least: u32,
     pub most: u32,
-    place: Place,
+    accessor: Accessor,
 }
 
-enum Place {
+enum Accessor {
     Value(fn(&mut Assumptions) -> &mut u32),
     /// An optional value, and the value that applies without it.
     Override(fn(&mut Assumptions) -> (&mut Option<u32>, u32)),
@@ -52,21 +52,21 @@ enum Place {
 const fn field(
     key: &'static str,
     (least, most): (u32, u32),
-    place: fn(&mut Assumptions) -> &mut u32,
+    accessor: fn(&mut Assumptions) -> &mut u32,
     en: &'static str,
     zh: &'static str,
 ) -> Field {
-    Field { key, name: Text::new(en, zh), least, most, place: Place::Value(place) }
+    Field { key, name: Text::new(en, zh), least, most, accessor: Accessor::Value(accessor) }
 }
 
 const fn overriding(
     key: &'static str,
     (least, most): (u32, u32),
-    place: fn(&mut Assumptions) -> (&mut Option<u32>, u32),
+    accessor: fn(&mut Assumptions) -> (&mut Option<u32>, u32),
     en: &'static str,
     zh: &'static str,
 ) -> Field {
-    Field { key, name: Text::new(en, zh), least, most, place: Place::Override(place) }
+    Field { key, name: Text::new(en, zh), least, most, accessor: Accessor::Override(accessor) }
 }
 
 const SERVERS: (u32, u32) = (1, 64);
@@ -77,23 +77,23 @@ const CAPACITY: (u32, u32) = (10, 200_000);
 
 pub static FIELDS: [Field; 17] = [
     field("searches", SHARE, |all| &mut all.searches, "Searches, % of requests", "搜索占请求的比例（%）"),
-    field("own-orders", SHARE, |all| &mut all.own_orders, "Looks at own orders, %", "查看自己订单的比例（%）"),
+    field("own-orders", SHARE, |all| &mut all.own_orders, "Order-history reads, %", "订单查询的比例（%）"),
     field("orders", SHARE, |all| &mut all.orders, "New orders, %", "下单的比例（%）"),
+    field("search-queries", (1, 1_000), |all| &mut all.search_queries, "Queries per search", "一次搜索相当于几次查询"),
+    field("order-queries", (2, 100), |all| &mut all.order_queries, "Queries per order", "每次下单的读写次数"),
+    field("patience", (1, 30), |all| &mut all.patience, "Client timeout, s", "客户端超时（秒）"),
+    field("server", CAPACITY, |all| &mut all.server, "Server capacity, requests/s", "单台服务器吞吐量（QPS）"),
     field(
-        "search-queries",
-        (1, 1_000),
-        |all| &mut all.search_queries,
-        "Queries that a search costs",
-        "一次搜索相当于几次查询",
+        "database",
+        CAPACITY,
+        |all| &mut all.database,
+        "Database capacity, queries/s",
+        "单个数据库吞吐量（次读写/秒）",
     ),
-    field("order-queries", (2, 100), |all| &mut all.order_queries, "Queries that an order costs", "一次下单读写几次"),
-    field("patience", (1, 30), |all| &mut all.patience, "Seconds that a customer waits", "顾客最多等几秒"),
-    field("server", CAPACITY, |all| &mut all.server, "A server: requests a second", "一台服务器每秒的请求数"),
-    field("database", CAPACITY, |all| &mut all.database, "A database: queries a second", "一个数据库每秒的读写次数"),
-    field("cache", CAPACITY, |all| &mut all.cache, "The cache: reads a second", "缓存每秒的读取次数"),
-    field("index", CAPACITY, |all| &mut all.index, "The index: searches a second", "索引每秒的搜索次数"),
-    field("queue", CAPACITY, |all| &mut all.queue, "The queue: orders a second", "队列每秒的消息数"),
-    field("hits", SHARE, |all| &mut all.hits, "Cache hits, %", "缓存命中率（%）"),
+    field("cache", CAPACITY, |all| &mut all.cache, "Cache capacity, reads/s", "缓存吞吐量（次读取/秒）"),
+    field("index", CAPACITY, |all| &mut all.index, "Index capacity, searches/s", "索引吞吐量（次搜索/秒）"),
+    field("queue", CAPACITY, |all| &mut all.queue, "Queue capacity, messages/s", "队列吞吐量（条消息/秒）"),
+    field("hits", SHARE, |all| &mut all.hits, "Cache hit rate, %", "缓存命中率（%）"),
     field("servers", SERVERS, |all| &mut all.servers, "Number of servers", "服务器数"),
     overriding(
         "order-servers",
@@ -119,27 +119,27 @@ impl Field {
     }
 
     pub fn get(&self, mut assumptions: Assumptions) -> u32 {
-        match self.place {
-            Place::Value(place) => *place(&mut assumptions),
-            Place::Override(place) => {
-                let (value, inherited) = place(&mut assumptions);
+        match self.accessor {
+            Accessor::Value(accessor) => *accessor(&mut assumptions),
+            Accessor::Override(accessor) => {
+                let (value, inherited) = accessor(&mut assumptions);
                 value.unwrap_or(inherited)
             }
         }
     }
 
     pub(super) fn set(&self, assumptions: &mut Assumptions, value: u32) {
-        match self.place {
-            Place::Value(place) => *place(assumptions) = value,
-            Place::Override(place) => *place(assumptions).0 = Some(value),
+        match self.accessor {
+            Accessor::Value(accessor) => *accessor(assumptions) = value,
+            Accessor::Override(accessor) => *accessor(assumptions).0 = Some(value),
         }
     }
 
     /// Whether a link can leave it out.
     pub(super) fn is_default(&self, mut assumptions: Assumptions) -> bool {
-        match self.place {
-            Place::Value(_) => self.get(assumptions) == self.get(Assumptions::default()),
-            Place::Override(place) => place(&mut assumptions).0.is_none(),
+        match self.accessor {
+            Accessor::Value(_) => self.get(assumptions) == self.get(Assumptions::default()),
+            Accessor::Override(accessor) => accessor(&mut assumptions).0.is_none(),
         }
     }
 
@@ -174,7 +174,7 @@ impl Default for Assumptions {
 }
 
 impl Assumptions {
-    /// Of a hundred requests, how many open a product's page; none if the other shares are more than all.
+    /// The percentage of requests that are product pages; `None` if the other shares exceed 100.
     pub fn pages(&self) -> Option<u32> {
         100u32.checked_sub(self.searches + self.own_orders + self.orders)
     }

@@ -3,7 +3,7 @@
 //! A run cannot measure it, because a saturated tier holds requests back. It follows from the request mix and the routes.
 
 use super::roles::HALVES;
-use super::simulation::PIECES;
+use super::simulation::STOCK;
 use super::{BUYERS, Layout, Load, Part, Request, Usage, Visit};
 
 /// Rates are in ten-thousandths: a percentage of requests times a percentage of cache hits.
@@ -57,8 +57,8 @@ impl Layout<'_> {
             Request::Search => steady(100 * assumptions.searches),
             Request::OwnOrders => steady(100 * assumptions.own_orders),
             Request::Order => steady(100 * assumptions.orders),
-            Request::Purchase => sale(PIECES),
-            Request::LatePurchase => sale(BUYERS - PIECES),
+            Request::Purchase => sale(STOCK),
+            Request::LatePurchase => sale(BUYERS - STOCK),
         }
     }
 }

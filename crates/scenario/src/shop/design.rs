@@ -7,30 +7,30 @@ use faultline_text::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// What stands before the `?` of its link.
+/// The path of its link.
 pub const PATH: &str = "1/shop";
 
-/// What a link may say of how any page is shown.
-const LOOKS: [&str; 3] = ["lang", "theme", "embed"];
+/// Link keys that only affect presentation.
+const PRESENTATION_KEYS: [&str; 3] = ["lang", "theme", "embed"];
 
-/// What comes in.
+/// The incoming traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Load {
-    /// So many requests a second, from 1 to [`Load::MOST`].
+    /// Requests per second, from 1 to [`Load::MOST`].
     Steady(u32),
-    /// A thousand a second, and in one of the seconds ten thousand buyers besides.
+    /// A flash sale: 1,000 requests/s, plus 10,000 buyers within one second.
     Sale,
 }
 
 impl Load {
-    /// Ten seconds of it are a million requests.
+    /// Caps a ten-second run at a million requests.
     pub const MOST: u32 = 100_000;
-    /// What the page offers, in the order of its story.
+    /// The page's presets, in the order in which it suggests them.
     pub const OFFERED: [Load; 5] =
         [Load::Steady(10), Load::Steady(100), Load::Steady(1_000), Load::Steady(10_000), Load::Sale];
-    const FIRST: Load = Load::Steady(100);
+    const DEFAULT: Load = Load::Steady(100);
 
-    /// Requests a second, without the buyers of a sale.
+    /// Requests per second, excluding the buyers of a sale.
     pub fn rate(self) -> u32 {
         match self {
             Load::Steady(rate) => rate,
@@ -38,7 +38,7 @@ impl Load {
         }
     }
 
-    /// The offered load that comes after this one.
+    /// The next preset.
     pub fn next(self) -> Option<Load> {
         let Load::Steady(rate) = self else { return None };
         Load::OFFERED.into_iter().find(|offered| *offered == Load::Sale || offered.rate() > rate)
@@ -55,39 +55,39 @@ pub struct Design {
 
 impl Default for Design {
     fn default() -> Design {
-        Design { load: Load::FIRST, techniques: Vec::new(), assumptions: Assumptions::default() }
+        Design { load: Load::DEFAULT, techniques: Vec::new(), assumptions: Assumptions::default() }
     }
 }
 
 impl Design {
-    /// Reads what stands after the `#` of a link whose path is [`PATH`].
+    /// Parses the fragment of a link whose path is [`PATH`].
     ///
     /// # Errors
-    /// The first part that is unknown or out of range.
+    /// The first parameter that is unknown or out of range.
     pub fn read(text: &str) -> Read<Design> {
         let mut design = Design::default();
         let Some((_, query)) = Piece::of(text).split('?') else { return Ok(design) };
-        for part in query.pieces('&').filter(|part| !part.text().is_empty()) {
-            let (key, value) = part.split('=').unwrap_or((part, part.after(part.text().len())));
-            if !LOOKS.contains(&key.text()) {
+        for pair in query.pieces('&').filter(|pair| !pair.text().is_empty()) {
+            let (key, value) = pair.split('=').unwrap_or((pair, pair.after(pair.text().len())));
+            if !PRESENTATION_KEYS.contains(&key.text()) {
                 design.set(key, value)?;
             }
         }
-        design.checked(query)
+        design.validated(query)
     }
 
-    /// The same with one value as somebody has typed it, under the key that links use.
+    /// A copy with the user's input applied to the field with this link key.
     ///
     /// # Errors
-    /// If a link could not say that.
+    /// If the value would be invalid in a link.
     pub fn with_typed(&self, key: &str, typed: &str) -> Read<Design> {
-        let digits: String = typed.chars().filter_map(plain).collect();
+        let digits: String = typed.chars().filter_map(normalise_digit).collect();
         let mut design = self.with_order_counts_pinned();
         design.set(Piece::of(key), Piece::of(&digits))?;
-        design.checked(Piece::of(typed))
+        design.validated(Piece::of(typed))
     }
 
-    /// The same with another capacity or machine count, which must be in the field's range.
+    /// A copy with another capacity or machine count, which must be in the field's range.
     pub(super) fn with_value(&self, field: &Field, value: u32) -> Design {
         let mut design = self.with_order_counts_pinned();
         field.set(&mut design.assumptions, value);
@@ -111,14 +111,14 @@ impl Design {
         self.techniques.contains(&technique)
     }
 
-    /// The same with a technique switched on that is off, or off that is on.
+    /// A copy with one technique toggled.
     #[must_use]
     pub fn toggled(&self, technique: Technique) -> Design {
         let others = self.techniques.iter().copied().filter(|other| *other != technique);
         Design { techniques: others.chain((!self.has(technique)).then_some(technique)).collect(), ..*self }
     }
 
-    /// The same with only the first so many of its techniques.
+    /// A copy with only this many of its first techniques.
     #[must_use]
     pub fn beginning(&self, techniques: usize) -> Design {
         Design { techniques: self.techniques.iter().copied().take(techniques).collect(), ..*self }
@@ -149,23 +149,23 @@ impl Design {
         Ok(())
     }
 
-    fn checked(mut self, said: Piece) -> Read<Design> {
+    fn validated(mut self, input: Piece) -> Read<Design> {
         self.assumptions.normalise();
         if self.assumptions.pages().is_some() {
             return Ok(self);
         }
-        Err(said.bad(
-            Text::new("the shares are more than all requests", "各项比例加起来超过了全部请求"),
+        Err(input.bad(
+            Text::new("the request mix exceeds 100%", "各类请求的比例之和超过 100%"),
             Text::new(
-                "Let searches, own orders and new orders add up to at most 100",
-                "搜索、查看订单和下单之和最多为 100",
+                "Searches, order-history reads and new orders must add up to at most 100",
+                "搜索、订单查询和下单之和最多为 100",
             ),
         ))
     }
 }
 
-/// A typed letter as links have it: full-width digits as plain ones, and nothing of what groups digits.
-fn plain(letter: char) -> Option<char> {
+/// Converts a full-width digit to ASCII, and drops separators.
+fn normalise_digit(letter: char) -> Option<char> {
     match letter {
         ',' | '，' | '_' | ' ' | '%' => None,
         '０'..='９' => char::from_digit(u32::from(letter) - u32::from('０'), 10),
@@ -176,8 +176,8 @@ fn plain(letter: char) -> Option<char> {
 fn unknown(word: Piece, known: &[&str]) -> Box<ParseError> {
     let all = known.join(", ");
     let bad = word.bad(
-        Text::new("the shop has nothing of this name", "商店里没有这个名称"),
-        say!("There are {all}", "现有：{all}"),
+        Text::new("unknown name in a shop link", "商店链接中有未知的名称"),
+        say!("Expected one of {all}", "可选值：{all}"),
     );
     match nearest(word.text(), known.iter().copied()) {
         Some(meant) => bad.meaning(meant),
@@ -185,21 +185,21 @@ fn unknown(word: Piece, known: &[&str]) -> Box<ParseError> {
     }
 }
 
-/// Its link, which says only what differs from the first design.
+/// Its link, which omits default values.
 impl fmt::Display for Design {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut said = Vec::new();
+        let mut parameters = Vec::new();
         match self.load {
-            Load::FIRST => {}
-            Load::Steady(rate) => said.push(format!("load={rate}")),
-            Load::Sale => said.push("load=sale".to_owned()),
+            Load::DEFAULT => {}
+            Load::Steady(rate) => parameters.push(format!("load={rate}")),
+            Load::Sale => parameters.push("load=sale".to_owned()),
         }
         if !self.techniques.is_empty() {
             let keys: Vec<&str> = self.techniques.iter().map(|technique| technique.key()).collect();
-            said.push(format!("on={}", keys.join(",")));
+            parameters.push(format!("on={}", keys.join(",")));
         }
         let changed = FIELDS.iter().filter(|field| !field.is_default(self.assumptions));
-        said.extend(changed.map(|field| format!("{}={}", field.key, field.get(self.assumptions))));
-        write!(formatter, "{PATH}{}{}", if said.is_empty() { "" } else { "?" }, said.join("&"))
+        parameters.extend(changed.map(|field| format!("{}={}", field.key, field.get(self.assumptions))));
+        write!(formatter, "{PATH}{}{}", if parameters.is_empty() { "" } else { "?" }, parameters.join("&"))
     }
 }

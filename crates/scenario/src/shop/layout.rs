@@ -1,9 +1,9 @@
-//! The parts of a design, and the route that each request takes through them.
+//! The tiers of a design, and each request's route through them.
 
 use super::{Design, Field, Technique};
 use serde::{Deserialize, Serialize};
 
-/// What a customer wants.
+/// A request type, as in the request mix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
     Page,
@@ -16,16 +16,16 @@ impl Kind {
     pub const ALL: [Kind; 4] = [Kind::Page, Kind::Search, Kind::OwnOrders, Kind::Order];
 }
 
-/// A request, with all that decides its route.
+/// A request type, refined by everything that affects its route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// A page that a cache would have, and one that it would miss.
+    /// A page that would be a cache hit, and one that would be a miss.
     PopularPage,
     RarePage,
     Search,
     OwnOrders,
     Order,
-    /// A buyer in a sale who gets a piece, and one who comes too late.
+    /// A flash-sale request that gets a unit, and one that arrives after the sell-out.
     Purchase,
     LatePurchase,
 }
@@ -55,7 +55,7 @@ impl Request {
     }
 }
 
-/// What a database keeps.
+/// The data that a tier handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Data {
     All,
@@ -63,7 +63,7 @@ pub enum Data {
     Orders,
 }
 
-/// Machines that do the same, behind one queue.
+/// A tier: identical machines behind one queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Part {
     /// The servers that work with that data.
@@ -75,22 +75,22 @@ pub enum Part {
     Copies(Data),
 }
 
-/// One stop of a route.
+/// One hop of a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Visit {
     pub part: Part,
-    /// In the part's own unit: requests, simple queries, reads, searches, messages.
+    /// In the tier's own unit: requests, simple queries, reads, searches, messages.
     pub work: u32,
-    /// Whether copies have to repeat it.
+    /// Whether replicas must replay it.
     pub writes: bool,
 }
 
-/// Which parts a design has, and what it asks of them.
+/// A design's tiers and routes.
 #[derive(Clone, Copy)]
 pub struct Layout<'a>(pub &'a Design);
 
 impl Layout<'_> {
-    /// From the customers' side to the databases.
+    /// The tiers, from the servers to the databases.
     pub fn parts(self) -> Vec<Part> {
         let sides = |goods, orders| if goods == orders { vec![goods] } else { vec![goods, orders] };
         let mut parts = sides(self.servers(Data::Goods), self.servers(Data::Orders));
@@ -136,7 +136,7 @@ impl Layout<'_> {
         self.parts().into_iter().map(|part| self.machines(part)).sum()
     }
 
-    /// What one of a part's machines does in a second.
+    /// The capacity of one of a tier's machines, per second.
     pub fn capacity(self, part: Part) -> u32 {
         let assumptions = &self.0.assumptions;
         match part {
@@ -148,22 +148,22 @@ impl Layout<'_> {
         }
     }
 
-    /// Whether goods and orders have databases of their own.
+    /// Whether products and orders have separate databases.
     pub fn has_two_databases(self) -> bool {
         self.0.has(Technique::Split) || self.0.has(Technique::Shard)
     }
 
-    /// The parts that a request waits for, one after the other.
+    /// The tiers that a request visits, in order.
     pub fn route(self, request: Request) -> Vec<Visit> {
         let assumptions = &self.0.assumptions;
         let has = |technique| self.0.has(technique);
-        let ask = |part, work| Visit { part, work, writes: false };
+        let visit = |part, work| Visit { part, work, writes: false };
         let write = |data, work| Visit { part: self.database(data), work, writes: true };
-        let (goods, orders) = (ask(self.servers(Data::Goods), 1), ask(self.servers(Data::Orders), 1));
-        let cache = has(Technique::Cache).then_some(ask(Part::Cache, 1));
-        let queue = has(Technique::Queue).then_some(ask(Part::Queue, 1));
-        let read = |data, work| Some(ask(self.reader(data), work));
-        // One query of an order lowers the stock, the others write the order.
+        let (goods, orders) = (visit(self.servers(Data::Goods), 1), visit(self.servers(Data::Orders), 1));
+        let cache = has(Technique::Cache).then_some(visit(Part::Cache, 1));
+        let queue = has(Technique::Queue).then_some(visit(Part::Queue, 1));
+        let read = |data, work| Some(visit(self.reader(data), work));
+        // One query of an order decrements the stock, and the others write the order.
         let (stock, order) = match self.has_two_databases() {
             true => (Some(write(Data::Goods, 1)), Some(write(Data::Orders, assumptions.order_queries - 1))),
             false => (None, Some(write(Data::All, assumptions.order_queries))),
@@ -171,14 +171,14 @@ impl Layout<'_> {
         let stops = match request {
             Request::PopularPage => vec![Some(goods), cache.or(read(Data::Goods, 1))],
             Request::RarePage => vec![Some(goods), cache, read(Data::Goods, 1)],
-            Request::Search if has(Technique::Index) => vec![Some(goods), Some(ask(Part::Index, 1))],
+            Request::Search if has(Technique::Index) => vec![Some(goods), Some(visit(Part::Index, 1))],
             Request::Search => vec![Some(goods), read(Data::Goods, assumptions.search_queries)],
             Request::OwnOrders => vec![Some(orders), read(Data::Orders, 1)],
             Request::Order | Request::Purchase => {
                 vec![Some(orders), queue, has(Technique::Split).then_some(goods), stock, order]
             }
-            // Whoever reads the queue knows that the last piece has gone. Without one, each buyer tries the row of stock.
-            Request::LatePurchase => vec![Some(orders), queue.or(Some(ask(self.database(Data::Goods), 1)))],
+            // The queue's consumer knows that the stock is sold out. Without a queue, each buyer queries the stock row.
+            Request::LatePurchase => vec![Some(orders), queue.or(Some(visit(self.database(Data::Goods), 1)))],
         };
         stops.into_iter().flatten().collect()
     }
@@ -191,7 +191,7 @@ impl Layout<'_> {
         Part::Database(if self.has_two_databases() { data } else { Data::All })
     }
 
-    /// Who answers reads of that data.
+    /// The tier that serves reads of that data.
     fn reader(self, data: Data) -> Part {
         match self.database(data) {
             Part::Database(data) if self.0.has(Technique::Copies) => Part::Copies(data),

@@ -1,8 +1,8 @@
-//! One shop under load, and seven techniques that raise its throughput (docs/shop.md).
+//! A capacity model of an online shop, with seven scaling techniques (docs/shop.md).
 //!
-//! A [`Design`] says which techniques are on and what load comes in. Its [`Layout`] has the parts, and the route that each kind
-//! of request takes through them. A [`Simulation`] runs it: every part is a pool of workers behind a queue. A [`Study`] is all
-//! the runs that one page needs, and [`Findings`] is what they came to.
+//! A [`Design`] is a set of techniques and a load. Its [`Layout`] gives the tiers ([`Part`]) and each request's route through
+//! them. A [`Simulation`] runs it as a queueing network, in which every tier is a worker pool behind a queue. A [`Study`] is all
+//! the runs that one page needs, and [`Findings`] holds their results.
 
 mod assumptions;
 mod demand;

@@ -1,4 +1,4 @@
-//! What a run of the shop came to.
+//! The results of one run of the shop.
 
 use super::layout::{Kind, Part, Request};
 use super::simulation::LASTS;
@@ -7,10 +7,10 @@ use faultline_sim::time::{Instant, Span};
 use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
 
-/// A run's time is cut into so many slots, and of each the first customer is kept.
+/// A run is divided into this many time slots, and the first request of each is sampled.
 pub const SLOTS: usize = 240;
 
-/// The most that a design takes, in requests a second, and the part that is full then.
+/// A design's maximum throughput, in requests per second, and the tier that saturates at that rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Limit {
     pub part: Part,
@@ -78,7 +78,7 @@ impl Usage {
     }
 }
 
-/// How it ended for a customer.
+/// A request's latency, or its timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Wait {
     Answered(Span),
@@ -87,18 +87,18 @@ pub enum Wait {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// How far the run is; none once it is over.
+    /// The run's current time; `None` once it is over.
     pub under_way: Option<Instant>,
-    /// In a sale, during its second.
+    /// Each tier's usage; in a sale, during the sale's second.
     pub parts: Vec<Usage>,
-    /// For each slot; none where nobody came, or who came still waits.
+    /// One per slot; `None` if no request arrived, or it is still pending.
     pub sample: Vec<Option<Wait>>,
-    /// When the first came who gave up.
+    /// The arrival time of the first request that timed out.
     pub first_gave_up: Option<Instant>,
     pub gave_up: u32,
-    /// Of those, the buyers of a sale.
+    /// How many of those timeouts were a sale's buyers.
     pub buyers_gave_up: u32,
-    /// Of those who were answered, once the run is over; rounded up to three digits.
+    /// Latencies of the requests that didn't time out, once the run is over; rounded up to three digits.
     pub median: Span,
     pub p99: Span,
     pub longest: Span,
@@ -109,15 +109,15 @@ impl Outcome {
         parts: Vec<Usage>,
         arrivals: &[(Instant, Request)],
         waits: &[Option<Span>],
-        patience: Span,
+        timeout: Span,
         under_way: Option<Instant>,
     ) -> Outcome {
         let mut outcome = Outcome { under_way, parts, ..Outcome::default() };
         let mut answered = Histogram::default();
         for ((at, request), wait) in arrivals.iter().zip(waits) {
             let ended = match wait {
-                Some(wait) if *wait <= patience => Some(Wait::Answered(*wait)),
-                _ => under_way.is_none_or(|now| now.since(*at) > patience).then_some(Wait::GaveUp),
+                Some(wait) if *wait <= timeout => Some(Wait::Answered(*wait)),
+                _ => under_way.is_none_or(|now| now.since(*at) > timeout).then_some(Wait::GaveUp),
             };
             let slot = (at.as_micros() * SLOTS as u64 / LASTS.as_micros()) as usize;
             if outcome.sample.len() <= slot {
@@ -148,7 +148,7 @@ impl Outcome {
         self.most_utilised().filter(|usage| usage.is_full())
     }
 
-    /// Of equals, the one that requests reach first.
+    /// Ties go to the tier that requests reach first.
     pub(super) fn most_utilised(&self) -> Option<&Usage> {
         let weighted = |usage: &Usage, other: &Usage| u128::from(usage.offered_total()) * u128::from(other.capacity);
         self.parts.iter().min_by(|one, other| weighted(other, one).cmp(&weighted(one, other)))

@@ -1,5 +1,5 @@
-//! The nodes of a shop's run: the customers, all in one, and a station for each part. A request goes from station to station,
-//! and from the last back to its customer. Nobody tells a station that a customer has left.
+//! The roles of the queueing network: one node for all customers, and one per tier. A request goes from tier to tier, and from
+//! the last back to its customer. Tiers are not notified of timeouts.
 
 use super::layout::{Kind, Part, Request, Visit};
 use faultline_protocol::prelude::*;
@@ -10,22 +10,22 @@ use std::sync::Arc;
 
 pub const CUSTOMERS: NodeId = NodeId(0);
 
-/// Work is counted in halves, as a copy repeats a write at half its cost.
+/// Work is counted in halves, because a replica replays a write at half its cost.
 pub const HALVES: u64 = 2;
 
 /// How many jobs one machine works on at once.
 const WORKERS_PER_MACHINE: u32 = 8;
 
-/// What all nodes are told once.
+/// The setup that all nodes share.
 pub struct Plan {
     /// In the order of their arrival.
     pub arrivals: Vec<(Instant, Request)>,
     /// By [`Request::ALL`].
     pub routes: [Vec<Visit>; 7],
     /// Node 1 and those after it.
-    pub stations: Vec<Machines>,
+    pub tiers: Vec<Machines>,
     pub has_replicas: bool,
-    /// When stations count the work that they are given, in microseconds of the run.
+    /// The measurement window for admitted work, in microseconds.
     pub counted: Range<u64>,
 }
 
@@ -33,7 +33,7 @@ pub struct Plan {
 pub struct Machines {
     pub part: Part,
     pub count: u32,
-    /// Of each, in a second.
+    /// Per machine and second.
     pub capacity: u32,
     /// How many of them replay each write of a primary.
     pub replicas_per_primary: u32,
@@ -41,8 +41,8 @@ pub struct Machines {
 
 impl Plan {
     fn node(&self, part: Part) -> NodeId {
-        let place = self.stations.iter().position(|machines| machines.part == part);
-        place.map_or(CUSTOMERS, |place| NodeId(1 + place as u8))
+        let index = self.tiers.iter().position(|machines| machines.part == part);
+        index.map_or(CUSTOMERS, |index| NodeId(1 + index as u8))
     }
 
     fn visit(&self, customer: u32, stop: u8) -> Option<Visit> {
@@ -50,7 +50,7 @@ impl Plan {
         self.routes[request as usize].get(usize::from(stop)).copied()
     }
 
-    /// Where a request goes for that stop of its route, and as what.
+    /// The destination and message for that stop of a request's route.
     fn hop(&self, customer: u32, stop: u8) -> (NodeId, Message) {
         match self.visit(customer, stop) {
             Some(visit) => (self.node(visit.part), Message::Job(Job::Serve { customer, stop })),
@@ -65,7 +65,7 @@ pub enum Job {
         customer: u32,
         stop: u8,
     },
-    /// A write that the database has done at that stop, for all its copies.
+    /// The replay, by all replicas, of the primary's write at that stop.
     Repeat {
         customer: u32,
         stop: u8,
@@ -81,11 +81,11 @@ pub enum Message {
 #[derive(Clone, Debug, Serialize)]
 pub enum Timer {
     Arrival,
-    /// Of the job that ends first.
+    /// The earliest job finishes.
     Finished,
 }
 
-// No picture shows these runs, so their messages and timers need no words.
+// No picture shows these runs, so their messages and timers need no labels.
 impl Named for Message {
     fn kind(&self) -> &'static str {
         "request"
@@ -106,7 +106,7 @@ impl Named for Timer {
     }
 }
 
-/// Virtual time since the start; no clock of a shop's run is wrong.
+/// Virtual time since the start; these runs have no clock skew.
 fn now<R: Role>(turn: &Turn<R>) -> Instant {
     Instant::START + turn.now().since(LocalTime::default())
 }
@@ -115,12 +115,12 @@ fn now<R: Role>(turn: &Turn<R>) -> Instant {
 pub struct Customers {
     #[serde(skip)]
     plan: Arc<Plan>,
-    /// For each who has come, how long the answer took.
+    /// The latency of each request that has arrived.
     pub waits: Vec<Option<Span>>,
 }
 
 impl Customers {
-    fn expect_next(&self, turn: &mut Turn<Self>) {
+    fn schedule_next(&self, turn: &mut Turn<Self>) {
         if let Some((at, _)) = self.plan.arrivals.get(self.waits.len()) {
             turn.set(Timer::Arrival, at.since(now(turn)));
         }
@@ -135,7 +135,7 @@ impl Role for Customers {
 
     fn start(plan: &Arc<Plan>, turn: &mut Turn<Self>) -> Self {
         let customers = Customers { plan: plan.clone(), waits: Vec::with_capacity(plan.arrivals.len()) };
-        customers.expect_next(turn);
+        customers.schedule_next(turn);
         customers
     }
 
@@ -143,7 +143,7 @@ impl Role for Customers {
         let (to, message) = self.plan.hop(self.waits.len() as u32, 0);
         self.waits.push(None);
         turn.send(to, message);
-        self.expect_next(turn);
+        self.schedule_next(turn);
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
@@ -158,21 +158,21 @@ impl Role for Customers {
     }
 }
 
-/// A part's machines: first come, first served, with exponential service times. It has up to 4,096 workers, so they share
-/// one timer, where those of a protocol's pool have one each.
+/// A tier's machines: a FIFO queue with exponential service times. Its workers share one timer, unlike those of a protocol's
+/// pool, because there can be 4,096 of them.
 #[derive(Clone, Serialize)]
-pub struct Station {
+pub struct Tier {
     #[serde(skip)]
     setup: (Arc<Plan>, Machines),
     /// The jobs that have a worker, by when they end.
     serving: BinaryHeap<Reverse<(Instant, Job)>>,
     waiting: VecDeque<Job>,
-    /// The work that it was given while that was counted, in halves, by [`Kind::ALL`].
-    pub given: [u64; 4],
+    /// The work admitted during the measurement window, in halves, by [`Kind::ALL`].
+    pub admitted: [u64; 4],
 }
 
-impl Station {
-    /// Whom a job is for, and its work in halves.
+impl Tier {
+    /// A job's request type, and its work in halves.
     fn work(&self, job: Job) -> (Kind, u64) {
         let (plan, machines) = &self.setup;
         let (customer, stop, halves) = match job {
@@ -192,11 +192,11 @@ impl Station {
             Job::Serve { customer, stop } => [customer.into(), stop.into(), 0],
             Job::Repeat { customer, stop } => [customer.into(), stop.into(), 1],
         };
-        // Drawn for a mean of one second and scaled, so that a mean of a few microseconds is not rounded.
-        let drawn = Distribution::Exponential { mean: Span::seconds(1) }.sample(turn.draw("service", &name));
+        // Sampled with a mean of one second and scaled, so that a mean of a few microseconds is not rounded.
+        let sample = Distribution::Exponential { mean: Span::seconds(1) }.sample(turn.draw("service", &name));
         let (_, halves) = self.work(job);
         let per_second = HALVES * u64::from(self.setup.1.capacity);
-        let micros = (drawn.as_micros() * halves * u64::from(WORKERS_PER_MACHINE) + per_second / 2) / per_second;
+        let micros = (sample.as_micros() * halves * u64::from(WORKERS_PER_MACHINE) + per_second / 2) / per_second;
         self.serving.push(Reverse((now(turn) + Span::micros(micros), job)));
     }
 
@@ -204,13 +204,13 @@ impl Station {
         self.serving.peek().map(|Reverse((end, _))| *end)
     }
 
-    fn expect_next(&self, turn: &mut Turn<Self>) {
+    fn schedule_next(&self, turn: &mut Turn<Self>) {
         if let Some(end) = self.next_end() {
             turn.set(Timer::Finished, end.since(now(turn)));
         }
     }
 
-    fn pass_on(&self, customer: u32, stop: u8, turn: &mut Turn<Self>) {
+    fn forward(&self, customer: u32, stop: u8, turn: &mut Turn<Self>) {
         let (plan, _) = &self.setup;
         if let Some(Visit { part: Part::Database(data), writes: true, .. }) = plan.visit(customer, stop)
             && plan.has_replicas
@@ -222,21 +222,21 @@ impl Station {
     }
 }
 
-impl Role for Station {
+impl Role for Tier {
     type Message = Message;
     type Timer = Timer;
     type Durable = Diskless;
     type Setup = (Arc<Plan>, Machines);
 
     fn start(setup: &Self::Setup, _turn: &mut Turn<Self>) -> Self {
-        Station { setup: setup.clone(), serving: BinaryHeap::new(), waiting: VecDeque::new(), given: [0; 4] }
+        Tier { setup: setup.clone(), serving: BinaryHeap::new(), waiting: VecDeque::new(), admitted: [0; 4] }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         let Message::Job(job) = *message else { return };
         if self.setup.0.counted.contains(&now(turn).as_micros()) {
             let (kind, halves) = self.work(job);
-            self.given[kind as usize] += halves;
+            self.admitted[kind as usize] += halves;
         }
         if self.is_full() {
             return self.waiting.push_back(job);
@@ -244,18 +244,18 @@ impl Role for Station {
         let expected = self.next_end();
         self.begin(job, turn);
         if self.next_end() != expected {
-            self.expect_next(turn);
+            self.schedule_next(turn);
         }
     }
 
     fn fire(&mut self, _finished: &Timer, turn: &mut Turn<Self>) {
         if let Some(Reverse((_, Job::Serve { customer, stop }))) = self.serving.pop() {
-            self.pass_on(customer, stop, turn);
+            self.forward(customer, stop, turn);
         }
         if let Some(job) = self.waiting.pop_front() {
             self.begin(job, turn);
         }
-        self.expect_next(turn);
+        self.schedule_next(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {

@@ -38,17 +38,15 @@ fn scale_out(current: &Design, bottleneck: Part) -> Option<Remedy> {
     }
     let change = |part: &Part| {
         let (name, from, to) = (part.name(), Layout(current).machines(*part), Layout(&design).machines(*part));
-        (from != to).then(|| say!("{name} {from} → {to}", "{} {from} → {to}", name.zh))
+        (from != to).then(|| say!("{name} {from} → {to}", "{name:#} {from} → {to}"))
     };
-    let changes =
-        parts.iter().filter_map(change).reduce(|all, next| say!("{all}, {next}", "{}，{}", all.zh, next.zh))?;
+    let changes = parts.iter().filter_map(change).reduce(|all, next| say!("{all}, {next}", "{all:#}，{next:#}"))?;
     Some(Remedy {
         design,
         name: Text::new("Scale out with more machines", "水平扩容，增加机器"),
         changes: say!(
             "Machines for at most {UTILISATION_TARGET_PERCENT}% utilisation: {changes}.",
-            "利用率不超过 {UTILISATION_TARGET_PERCENT}% 所需的机器数：{}。",
-            changes.zh
+            "利用率不超过 {UTILISATION_TARGET_PERCENT}% 所需的机器数：{changes:#}。"
         ),
     })
 }
@@ -77,10 +75,7 @@ fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
         name: Text::new("Scale up to faster machines", "垂直扩容，换更快的机器"),
         changes: say!(
             "This model cannot scale the {name} out any further. Each {machine} must handle {to} {unit} instead of {from}.",
-            "本模型中{}已无法水平扩容。每台{}的容量要从 {from} 提高到 {to} {}。",
-            name.zh,
-            machine.zh,
-            unit.zh
+            "本模型中{name:#}已无法水平扩容。每台{machine:#}的容量要从 {from} 提高到 {to} {unit:#}。"
         ),
     })
 }

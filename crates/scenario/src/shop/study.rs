@@ -1,6 +1,6 @@
-//! All the runs that the page of one design needs: the design itself, then what each technique would buy, or has bought.
+//! The runs behind one design's page: the design itself, then the variants that measure each technique's gain.
 
-use super::simulation::PIECES;
+use super::simulation::STOCK;
 use super::{BUYERS, Design, Limit, Load, Outcome, Saturation, Simulation, Technique, Usage};
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,6 @@ fn set(design: &Design) -> Set {
     design.techniques.iter().fold(0, |set, technique| set | 1 << *technique as u8)
 }
 
-/// What a run is made for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Purpose {
     Shown,
@@ -19,22 +18,22 @@ enum Purpose {
     Sale,
 }
 
-/// A study under way: [`Study::go_on`] takes it further a slice at a time.
+/// A study in progress: [`Study::go_on`] advances it one slice at a time.
 pub struct Study {
-    /// The next one last.
+    /// A stack: the next run is last.
     waiting: Vec<(Purpose, Design)>,
     running: Option<(Purpose, Set, Simulation)>,
     findings: Findings,
 }
 
-/// What is known of a design so far.
+/// A design's results so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Findings {
     pub design: Design,
-    /// Its run under its load; none before that has begun.
+    /// Its run under its load; `None` until that starts.
     pub outcome: Option<Outcome>,
     limits: Vec<(Set, Limit)>,
-    /// How many buyers have an answer in a sale.
+    /// How many buyers get a response in a sale.
     sales: Vec<(Set, u32)>,
 }
 
@@ -58,7 +57,7 @@ impl Study {
         Study { waiting: wanted, running: None, findings: Findings::of(design) }
     }
 
-    /// Goes on for about so many actions; says whether all runs are made.
+    /// Advances by up to this many actions, and returns whether all runs are done.
     pub fn go_on(&mut self, actions: u32) -> bool {
         let Some((purpose, set, mut simulation)) = self.running.take().or_else(|| self.begin_next()) else {
             return true;
@@ -79,7 +78,7 @@ impl Study {
         findings
     }
 
-    /// All of it in one go.
+    /// Runs to completion.
     pub fn finish(mut self) -> Findings {
         while !self.go_on(u32::MAX) {}
         self.findings
@@ -102,7 +101,7 @@ impl Study {
 }
 
 impl Findings {
-    /// Before the first run.
+    /// Empty findings, before the first run.
     pub fn of(design: &Design) -> Findings {
         Findings { design: design.clone(), outcome: None, limits: Vec::new(), sales: Vec::new() }
     }
@@ -120,12 +119,12 @@ impl Findings {
         }
     }
 
-    /// Of this design or of one with other techniques, if that was measured by now.
+    /// The limit of this design or of a variant with other techniques, once it is measured.
     pub fn limit(&self, design: &Design) -> Option<Limit> {
         self.limits.iter().find(|(known, _)| *known == set(design)).map(|(_, limit)| *limit)
     }
 
-    /// Likewise, how many buyers have an answer in a sale.
+    /// Likewise, how many buyers get a response in a sale.
     pub fn buyers_answered(&self, design: &Design) -> Option<u32> {
         self.sales.iter().find(|(known, _)| *known == set(design)).map(|(_, answered)| *answered)
     }
@@ -135,8 +134,8 @@ impl Findings {
         self.outcome.as_ref().filter(|outcome| outcome.under_way.is_none())
     }
 
-    /// Whether the shop takes its load; none before the run is over. A sale may fill a part for a moment,
-    /// but the requests that come all the time may not.
+    /// Whether the shop keeps up with its load; `None` until the run is over. A sale may overload a tier briefly, but the steady
+    /// load may not.
     pub fn holds(&self) -> Option<bool> {
         let outcome = self.ended()?;
         let keeps_up = match self.design.load {
@@ -146,15 +145,15 @@ impl Findings {
         Some(outcome.gave_up == 0 && keeps_up)
     }
 
-    /// The design's limit, if its lasting load is above that.
+    /// The design's limit, if its steady load exceeds it.
     pub(super) fn exceeded(&self) -> Option<Limit> {
         self.limit(&self.design).filter(|limit| limit.rate < self.design.load.rate().into())
     }
 
-    /// Whether it fails a sale's buyers, beyond the few who get a piece: then techniques are judged by the buyers who have an
-    /// answer, and otherwise by the lasting load.
+    /// Whether more of a sale's buyers time out than there are units. If so, techniques are compared by the buyers who get a
+    /// response, and otherwise by throughput.
     pub fn fails_buyers(&self) -> bool {
-        self.ended().is_some_and(|outcome| outcome.buyers_gave_up > PIECES)
+        self.ended().is_some_and(|outcome| outcome.buyers_gave_up > STOCK)
     }
 
     /// The most overloaded tier, once the run is over.
@@ -167,7 +166,7 @@ impl Findings {
         self.ended()?.most_utilised().filter(|usage| usage.saturation() != Saturation::Headroom)
     }
 
-    /// Whether the design fails its load, or takes a steady load with too little headroom; none before the run is over.
+    /// Whether the design fails its load, or handles a steady load with too little headroom; `None` until the run is over.
     pub fn needs_scaling(&self) -> Option<bool> {
         Some(!self.holds()? || (self.design.load != Load::Sale && self.strained_tier().is_some()))
     }

@@ -1,4 +1,4 @@
-//! The seven techniques: what each is, what it buys, and the runs that show what it costs and how it breaks.
+//! The seven scaling techniques: each one's benefit, and the scenarios that show its cost and its failure mode.
 
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
@@ -14,11 +14,11 @@ pub enum Technique {
     Balancer,
 }
 
-/// All that is said of a technique, whatever the design.
+/// A technique's description, which doesn't depend on the design.
 pub struct About {
     key: &'static str,
     pub name: Text,
-    /// What people call it by.
+    /// A typical product, or another name.
     pub known_as: Text,
     pub does: Text,
     /// Its cost in a few words.
@@ -30,7 +30,7 @@ pub struct About {
     pub advice: Text,
 }
 
-/// Something that goes wrong, and the id of the scenario that shows it.
+/// A drawback, and the ID of the scenario that shows it.
 pub struct Price {
     pub words: Text,
     pub scenario: &'static str,
@@ -51,7 +51,7 @@ impl Technique {
         Technique::Queue,
     ];
 
-    /// As links write it.
+    /// Its key in links.
     pub fn key(self) -> &'static str {
         self.about().key
     }
@@ -67,18 +67,18 @@ static ABOUT: [About; 7] = [
         key: "index",
         name: Text::new("Search index", "搜索索引"),
         known_as: Text::same("Elasticsearch"),
-        does: Text::new("Answers searches in the database’s place", "搜索不查数据库，改查索引"),
-        price: Text::new("1 s behind", "晚 1 秒搜到"),
-        buys: Text::new("Searches leave the database alone", "搜索不再扫全表"),
+        does: Text::new("Serves searches instead of the database", "搜索不查数据库，改查索引"),
+        price: Text::new("1 s lag", "晚 1 秒搜到"),
+        buys: Text::new("No more full table scans", "搜索不再全表扫描"),
         costs: price(
             "search-index-saved-not-found",
-            "New goods are found up to 1 s later",
-            "新商品最久要 1 秒才搜得到",
+            "New products take up to 1 s to become searchable",
+            "新商品最长 1 秒后才能搜到",
         ),
         breaks: price(
             "search-index-crash-between-writes",
-            "A crash between two writes, and searches keep the old price",
-            "两次写之间宕机，搜到的就一直是旧价格",
+            "A crash between dual writes leaves a stale price in the index",
+            "双写中途宕机，索引里就一直是旧值",
         ),
         advice: Text::new("Move searches, which scan whole tables, to a search index", "搜索要扫全表，交给搜索索引"),
     },
@@ -86,37 +86,37 @@ static ABOUT: [About; 7] = [
         key: "cache",
         name: Text::new("Cache", "缓存"),
         known_as: Text::same("Redis"),
-        does: Text::new("Keeps in memory what everybody looks at", "把常看的商品放进内存"),
-        price: Text::new("old prices", "可能是旧价格"),
+        does: Text::new("Keeps hot data in memory", "把热点数据放进内存"),
+        price: Text::new("stale data", "可能读到旧值"),
         buys: Text::new("Popular product pages come from memory", "热门商品页不用查库"),
         costs: price(
             "cache-beside-database-late-fill",
-            "For up to 60 s some see the old price",
-            "改价后，最久 60 秒内还有人看到旧价格",
+            "A stale price can be served for up to 60 s",
+            "改价后，最长 60 秒内仍可能读到旧值",
         ),
         breaks: price(
             "cache-under-load-cold-start",
-            "Emptied, it sends everybody to the database",
-            "缓存一清空，请求全打到数据库",
+            "A cold cache sends every read to the database",
+            "缓存冷启动时，请求全打到数据库",
         ),
         advice: Text::new("Cache the popular products", "热门商品放进缓存"),
     },
     About {
         key: "split",
-        name: Text::new("Split up", "系统拆分"),
-        known_as: Text::new("services", "微服务"),
-        does: Text::new("Goods and orders: own servers, own database", "商品、订单各有服务器和数据库"),
-        price: Text::new("two databases", "订单跨两个库"),
+        name: Text::new("Microservices", "系统拆分"),
+        known_as: Text::new("service split", "微服务"),
+        does: Text::new("Separate product and order services and databases", "商品、订单各有服务器和数据库"),
+        price: Text::new("dual writes", "订单跨两个库"),
         buys: Text::new("Each service scales independently", "两边可以各自加机器"),
         costs: price(
             "outbox-mistake-send-after-commit",
-            "An order is written to two databases, perhaps to one only",
+            "An order spans two databases, and may commit in only one",
             "一笔订单写两个库，可能只写成一个",
         ),
         breaks: price(
             "service-chain-243-calls",
-            "A database fails, five layers try three times each: one click, 243 calls",
-            "数据库报错，五层各试三次，一次点击变成 243 次调用",
+            "Retry amplification: three attempts at five layers turn one request into 243 calls",
+            "重试放大：五层各试三次，一个请求变成 243 次调用",
         ),
         advice: Text::new(
             "Split into services, so that each has its own database and scales independently",
@@ -132,48 +132,52 @@ static ABOUT: [About; 7] = [
         buys: Text::new("Replicas share the reads", "读分摊到从库，读多就加从库"),
         costs: price(
             "leader-follower-old-text",
-            "A replica lags, here by 0.2 s: you may miss what you have just saved",
+            "A replica lags, here by 0.2 s: you may not read your own write",
             "从库有延迟（这里是 0.2 秒），刚写入的数据可能读不到",
         ),
         breaks: price(
             "leader-follower-leader-dies",
-            "The leader dies, and a confirmed write may be lost",
+            "A primary failover can lose an acknowledged write",
             "主库宕机，刚确认的写入可能丢失",
         ),
         advice: Text::new("Send reads to read replicas", "读写分离，读交给从库"),
     },
     About {
         key: "shard",
-        name: Text::new("Shard", "分库分表"),
-        known_as: Text::new("by customer", "按顾客分"),
-        does: Text::new("Orders lie in several databases, by customer", "订单按顾客分到多个库"),
-        price: Text::new("ask all shards", "汇总要查所有库"),
+        name: Text::new("Sharding", "分库分表"),
+        known_as: Text::new("by customer", "按用户分片"),
+        does: Text::new("Shards orders by customer", "订单按用户分到多个库"),
+        price: Text::new("scatter-gather", "跨库查询"),
         buys: Text::new("Several databases share the writes", "写也分摊到多个库"),
         costs: price(
             "resharding-ask-all-shards",
-            "A seller’s list of orders must ask every shard",
+            "Listing a seller’s orders queries every shard",
             "查一个卖家的订单，每个库都要查",
         ),
         breaks: price(
             "resharding-fifth-shard",
-            "By id mod N, four shards become five, and 80\u{a0}% of the rows move",
-            "按 id 取模，4 个库扩到 5 个，80% 的数据要迁移",
+            "With ID mod N, going from four shards to five moves 80% of the rows",
+            "按 ID 取模，4 个库扩到 5 个，80% 的数据要迁移",
         ),
-        advice: Text::new("If the writes are still too many, shard by customer", "写还是太多，再按顾客分库"),
+        advice: Text::new("If writes are still the bottleneck, shard by customer", "写入仍是瓶颈，再按用户分库分表"),
     },
     About {
         key: "queue",
-        name: Text::new("Queue", "消息队列"),
+        name: Text::new("Message queue", "消息队列"),
         known_as: Text::same("MQ"),
-        does: Text::new("Orders wait in line; the database keeps its pace", "下单先排队，数据库按自己的速度处理"),
-        price: Text::new("told later", "结果晚点才知道"),
-        buys: Text::new("A rush stops in the queue", "突发的下单挡在队列里"),
+        does: Text::new("Buffers orders in front of the database", "下单先入队，数据库异步消费"),
+        price: Text::new("async results", "结果异步返回"),
+        buys: Text::new("The queue absorbs bursts", "突发流量由队列削峰"),
         costs: price(
             "peak-shaving-accepted-then-failed",
-            "Queued is not yet bought: two hear “bought”, and there is one piece",
+            "Queued is not committed: two buyers see “bought” for one unit",
             "进了队列不等于买到：两人看到“抢购成功”，货只有一件",
         ),
-        breaks: price("peak-shaving-endless-rush", "While the rush lasts, the queue grows", "高峰不退，队只会越排越长"),
+        breaks: price(
+            "peak-shaving-endless-rush",
+            "Under sustained overload, the backlog keeps growing",
+            "持续过载时，消息积压不断增长",
+        ),
         advice: Text::new("Absorb bursts of orders with a message queue", "突发的下单用消息队列削峰"),
     },
     About {
@@ -190,7 +194,7 @@ static ABOUT: [About; 7] = [
         ),
         breaks: price(
             "load-balancer-silent-death",
-            "A server dies, and requests sent to it time out until health checks remove it",
+            "When a server dies, requests to it time out until health checks remove it",
             "服务器宕机后，在健康检查摘除它之前，发给它的请求都会超时",
         ),
         advice: Text::new("Run stateless servers behind a load balancer", "服务器做成无状态，通过负载均衡水平扩容"),

@@ -31,7 +31,7 @@ fn assert_near(measured: f64, expected: f64, tolerance: f64) {
     assert!((measured / expected - 1.0).abs() <= tolerance, "{measured}, and the closed form says {expected}");
 }
 
-/// The least of capacity ÷ need under the first assumptions, with the needs of a hundred requests worked out by hand.
+/// The minimum of capacity ÷ demand under the default assumptions, with the demand of 100 requests calculated separately.
 fn closed_limit(design: &Design) -> f64 {
     let has = |technique| design.has(technique);
     let goods_reads = if has(Technique::Cache) { 8.0 } else { 80.0 } + if has(Technique::Index) { 0.0 } else { 125.0 };
@@ -114,10 +114,10 @@ fn remedies_scale_out_first_and_scale_up_last() {
     // 900 ÷ 80 → 12 servers, 150 ÷ 80 → 2; n replicas serve 80 reads and replay 25·n writes within 40·n → 6.
     assert_eq!(
         scaled_out.changes.en,
-        "Machines for at most 80% utilisation: goods service 6 → 12, order service 6 → 2, goods replicas 2 → 6."
+        "Machines for at most 80% utilisation: product service 6 → 12, order service 6 → 2, product replicas 2 → 6."
     );
     let saturated = study(&scaled_out.design);
-    assert!(saturated.sentence().en.contains("100% utilisation of the goods database"));
+    assert!(saturated.sentence().en.contains("100% utilisation of the product database"));
     let scaled_up = study(&saturated.remedy().unwrap().design);
     assert_eq!(scaled_up.design.assumptions.database, 63);
     assert_eq!((scaled_up.needs_scaling(), scaled_up.remedy()), (Some(false), None));
@@ -125,7 +125,7 @@ fn remedies_scale_out_first_and_scale_up_last() {
 }
 
 #[test]
-fn below_its_limit_a_design_holds_and_above_it_people_give_up() {
+fn requests_time_out_only_above_the_throughput_limit() {
     for query in ["", "on=index", "on=cache,copies", "on=shard,queue", "on=index,cache,split&database=200"] {
         let design = design(query);
         let Limit { part, rate } = limit(&design);
@@ -136,9 +136,9 @@ fn below_its_limit_a_design_holds_and_above_it_people_give_up() {
     }
 }
 
-/// The backlog grows by λ − μ a second, so who comes at t waits (λ − μ)·t ÷ μ.
+/// The backlog grows by λ − μ a second, so a request that arrives at t waits (λ − μ)·t ÷ μ.
 #[test]
-fn people_give_up_when_the_backlog_is_as_long_as_their_patience() {
+fn timeouts_start_when_the_queueing_delay_reaches_the_timeout() {
     for (query, overload) in [("load=2000&searches=0&server=9000", 2.3), ("load=4000&on=index,cache", 2.0)] {
         let first = outcome(&design(query)).first_gave_up.unwrap();
         assert_near(first.as_micros() as f64 / 1e6, 3.0 / (overload - 1.0), 0.15);
@@ -148,7 +148,7 @@ fn people_give_up_when_the_backlog_is_as_long_as_their_patience() {
 /// Eight workers with S = 0.8 ms at ρ = 0.8. By Erlang’s C = 0.4576, the time in the queue exceeds t with probability
 /// C·e^(−8(1 − ρ)t/S); an exponential service comes on top.
 #[test]
-fn waits_are_those_of_an_m_m_c_queue() {
+fn latency_matches_an_m_m_c_queue() {
     let outcome = outcome(&design("load=8000&searches=0&own-orders=0&orders=0&server=200000&database=10000"));
     let (service, decay, waiting) = (0.8e-3, 8.0 * 0.2 / 0.8e-3, 0.4576);
     let longer = |wait: Span| {
@@ -162,10 +162,10 @@ fn waits_are_those_of_an_m_m_c_queue() {
 }
 
 #[test]
-fn the_story_is_told_by_its_runs() {
+fn the_headline_names_each_successive_bottleneck() {
     let says = |query: &str| Study::new(&design(query)).finish().sentence().to_string();
     assert!(says("").starts_with("A small shop"));
-    // Who comes in the last instants reaches a part after the count has ended, so counts are near the round figures.
+    // The last requests reach a tier after the measurement window, so admitted loads are only near the round figures.
     for (query, part, asked, kind, most, why) in [
         ("load=1000", Part::Database(Data::All), 2_350.0, Kind::Search, 1_250.0, "for searches"),
         ("load=1000&on=index", Part::Database(Data::All), 1_100.0, Kind::Page, 800.0, "for product pages"),
@@ -193,36 +193,36 @@ fn the_story_is_told_by_its_runs() {
 }
 
 #[test]
-fn a_sale_does_not_hold_where_the_usual_load_is_too_much() {
+fn a_sale_fails_if_the_steady_load_exceeds_the_limit() {
     let findings = Study::new(&design("load=sale&on=index,queue&server=20000")).finish();
     assert_eq!((findings.ended().unwrap().gave_up, findings.holds()), (0, Some(false)));
     assert!(findings.sentence().en.ends_with("overload the database."));
 }
 
 #[test]
-fn an_empty_cache_takes_no_more_than_a_full_one() {
+fn a_cold_cache_never_raises_the_limit() {
     let findings = Study::new(&design("on=cache&cache=80")).finish();
-    assert!(findings.breaks(Technique::Cache).en.ends_with("takes 100 a second"));
+    assert!(findings.breaks(Technique::Cache).en.ends_with("is then 100 requests/s"));
 }
 
 #[test]
-fn a_queue_saves_the_sale_and_adds_nothing_to_a_lasting_load() {
+fn a_queue_absorbs_the_sale_but_adds_no_throughput() {
     let five = design("load=sale&on=index,cache,split,copies,shard");
     let (without, with) = (Study::new(&five).finish(), Study::new(&five.toggled(Technique::Queue)).finish());
-    assert!(without.sentence().en.contains("the same row of stock"));
-    // A buyer who comes at t of the sale's second waits 9·t: a third of them have their answer in time.
+    assert!(without.sentence().en.contains("the same stock row"));
+    // A buyer who arrives t into the sale's second waits 9·t, so a third of them get a response in time.
     assert_near(without.buyers_answered(&five).unwrap().into(), 3_333.0, 0.1);
     assert_eq!(without.promise(Technique::Queue).unwrap().en, "→ 10,000");
     assert_eq!((without.holds(), with.holds()), (Some(false), Some(true)));
     assert_eq!(with.limit(&with.design), with.limit(&five));
     assert!(with.gain(5).unwrap().en.ends_with("→ 10,000"));
     assert_eq!(with.gain(0).unwrap().en, "425 → 909 requests/s");
-    assert!(with.breaks(Technique::Cache).en.ends_with("2,350 a second"));
+    assert!(with.breaks(Technique::Cache).en.ends_with("2,350 requests/s"));
     assert_eq!(Layout(&with.design).all_machines(), 30);
 }
 
 #[test]
-fn in_slices_it_comes_to_the_same_and_shows_its_run_meanwhile() {
+fn a_sliced_study_reports_progress_and_gives_the_same_findings() {
     let design = design("load=1000&on=cache");
     let (mut study, mut seen) = (Study::new(&design), Vec::new());
     while !study.go_on(5_000) {
@@ -245,7 +245,7 @@ fn every_value_at_the_ends_of_its_range_runs() {
 }
 
 #[test]
-fn a_link_that_is_wrong_says_where_and_how_to_mend_it() {
+fn an_invalid_link_suggests_a_fix() {
     let bad = |query: &str| Design::read(&format!("{PATH}?{query}")).unwrap_err();
     assert_eq!(bad("on=index,cach").instead.as_deref(), Some("cache"));
     assert_eq!(bad("databse=5").instead.as_deref(), Some("database"));
@@ -256,7 +256,7 @@ fn a_link_that_is_wrong_says_where_and_how_to_mend_it() {
 }
 
 #[test]
-fn every_price_opens_a_run() {
+fn every_drawback_links_to_a_scenario() {
     for technique in Technique::ALL {
         for price in [&technique.about().costs, &technique.about().breaks] {
             assert!(Catalogue(CATALOGUE).entry(price.scenario).is_some(), "{}", price.scenario);
@@ -268,7 +268,7 @@ mod full {
     use super::*;
 
     #[test]
-    fn every_design_goes_as_far_as_capacity_divided_by_need() {
+    fn every_limit_equals_capacity_divided_by_demand() {
         for design in all_designs() {
             assert_eq!(limit(&design).rate, closed_limit(&design) as u64, "{design}");
         }

@@ -1,6 +1,6 @@
-//! What is said of a design and its runs, on the page and on the command line.
+//! The text that describes a design and its results, on the page and on the command line.
 
-use super::simulation::PIECES;
+use super::simulation::STOCK;
 use super::{
     BUYERS, Data, Design, Findings, Kind, Load, Outcome, Part, Saturation, Technique, UTILISATION_TARGET_PERCENT, Usage,
 };
@@ -11,14 +11,14 @@ use faultline_text::say;
 
 pub const QUESTION: Text = Text::new("How do you design a system for high load?", "如何设计一个高并发系统？");
 
-/// What the columns of the table of tiers mean.
+/// The legend of the table of tiers.
 pub const LOAD_LEGEND: Text = Text::new(
     "Offered load is what a tier would receive if nothing in front of it were saturated: size the tier from this figure. \
      Admitted load is what reached its queue in the run. Utilisation is offered load divided by capacity.",
     "需求负载是上游都不饱和时这一层会收到的负载，容量规划以它为准。实际到达是运行中进入这一层队列的负载。利用率 = 需求负载 ÷ 容量。",
 );
 
-/// How the numbers come about, a paragraph each.
+/// The explanation of the model, by paragraph.
 pub const EXPLANATION: [Text; 4] = [
     Text::new(
         "Offered load is calculated from the request mix. Admitted load and latency come from a simulation: requests arrive at \
@@ -27,14 +27,14 @@ pub const EXPLANATION: [Text; 4] = [
         "需求负载按请求比例算出。实际到达的负载和延迟来自模拟运行：请求在 10 秒内随机到来，各层先到先服务，每台机器同时处理 8 个请求；已超时的请求仍会处理完。",
     ),
     Text::new(
-        "How far a design goes is measured in a run of 2,000 requests: each part’s capacity, divided by the work that a request gave it. \
-         The smallest counts. Close to it, waits are long already.",
-        "上限由一次 2,000 个请求的运行测得：用各部件的处理能力除以每个请求给它的工作量，取最小值。接近上限时，等待已经很长。",
+        "The throughput limit is measured in a run of 2,000 requests: it is the minimum, over all tiers, of capacity divided by work \
+         per request. Latency rises steeply near the limit.",
+        "吞吐上限由一次 2,000 个请求的运行测得：用各层容量除以每个请求带来的工作量，取最小值。接近上限时，延迟会急剧上升。",
     ),
     Text::new(
-        "The sale: 1,000 requests a second as usual, and in the third second 10,000 buyers for 100 pieces. Each buyer tries to lower the stock. \
-         With a queue, its reader tells all after the hundredth “sold out”.",
-        "秒杀：平时每秒 1,000 个请求，第 3 秒多来 1 万人抢 100 件，每人都要试着减一次库存。有了队列，第 100 人之后由消费者直接答复“卖完了”。",
+        "The flash sale adds 10,000 buyers for 100 units in the third second, on top of 1,000 requests/s. Each buyer tries to decrement \
+         the stock. With a queue, the consumer returns “sold out” after the first 100 without querying the database.",
+        "秒杀：平时 1,000 QPS，第 3 秒另有 1 万人抢 100 件，每人都要尝试扣减库存。有了队列，第 100 人之后由消费者直接返回“已售罄”，不再查库。",
     ),
     Text::new(
         "The model is simple. The network takes no time, and the machines of a tier share one queue, as if behind an ideal load \
@@ -46,15 +46,15 @@ pub const EXPLANATION: [Text; 4] = [
     ),
 ];
 
-/// A gain of less than one in so many is none.
+/// A gain below one part in this many counts as none.
 const NOTICEABLE: u64 = 50;
 
-/// A measured count to three digits, as the last ones are chance.
+/// A measured count to three significant digits, since the rest is noise.
 pub fn rounded(count: u64) -> String {
     rounded_down(count + third_digit(count) / 2)
 }
 
-/// The same of a limit, which is never said to be higher than it is.
+/// Like [`rounded`], for a limit, which must never be overstated.
 pub fn rounded_down(count: u64) -> String {
     grouped(count - count % third_digit(count))
 }
@@ -63,8 +63,8 @@ fn third_digit(count: u64) -> u64 {
     10u64.pow(count.max(1).ilog10().saturating_sub(2))
 }
 
-/// A wait, rounded up to whole milliseconds or tenths of a second.
-fn within(wait: Span) -> Text {
+/// A latency, rounded up to whole milliseconds or tenths of a second.
+fn latency_text(wait: Span) -> Text {
     let (millis, tenths) = (wait.as_micros().div_ceil(1_000), wait.as_micros().div_ceil(100_000));
     let (seconds, tenth) = (tenths / 10, tenths % 10);
     if millis < 1_000 {
@@ -79,20 +79,20 @@ fn is_gain(before: u64, after: u64) -> bool {
 }
 
 impl Part {
-    /// Within a sentence.
+    /// The tier's name, as used within a sentence.
     pub fn name(self) -> Text {
         match self {
             Part::Servers(Data::All) => Text::new("server tier", "服务器"),
-            Part::Servers(Data::Goods) => Text::new("goods service", "商品服务"),
+            Part::Servers(Data::Goods) => Text::new("product service", "商品服务"),
             Part::Servers(Data::Orders) => Text::new("order service", "订单服务"),
             Part::Cache => Text::new("cache", "缓存"),
             Part::Index => Text::new("search index", "搜索索引"),
             Part::Queue => Text::new("queue", "消息队列"),
             Part::Database(Data::All) => Text::new("database", "数据库"),
-            Part::Database(Data::Goods) => Text::new("goods database", "商品库"),
+            Part::Database(Data::Goods) => Text::new("product database", "商品库"),
             Part::Database(Data::Orders) => Text::new("order database", "订单库"),
             Part::Copies(Data::All) => Text::new("read replicas", "从库"),
-            Part::Copies(Data::Goods) => Text::new("goods replicas", "商品从库"),
+            Part::Copies(Data::Goods) => Text::new("product replicas", "商品从库"),
             Part::Copies(Data::Orders) => Text::new("order replicas", "订单从库"),
         }
     }
@@ -134,16 +134,17 @@ impl Findings {
         let load = say!("{rate} {requests}/s", "{rate} QPS");
         let Some(outcome) = self.ended() else {
             return match self.design.load {
-                Load::Steady(_) => say!("Simulating {load} …", "正在模拟 {}……", load.zh),
-                Load::Sale => Text::new("The sale begins …", "秒杀开始了……"),
+                Load::Steady(_) => say!("Simulating {load} …", "正在模拟{load:#}……"),
+                Load::Sale => Text::new("Simulating the flash sale …", "正在模拟秒杀……"),
             };
         };
         if self.design.load == Load::Sale {
             return self.of_sale(outcome);
         }
-        let (median, p99, timeouts) = (within(outcome.median), within(outcome.p99), grouped(outcome.gave_up.into()));
+        let (median, p99, timeouts) =
+            (latency_text(outcome.median), latency_text(outcome.p99), grouped(outcome.gave_up.into()));
         let latency = match outcome.gave_up {
-            0 => say!("Median latency is {median}, p99 {p99}.", "延迟中位数 {}，P99 {}。", median.zh, p99.zh),
+            0 => say!("Median latency is {median}, p99 {p99}.", "延迟中位数{median:#}，P99 {p99:#}。"),
             _ => say!("Requests that time out: {timeouts}.", "{timeouts} 个请求超时。"),
         };
         match self.strained_tier() {
@@ -153,39 +154,30 @@ impl Findings {
                 say!(
                     "At {load} the shop is {warning}: {percent}% utilisation of the {name}, where \
                      {UTILISATION_TARGET_PERCENT}% would leave headroom for spikes. {latency}",
-                    "{} 时{}{}：利用率 {percent}%，超过 {UTILISATION_TARGET_PERCENT}% 就难以应对突发流量。{}",
-                    load.zh,
-                    name.zh,
-                    warning.zh,
-                    latency.zh
+                    "{load:#}时{name:#}{warning:#}：利用率 {percent}%，超过 {UTILISATION_TARGET_PERCENT}% 就难以应对突发流量。{latency:#}"
                 )
             }
             None if outcome.gave_up > 0 => say!(
                 "At {load} every tier keeps up, but some responses are too slow. {latency}",
-                "{} 时各层都跟得上，但有些响应太慢。{}",
-                load.zh,
-                latency.zh
+                "{load:#}时各层都未过载，但有些响应太慢。{latency:#}"
             ),
             None if self.design.techniques.is_empty() => say!(
                 "A small shop: one server, one database, {load}. {latency} What if the load grows?",
-                "一个小店：一台服务器，一个数据库，{}。{}流量再涨呢？",
-                load.zh,
-                latency.zh
+                "一个小店：一台服务器，一个数据库，{load:#}。{latency:#}流量再涨呢？"
             ),
-            None => say!("At {load} the shop keeps up. {latency}", "{}，撑住了。{}", load.zh, latency.zh),
+            None => say!("At {load} the shop keeps up. {latency}", "{load:#}，撑住了。{latency:#}"),
         }
     }
 
     fn of_sale(&self, outcome: &Outcome) -> Text {
-        let (buyers, left) = (grouped(BUYERS.into()), grouped(outcome.gave_up.into()));
-        let left_buyers = grouped(outcome.buyers_gave_up.into());
-        let goes = match self.bottleneck() {
+        let (buyers, timeouts) = (grouped(BUYERS.into()), grouped(outcome.gave_up.into()));
+        let buyer_timeouts = grouped(outcome.buyers_gave_up.into());
+        let result = match self.bottleneck() {
             _ if outcome.gave_up == 0 => {
-                let longest = within(outcome.longest);
+                let longest = latency_text(outcome.longest);
                 say!(
-                    "The first {PIECES} get them, the rest hear “sold out”. Everybody has an answer within {longest}.",
-                    "前 {PIECES} 人买到，其余的人得知卖完了。所有人都在 {}内得到答复。",
-                    longest.zh
+                    "The first {STOCK} succeed, and the rest get “sold out”. Maximum latency is {longest}.",
+                    "前 {STOCK} 人抢到，其余返回“已售罄”。最大延迟{longest:#}。"
                 )
             }
             Some(usage @ Usage { part: Part::Database(Data::All | Data::Goods), .. })
@@ -196,37 +188,29 @@ impl Findings {
             {
                 let capacity = grouped(usage.capacity);
                 say!(
-                    "All need the same row of stock, and its database does {capacity} queries a second. Buyers who give up: {left_buyers}.",
-                    "所有人都要改同一行库存，数据库每秒只能读写 {capacity} 次。{left_buyers} 个买家没等到答复。"
+                    "All hit the same stock row, whose database handles {capacity} queries/s. Buyers who time out: {buyer_timeouts}.",
+                    "所有请求都要更新同一行库存，数据库每秒只能读写 {capacity} 次。{buyer_timeouts} 个买家超时。"
                 )
             }
             Some(usage) => {
                 let (name, capacity, unit) = (usage.part.name(), grouped(usage.capacity), usage.part.unit());
                 say!(
-                    "That is too much for the {name}: {capacity} {unit} at most. Requests that time out: {left}.",
-                    "{}扛不住：最多 {capacity} {}。{left} 个请求超时。",
-                    name.zh,
-                    unit.zh
+                    "The bottleneck is the {name}, with a capacity of {capacity} {unit}. Requests that time out: {timeouts}.",
+                    "瓶颈是{name:#}：容量只有 {capacity} {unit:#}。{timeouts} 个请求超时。"
                 )
             }
             None => say!(
-                "Some answers come too late. Customers who give up: {left}.",
-                "有些答复来得太晚，{left} 人没等到。"
+                "Some responses are too slow. Requests that time out: {timeouts}.",
+                "有些响应太慢，{timeouts} 个请求超时。"
             ),
         };
-        let besides = self.exceeded().map_or(Text::NONE, |limit| {
+        let baseline = self.exceeded().map_or(Text::NONE, |limit| {
             let (name, rate) = (limit.part.name(), grouped(Load::Sale.rate().into()));
-            say!(
-                " Even the usual {rate} requests a second overload the {name}.",
-                "光是平时每秒 {rate} 个请求，{}就已经过载。",
-                name.zh
-            )
+            say!(" Even the usual {rate} requests/s overload the {name}.", "仅平时的 {rate} QPS 就已让{name:#}过载。")
         });
         say!(
-            "Sale: {buyers} want {PIECES} pieces. {goes}{besides}",
-            "秒杀：1 万人抢 {PIECES} 件。{}{}",
-            goes.zh,
-            besides.zh
+            "Flash sale: {buyers} buyers, {STOCK} units. {result}{baseline}",
+            "秒杀：1 万人抢 {STOCK} 件。{result:#}{baseline:#}"
         )
     }
 
@@ -236,11 +220,7 @@ impl Findings {
         let cause = if usage.part.is_database() { self.main_cause(usage) } else { Text::NONE };
         say!(
             "At {load} the bottleneck is the {name}: offered load {offered} {unit}, capacity {capacity}.{cause}",
-            "{} 时瓶颈是{}：需要 {offered} {}，容量只有 {capacity}。{}",
-            load.zh,
-            name.zh,
-            unit.zh,
-            cause.zh
+            "{load:#}时瓶颈是{name:#}：需要 {offered} {unit:#}，容量只有 {capacity}。{cause:#}"
         )
     }
 
@@ -255,30 +235,30 @@ impl Findings {
         let assumptions = &self.design.assumptions;
         let why = match kind {
             Kind::Page if self.design.has(Technique::Cache) => {
-                Text::new("product pages that the cache misses", "缓存没命中的商品页")
+                Text::new("product pages that miss the cache", "缓存未命中的商品页")
             }
             Kind::Page if assumptions.hits > 50 => {
-                Text::new("product pages, mostly the same few", "打开商品页，看的多是那几件")
+                Text::new("product pages, mostly a few hot ones", "商品页查询，多是热点商品")
             }
-            Kind::Page => Text::new("product pages", "打开商品页"),
+            Kind::Page => Text::new("product pages", "商品页查询"),
             Kind::Search if assumptions.search_queries > 1 => {
-                Text::new("searches: each reads the whole table", "搜索，搜一次就要扫全表")
+                Text::new("searches, each a full table scan", "搜索，每次都要全表扫描")
             }
             Kind::Search => Text::new("searches", "搜索"),
-            Kind::OwnOrders => Text::new("customers who look at their orders", "顾客查看自己的订单"),
+            Kind::OwnOrders => Text::new("order-history reads", "订单查询"),
             Kind::Order if is_replica => {
-                Text::new("new orders: every replica replays the writes", "下单，每个从库都要重做写入")
+                Text::new("new orders: every replica replays the writes", "下单，每个从库都要重放写入")
             }
             Kind::Order if self.design.has(Technique::Copies) => {
-                Text::new("new orders, and replicas serve only reads", "下单，写只有主库能做")
+                Text::new("new orders, and replicas serve only reads", "下单，写只能走主库")
             }
             Kind::Order => Text::new("new orders", "下单"),
         };
-        say!(" {some} are for {why}.", "{}{}。", some.zh, why.zh)
+        say!(" {some} are for {why}.", "{some:#}{why:#}。")
     }
 
-    /// How far a design goes: requests a second, or in a sale the buyers who have an answer.
-    fn reach(&self, design: &Design) -> Option<u64> {
+    /// A design's throughput limit or, in a sale, the number of buyers who get a response.
+    fn score(&self, design: &Design) -> Option<u64> {
         match self.fails_buyers() {
             false => self.limit(design).map(|limit| limit.rate),
             true => self.buyers_answered(design).map(u64::from),
@@ -288,42 +268,41 @@ impl Findings {
     /// False until every technique that is off has been measured.
     pub(super) fn no_technique_helps(&self) -> bool {
         Technique::ALL.into_iter().filter(|technique| !self.design.has(*technique)).all(|technique| {
-            let reaches = self.reach(&self.design).zip(self.reach(&self.design.toggled(technique)));
-            reaches.is_some_and(|(now, then)| !is_gain(now, then))
+            let scores = self.score(&self.design).zip(self.score(&self.design.toggled(technique)));
+            scores.is_some_and(|(now, then)| !is_gain(now, then))
         })
     }
 
-    /// What a technique that is off would get the shop to; none before that is measured.
+    /// The result that enabling a technique would give; `None` until that is measured.
     pub fn promise(&self, technique: Technique) -> Option<Text> {
-        let (now, then) = (self.reach(&self.design)?, self.reach(&self.design.toggled(technique))?);
-        let reach = rounded_down(then);
-        Some(if is_gain(now, then) { say!("→ {reach}", "→ {reach}") } else { Text::new("no gain", "没有提升") })
+        let (now, then) = (self.score(&self.design)?, self.score(&self.design.toggled(technique))?);
+        let score = rounded_down(then);
+        Some(if is_gain(now, then) { say!("→ {score}", "→ {score}") } else { Text::new("no gain", "没有提升") })
     }
 
-    /// What the technique at that place of the design has bought, once that is measured and if it is anything.
+    /// The measured gain from the design's technique at that index, if there is any.
     pub fn gain(&self, place: usize) -> Option<Text> {
         let design = &self.design;
         if design.techniques.get(place) == Some(&Technique::Queue) {
             let answered = |design: &Design| self.buyers_answered(design).map(u64::from);
             let (without, with) = (answered(&design.toggled(Technique::Queue))?, answered(design)?);
             let (from, to) = (rounded_down(without), rounded_down(with));
-            return is_gain(without, with)
-                .then(|| say!("buyers answered {from} → {to}", "得到答复的买家 {from} → {to}"));
+            return is_gain(without, with).then(|| say!("buyers served {from} → {to}", "得到响应的买家 {from} → {to}"));
         }
         let (before, after) = (self.limit(&design.beginning(place))?, self.limit(&design.beginning(place + 1))?);
         let (from, to) = (rounded_down(before.rate), rounded_down(after.rate));
         is_gain(before.rate, after.rate).then(|| say!("{from} → {to} requests/s", "{from} → {to} QPS"))
     }
 
-    /// How a technique that is on breaks; of the cache, with what this design takes while every read misses.
+    /// The failure mode of an enabled technique. For the cache, it includes the throughput while every read misses.
     pub fn breaks(&self, technique: Technique) -> Text {
         let words = &technique.about().breaks.words;
         let limits = self.limit(&self.design).zip(self.limit(&self.design.toggled(technique)));
         match limits.filter(|_| technique == Technique::Cache) {
             Some((with, without)) => {
-                // An empty cache is still asked, and may itself be the limit.
+                // An empty cache is still queried, and may itself be the bottleneck.
                 let rate = rounded_down(with.rate.min(without.rate));
-                say!("{words}: the shop takes {rate} a second", "{}：每秒只撑得住 {rate}", words.zh)
+                say!("{words}: the limit is then {rate} requests/s", "{words:#}：此时上限为 {rate} QPS")
             }
             None => words.clone(),
         }
@@ -331,7 +310,7 @@ impl Findings {
 }
 
 impl Design {
-    /// The answer to the interview question, by this design.
+    /// The interview answer for this design's techniques.
     pub fn answer(&self) -> Text {
         let advice = || self.techniques.iter().map(|technique| &technique.about().advice);
         let en: String = advice().map(|advice| format!("{advice}. ")).collect();

@@ -1,5 +1,5 @@
-//! The parts of a design as boxes that fill, and the streams of requests between them. Each part has a place of its own, so a
-//! new one opens in its stream and nothing else moves.
+//! The tiers as boxes filled to their utilisation, and the request streams between them. Each tier has a fixed position, so
+//! adding one moves nothing else.
 
 use super::Room;
 use crate::letters;
@@ -9,7 +9,7 @@ use faultline_scenario::shop::{Data, Findings, Kind, Layout, Part, Request, Satu
 use faultline_text::Text;
 use faultline_text::say;
 
-/// Above the first row: the names of the streams, and their beginnings.
+/// The space above the first row, for the streams' labels.
 const HEAD: f64 = 48.0;
 /// The distance between two lines of a label.
 const LINE: f64 = 15.0;
@@ -26,7 +26,7 @@ struct Sizes {
     lane: f64,
     /// How wide a stream of all requests would be.
     stream: f64,
-    /// Over what height a stream widens to what it costs.
+    /// The height over which a stream widens to its share of the load.
     funnel: f64,
 }
 
@@ -52,13 +52,13 @@ pub fn height(room: Room) -> f64 {
     HEAD + (ROWS - 1) as f64 * sizes.row_height + sizes.box_height + 2.0
 }
 
-/// A part in its place.
+/// A tier and its position.
 struct Placed<'a> {
     part: Part,
     left: f64,
     right: f64,
     row: usize,
-    /// None before the run has begun.
+    /// `None` until the run starts.
     usage: Option<&'a Usage>,
 }
 
@@ -67,8 +67,8 @@ impl Placed<'_> {
         self.usage.is_some_and(Usage::is_full)
     }
 
-    /// Of a database that is full: the stretch of its width that a kind of request takes.
-    fn stretch(&self, kind: Kind) -> Option<(f64, f64)> {
+    /// For an overloaded database: the span of its width that represents one request type's load.
+    fn load_span(&self, kind: Kind) -> Option<(f64, f64)> {
         let usage = self.usage.filter(|usage| usage.is_full() && self.part.is_database())?;
         let x = |kinds: usize| {
             self.left
@@ -87,7 +87,7 @@ struct Drawing<'a> {
     top: f64,
 }
 
-/// The streams, then a group for each part.
+/// The streams, then a group for each tier.
 pub fn draw(findings: &Findings, room: Room, top: f64) -> Vec<Group> {
     let drawing = Drawing { findings, layout: Layout(&findings.design), room, sizes: sizes(room), top };
     let boxes = drawing.layout.parts().into_iter().map(|part| drawing.boxed(&drawing.place(part)));
@@ -101,7 +101,7 @@ impl Drawing<'_> {
         [(0.0, width * 0.33), (width * 0.33 + gap, width * 0.62), (width * 0.62 + gap, width)]
     }
 
-    /// What is kept free at the right of the goods' side for changes of stock.
+    /// The space to the right of the product tiers for the stream of stock updates.
     fn stock_lane(&self) -> f64 {
         if self.layout.has_two_databases() { self.sizes.lane } else { 0.0 }
     }
@@ -128,10 +128,10 @@ impl Drawing<'_> {
         Placed { part, left, right, row, usage: self.findings.outcome.as_ref().and_then(|outcome| outcome.usage(part)) }
     }
 
-    /// The share of all requests that are of a kind and have a route that is wanted.
-    fn share(&self, kind: Kind, is_wanted: impl Fn(&[Part]) -> bool) -> f64 {
+    /// The share of all requests of this type whose route matches.
+    fn share(&self, kind: Kind, matches_route: impl Fn(&[Part]) -> bool) -> f64 {
         let route = |request| self.layout.route(request).iter().map(|visit| visit.part).collect::<Vec<_>>();
-        let own = Request::ALL.into_iter().filter(|request| request.kind() == kind && is_wanted(&route(*request)));
+        let own = Request::ALL.into_iter().filter(|request| request.kind() == kind && matches_route(&route(*request)));
         own.map(|request| self.layout.share(request)).sum()
     }
 
@@ -170,18 +170,18 @@ impl Drawing<'_> {
         words.words("middle muted", x, self.y(0) - 20.0, &share);
     }
 
-    /// One stream from above through its stops, as wide as its share of the requests. Before a part that is full it is hatched,
-    /// and before a database that is, it widens to what it costs there.
+    /// One stream through its tiers, as wide as its share of the requests. It is hatched in front of an overloaded tier, and in
+    /// front of an overloaded database it widens to its share of that load.
     fn stream(&self, kind: Kind, x: f64, mut from: f64, stops: &[Placed], (marks, words): (&mut Marks, &mut Marks)) {
         for stop in stops {
             let (to, share) = (self.y(stop.row), self.share(kind, |route| route.contains(&stop.part)));
             let widest = if matches!(kind, Kind::Page | Kind::Search) { self.sizes.stream } else { self.sizes.lane };
             let half = (share * self.sizes.stream).clamp(2.0, widest) / 2.0;
-            let stretch = stop.stretch(kind);
-            let (left, right) = stretch.unwrap_or((x - half, x + half));
-            // Below the copies there is room for a short funnel only.
-            let is_below_copies = stop.row == ROWS - 1 && self.findings.design.has(Technique::Copies);
-            let room = if is_below_copies { self.sizes.row_height - self.sizes.box_height } else { to - from };
+            let load_span = stop.load_span(kind);
+            let (left, right) = load_span.unwrap_or((x - half, x + half));
+            // Below the replicas there is room for a short funnel only.
+            let is_below_replicas = stop.row == ROWS - 1 && self.findings.design.has(Technique::Copies);
+            let room = if is_below_replicas { self.sizes.row_height - self.sizes.box_height } else { to - from };
             let neck = to - self.sizes.funnel.min(room - 3.0);
             if share > 0.0 {
                 marks.path(if stop.is_full() { "jam" } else { "stream" }, |path| {
@@ -196,7 +196,7 @@ impl Drawing<'_> {
                     path.outline(&outline);
                 });
             }
-            if let Some(usage) = stop.usage.filter(|_| stretch.is_some()) {
+            if let Some(usage) = stop.usage.filter(|_| load_span.is_some()) {
                 let offered = grouped(usage.offered[kind as usize]);
                 if right - left > letters::width(&offered).max(44.0) {
                     words.words("middle cased", (left + right) / 2.0, to - 6.0, &offered);
@@ -242,7 +242,7 @@ impl Drawing<'_> {
     }
 }
 
-/// What tells a part's group from all others, from design to design.
+/// A tier's group key, which is stable across designs.
 fn key(part: Part) -> u32 {
     match part {
         Part::Cache => 3,
@@ -261,13 +261,13 @@ fn label(part: Part, layout: Layout) -> Text {
             Text::new("Load balancer → servers", "负载均衡 → 服务器")
         }
         Part::Servers(Data::All) => Text::new("Server", "服务器"),
-        Part::Servers(Data::Goods) => Text::new("Goods", "商品服务"),
+        Part::Servers(Data::Goods) => Text::new("Products", "商品服务"),
         Part::Servers(Data::Orders) => Text::new("Orders", "订单服务"),
         Part::Cache => Text::new("Cache", "缓存"),
         Part::Index => Text::new("Index", "索引"),
         Part::Queue => Text::new("Queue", "队列"),
         Part::Database(Data::All) => Text::new("Database", "数据库"),
-        Part::Database(Data::Goods) => Text::new("Goods DB", "商品库"),
+        Part::Database(Data::Goods) => Text::new("Product DB", "商品库"),
         Part::Database(Data::Orders) => Text::new("Order DB", "订单库"),
         Part::Copies(_) => Text::new("Replicas", "从库"),
     }

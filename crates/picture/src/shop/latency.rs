@@ -1,4 +1,4 @@
-//! Ten seconds of customers, a stroke each: the taller, the longer the wait. The paper tears where the first one gives up.
+//! The response-time strip: one bar per sampled request over ten seconds, with a violation marker at the first timeout.
 
 use super::Room;
 use crate::letters;
@@ -10,7 +10,7 @@ use faultline_text::Text;
 use faultline_text::say;
 
 const CAPTION: f64 = 20.0;
-/// How much lower the paper lies behind the tear.
+/// How far the baseline drops after the marker.
 const DROP: f64 = 6.0;
 
 fn tallest(room: Room) -> f64 {
@@ -32,45 +32,45 @@ impl Strip {
         self.room.width * (micros as f64 / LASTS.as_micros() as f64).min(1.0)
     }
 
-    fn say(&mut self, class: &'static str, x: f64, y: f64, text: &Text) {
+    fn label(&mut self, class: &'static str, x: f64, y: f64, text: &Text) {
         self.marks.words(class, x, y, text.in_language(self.room.language));
     }
 
-    fn strokes(&mut self, outcome: &Outcome, patience: Span, tear: f64) {
+    fn bars(&mut self, outcome: &Outcome, timeout: Span, marker_x: f64) {
         let (width, base, tallest) = (self.room.width, self.base, tallest(self.room));
-        for (class, has_left) in [("waited", false), ("left", true)] {
+        for (class, timed_out) in [("waited", false), ("left", true)] {
             self.marks.path(class, |path| {
                 for (slot, wait) in outcome.sample.iter().enumerate() {
                     let share = match wait {
-                        Some(Wait::Answered(wait)) if !has_left => {
-                            wait.as_micros() as f64 / patience.as_micros() as f64
+                        Some(Wait::Answered(wait)) if !timed_out => {
+                            wait.as_micros() as f64 / timeout.as_micros() as f64
                         }
-                        Some(Wait::GaveUp) if has_left => 1.0,
+                        Some(Wait::GaveUp) if timed_out => 1.0,
                         _ => continue,
                     };
                     let x = ((slot as f64 + 0.5) * width / SLOTS as f64).floor() + 0.5;
-                    let foot = if x > tear { base + DROP } else { base };
+                    let foot = if x > marker_x { base + DROP } else { base };
                     path.stroke((x, foot), (x, foot - (share * tallest).max(1.5)));
                 }
             });
         }
     }
 
-    fn upright(&mut self, class: &'static str, x: f64) {
+    fn vertical_line(&mut self, class: &'static str, x: f64) {
         let (top, foot) = (self.base - tallest(self.room), self.base + 2.0 * DROP);
         self.marks.path(class, |path| {
             path.stroke((x, top), (x, foot));
         });
     }
 
-    /// Words beside the tear, on the side that has room for them.
-    fn label_tear(&mut self, x: f64, micros: u64) {
+    /// Labels the marker on the side that has room.
+    fn label_marker(&mut self, x: f64, micros: u64) {
         let (seconds, tenth) = (micros / 1_000_000, micros / 100_000 % 10);
         let text = say!("first timed-out request: {seconds}.{tenth} s", "首个超时的请求：{seconds}.{tenth} 秒");
         let wide = letters::width(text.in_language(self.room.language)) * 1.1;
         let from =
             if x > self.room.width / 2.0 { (x - 6.0 - wide).max(0.0) } else { (x + 8.0).min(self.room.width - wide) };
-        self.say("cased bad", from, self.base - tallest(self.room) / 2.0, &text);
+        self.label("cased bad", from, self.base - tallest(self.room) / 2.0, &text);
     }
 }
 
@@ -85,18 +85,18 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
         ),
         false => Text::new("Response times over 10 s", "10 秒内各请求的响应时间"),
     };
-    strip.say("muted", 0.0, top + 13.0, &caption);
-    strip.say("muted end", width, top + 13.0, &say!("top: {seconds} s timeout", "顶端为 {seconds} 秒超时"));
-    let first_gave_up = findings.outcome.as_ref().and_then(|outcome| outcome.first_gave_up);
-    let tear = first_gave_up.map_or(width, |at| strip.x(at.as_micros()));
+    strip.label("muted", 0.0, top + 13.0, &caption);
+    strip.label("muted end", width, top + 13.0, &say!("top: {seconds} s timeout", "顶端为 {seconds} 秒超时"));
+    let first_timeout = findings.outcome.as_ref().and_then(|outcome| outcome.first_gave_up);
+    let marker_x = first_timeout.map_or(width, |at| strip.x(at.as_micros()));
     strip.marks.path("ground", |path| {
-        path.stroke((0.0, base + 0.5), (tear, base + 0.5))
-            .stroke((tear, base + DROP + 0.5), (width, base + DROP + 0.5));
+        path.stroke((0.0, base + 0.5), (marker_x, base + 0.5))
+            .stroke((marker_x, base + DROP + 0.5), (width, base + DROP + 0.5));
     });
     if let Some(outcome) = &findings.outcome {
-        strip.strokes(outcome, Span::seconds(seconds.into()), tear);
+        strip.bars(outcome, Span::seconds(seconds.into()), marker_x);
         if let Some(now) = outcome.under_way {
-            strip.upright("writing", strip.x(now.as_micros()));
+            strip.vertical_line("writing", strip.x(now.as_micros()));
         }
     }
     if findings.design.load == Load::Sale {
@@ -105,17 +105,17 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
             path.stroke((from, base + DROP + 3.5), (to, base + DROP + 3.5));
         });
         let buyers = grouped(BUYERS.into());
-        strip.say("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "1 万人抢"));
+        strip.label("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "1 万人抢"));
     }
-    if let Some(at) = first_gave_up {
-        strip.upright("torn", tear);
-        strip.label_tear(tear, at.as_micros());
+    if let Some(at) = first_timeout {
+        strip.vertical_line("torn", marker_x);
+        strip.label_marker(marker_x, at.as_micros());
     } else if let Some(usage) = findings.bottleneck().filter(|_| findings.design.load != Load::Sale) {
         // The backlog grows by the offered load beyond the capacity.
         let after = u64::from(seconds) * usage.capacity / (usage.offered_total() - usage.capacity);
         let after = after.max(LASTS.as_micros() / 1_000_000);
         let text = say!("timeouts will start after about {after} s", "约 {after} 秒后请求开始超时");
-        strip.say("cased waits end", width, base - tallest(room) + 13.0, &text);
+        strip.label("cased waits end", width, base - tallest(room) + 13.0, &text);
     }
     strip.marks.group(1, "customers".to_owned())
 }

@@ -1,4 +1,4 @@
-//! How far a design goes, on the scale of the buttons that choose the load.
+//! The throughput limit, on the logarithmic scale of the load presets.
 
 use super::Room;
 use crate::letters;
@@ -11,8 +11,8 @@ pub const HEIGHT: f64 = 38.0;
 const LINE_Y: f64 = 6.0;
 const WORDS_Y: f64 = 26.0;
 
-/// The limit, once it is measured, and the machines.
-pub fn words(findings: &Findings, language: Language) -> [Option<String>; 2] {
+/// The labels: the limit, once it is measured, and the machine count.
+pub fn labels(findings: &Findings, language: Language) -> [Option<String>; 2] {
     let limit = findings.limit(&findings.design).map(|limit| {
         let rate = rounded_down(limit.rate);
         say!("Limit: {rate} requests/s", "吞吐上限 {rate} QPS")
@@ -24,10 +24,10 @@ pub fn words(findings: &Findings, language: Language) -> [Option<String>; 2] {
 
 pub fn draw(findings: &Findings, room: Room) -> Group {
     let mut marks = Marks::default();
-    // Each button is a power of ten, with its own load in its middle. The last one is the sale.
+    // Each button is a power of ten, centred on its load. The last one is the sale.
     let button = room.width / Load::OFFERED.len() as f64;
     let end = room.width - button;
-    let [limit, machines] = words(findings, room.language).map(Option::unwrap_or_default);
+    let [limit, machines] = labels(findings, room.language).map(Option::unwrap_or_default);
     let reached = findings.limit(&findings.design).map(|limit| button * ((limit.rate.max(1) as f64).log10() - 0.5));
     let x = reached.unwrap_or(0.0).min(end).max(1.0);
     marks.path("beyond", |path| {
