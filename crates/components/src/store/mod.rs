@@ -1,12 +1,12 @@
-//! A database as applications see it: rows under unique keys, conditional writes, and a log that anybody may read.
+//! A transactional store with unique keys, conditional writes and a commit log that clients can subscribe to.
 //!
-//! A local transaction is a list of [`Write`]s, one record of the log and one fsync. If one of its writes affects no
-//! row, none takes effect, and the caller is shown the row that stood in the way. Transactions run one after the other,
-//! and nobody is told of a row before it is durable: so of two inserts under one key the second waits for the first,
-//! and fails. Whoever [follows](Message::Follow) the log is sent each transaction when it is durable, in their order.
+//! A local transaction is a list of [`Write`]s, and costs one log record and one fsync. If any write affects no row,
+//! the transaction rolls back and returns the conflicting row. Transactions run serially, and no response reveals a row
+//! before it is durable: of two inserts with the same key, the second waits for the first and then fails. A
+//! [subscriber](Message::Follow) receives each transaction once it is durable, in commit order.
 //!
-//! [`Tables`] executes; [`Server`] is the role that any protocol can run whose messages carry [`Message`]. For a
-//! participant of distributed transactions, with locks that outlast a message, see [`database`](super::database).
+//! [`Tables`] executes transactions. [`Server`] is the role, for any protocol whose messages carry [`Message`]. For a
+//! participant in distributed transactions, which holds locks across messages, see [`database`](super::database).
 
 mod server;
 #[cfg(test)]
@@ -22,38 +22,38 @@ use std::fmt::Debug;
 pub trait Row: Clone + Debug + Serialize + Send + Sync + 'static {
     /// A table, and a unique key in it.
     type Key: Clone + Debug + Ord + Serialize + Send + Sync;
-    /// What the application calls a statement. It names the arrow, and comes back with the answer.
+    /// The application's name for a statement. It labels the request and is echoed in the response.
     type Call: Named + About;
 
-    /// None in a table that is only ever added to: its rows are read from the log.
+    /// `None` in an append-only table, whose rows are read from the log.
     fn key(&self) -> Option<Self::Key>;
-    /// Its version column, from 1.
+    /// The version column, starting at 1.
     fn version(&self) -> u32;
-    /// What a database with this log shows of itself.
+    /// The status of a database with this log.
     fn face(log: &Log<Self>) -> Face;
-    /// Whether the job that prunes old rows deletes it.
+    /// Whether the cleanup job deletes this row.
     fn expires(&self) -> bool {
         false
     }
 }
 
-/// A statement that affects one row, or none.
+/// A statement that affects at most one row.
 #[derive(Clone, Debug, Serialize)]
 pub enum Write<R: Row> {
-    /// `INSERT`: none if the key is taken.
+    /// `INSERT`. Affects no row if the key exists.
     Insert(R),
-    /// Inserts or overwrites.
+    /// An upsert.
     Put(R),
     /// `UPDATE … WHERE version = ?`
     Update(R, u32),
-    /// Inserts, or overwrites `WHERE version < ?`.
+    /// An upsert that overwrites only `WHERE version < ?`.
     PutIfBelow(R, u32),
-    /// `DELETE`: none if there is no such row.
+    /// `DELETE`. Affects no row if the key does not exist.
     Delete(R::Key),
 }
 
 impl<R: Row> Write<R> {
-    /// The row that it leaves.
+    /// The row that the statement writes.
     pub fn row(&self) -> Option<&R> {
         match self {
             Write::Insert(row) | Write::Put(row) | Write::Update(row, _) | Write::PutIfBelow(row, _) => Some(row),
@@ -84,7 +84,7 @@ impl<R: Row> Write<R> {
 pub struct Tables<R: Row>(SortedMap<R::Key, R>);
 
 impl<R: Row> Tables<R> {
-    /// What a log makes of the rows that were there at first.
+    /// Replays the log over the initial rows.
     pub fn recovered(initial: &[R], log: &Log<R>) -> Tables<R> {
         let mut tables = Tables(map_of(initial.iter().filter_map(|row| Some((row.key()?, row.clone())))));
         log.0.iter().flat_map(|commit| &commit.writes).for_each(|write| tables.apply(write));
@@ -99,7 +99,7 @@ impl<R: Row> Tables<R> {
         self.0.values()
     }
 
-    /// All of the writes, or none: then the error is what the first that affected no row found under its key.
+    /// Applies the writes atomically. If one affects no row, the error is the row found under its key, if any.
     pub fn transact(&mut self, writes: &[Write<R>]) -> Result<(), Option<R>> {
         let mut changed = self.clone();
         for write in writes {

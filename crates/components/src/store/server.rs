@@ -1,4 +1,4 @@
-//! The role of a database, what is said to it on a connection, and its log.
+//! The database server: its role, wire protocol and commit log.
 
 use super::{Row, Tables, Write};
 use crate::{Carries, NoTimer};
@@ -15,12 +15,12 @@ pub enum Message<R: Row> {
     Ask { call: R::Call, query: Query<R> },
     #[named_by(answer)]
     Answer { call: R::Call, answer: Answer<R> },
-    /// Send me the log from this position on, and whatever is committed later.
-    #[request("follow" = "follow log", "订阅日志", "从这个位点起订阅日志，之后提交的事务也发过来。")]
+    /// Subscribes to the commit log from a position.
+    #[request("follow" = "subscribe", "订阅 binlog", "从指定位点开始订阅，之后提交的事务也会推送过来。")]
     #[about]
     Follow { position: u32 },
-    /// A committed transaction, read from the log. The first has the number 1.
-    #[word("log-entry" = "log entry", "日志条目", "从日志里读出的一个已提交事务，编号从 1 开始。")]
+    /// A committed transaction from the log, numbered from 1.
+    #[word("log-entry" = "binlog event", "binlog 事件", "binlog 中的一个已提交事务，编号从 1 开始。")]
     Logged { number: u32, writes: Vec<Write<R>> },
 }
 
@@ -34,25 +34,25 @@ pub enum Query<R: Row> {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Answer<R: Row> {
-    /// The row that was asked for.
+    /// The query found the row.
     #[word("row", "查到记录", "查到了这条记录。")]
     Found(R),
-    /// No such row is committed at this moment.
-    #[word("no-row" = "no row", "没有记录", "此刻没有这条已提交的记录。")]
+    /// No committed row has this key.
+    #[word("no-row" = "no row", "没有记录", "没有查到已提交的记录。")]
     Missing,
-    /// The rows of the table.
+    /// The result of a table scan.
     #[word("rows", "扫描结果", "表中的记录。")]
     Rows(Vec<R>),
-    /// The local transaction is on disk.
+    /// The local transaction is durable.
     #[word("committed", "已提交", "本地事务已落盘。")]
     Committed,
-    /// A key was taken or a condition was not met: the whole transaction is rolled back.
+    /// A duplicate key or a failed condition rolled the transaction back.
     #[word("zero-rows" = "0 rows", "影响 0 行", "唯一键冲突或条件不满足，整个事务回滚。")]
     RolledBack(Option<R>),
 }
 
 impl<R: Row> Answer<R> {
-    /// The arrow's label, where the protocol has nothing more specific to say.
+    /// The default arrow label.
     pub fn label(&self) -> MessageLabel {
         MessageLabel::of(match self {
             Answer::Found(_) => Text::new("1 row", "查到记录"),
@@ -69,15 +69,15 @@ impl<R: Row> Answer<R> {
 #[word("transaction", "本地事务", "数据库日志中的一个本地事务。")]
 pub struct Commit<R: Row> {
     subject: Subject,
-    /// Who asked for it, and by which call; none for the database's own job.
+    /// The client and its statement, or `None` for the cleanup job.
     pub origin: Option<(NodeId, R::Call)>,
     pub writes: Vec<Write<R>>,
 }
 
-/// What is durable. A position in it is the number of transactions before.
+/// The commit log. A position is the number of preceding transactions.
 pub type Log<R> = Records<Commit<R>>;
 
-/// The rows that were written from a reader's position on; the position moves to the end.
+/// Returns the rows written since `position`, and advances it to the end of the log.
 pub fn unread<'a, R: Row>(log: &'a Log<R>, position: &mut u32) -> impl Iterator<Item = &'a R> + use<'a, R> {
     let from = std::mem::replace(position, log.0.len() as u32);
     log.0.iter().skip(from as usize).flat_map(|commit| &commit.writes).filter_map(Write::row)
@@ -86,11 +86,11 @@ pub fn unread<'a, R: Row>(log: &'a Log<R>, position: &mut u32) -> impl Iterator<
 /// A database of rows `R` in a protocol whose messages are `M`.
 #[derive(Clone, Serialize)]
 pub struct Server<M, R: Row> {
-    /// With what is not durable yet.
+    /// Includes writes that are not yet durable.
     tables: Tables<R>,
-    /// The position up to which the log is written.
+    /// The end of the log, including records that are not yet durable.
     written: u32,
-    /// Who follows the log, and up to which position it was sent.
+    /// Each subscriber's position in the log.
     followers: SortedMap<NodeId, u32>,
     #[serde(skip)]
     messages: PhantomData<M>,
@@ -106,8 +106,8 @@ impl<M: Carries<Message<R>>, R: Row> Server<M, R> {
         Answer::Committed
     }
 
-    /// Followers get only what is durable.
-    fn feed_followers(&mut self, turn: &mut Turn<Self>) {
+    /// Subscribers receive only durable transactions.
+    fn notify_subscribers(&mut self, turn: &mut Turn<Self>) {
         for (follower, position) in self.followers.iter_mut() {
             while let Some(commit) = turn.disk().0.get(*position as usize) {
                 *position += 1;
@@ -127,7 +127,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
     type Message = M;
     type Timer = NoTimer;
     type Durable = Log<R>;
-    /// The rows that are there at first.
+    /// The initial rows.
     type Setup = Vec<R>;
 
     fn start(initial: &Vec<R>, turn: &mut Turn<Self>) -> Self {
@@ -139,7 +139,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         if let Some(Message::Follow { position }) = message.carried() {
             self.followers.insert(from, *position);
-            self.feed_followers(turn);
+            self.notify_subscribers(turn);
         }
         let Some(Message::Ask { call, query }) = message.carried() else { return };
         let answer = match query {
@@ -150,7 +150,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
                 self.commit(Commit { subject: About::subject(call), origin, writes: writes.clone() }, turn)
             }
         };
-        // Also a read or a refusal may rest on a row that a power loss would take back.
+        // Even a read or a rollback may depend on a row that a power loss would undo.
         if self.is_ahead_of(turn.disk()) {
             turn.fsync();
         }
@@ -158,7 +158,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
     }
 
     fn synced(&mut self, turn: &mut Turn<Self>) {
-        self.feed_followers(turn);
+        self.notify_subscribers(turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, _turn: &mut Turn<Self>) {

@@ -28,22 +28,22 @@ impl Row for Item {
     }
 }
 
-const THERE: Item = Item(1, 2);
+const EXISTING: Item = Item(1, 2);
 
 fn tables() -> Tables<Item> {
-    Tables::recovered(&[THERE], &Log::default())
+    Tables::recovered(&[EXISTING], &Log::default())
 }
 
 #[test]
-fn a_write_affects_a_row_only_where_its_condition_is_met() {
+fn a_write_affects_a_row_only_if_its_condition_holds() {
     for (write, expected) in [
-        (Write::Insert(Item(1, 1)), Err(Some(THERE))),
+        (Write::Insert(Item(1, 1)), Err(Some(EXISTING))),
         (Write::Insert(Item(2, 1)), Ok(())),
         (Write::Put(Item(1, 1)), Ok(())),
         (Write::Update(Item(1, 3), 2), Ok(())),
-        (Write::Update(Item(1, 2), 1), Err(Some(THERE))),
+        (Write::Update(Item(1, 2), 1), Err(Some(EXISTING))),
         (Write::Update(Item(2, 2), 1), Err(None)),
-        (Write::PutIfBelow(Item(1, 2), 2), Err(Some(THERE))),
+        (Write::PutIfBelow(Item(1, 2), 2), Err(Some(EXISTING))),
         (Write::PutIfBelow(Item(1, 3), 3), Ok(())),
         (Write::PutIfBelow(Item(2, 3), 3), Ok(())),
         (Write::Delete(1), Ok(())),
@@ -54,10 +54,10 @@ fn a_write_affects_a_row_only_where_its_condition_is_met() {
 }
 
 #[test]
-fn a_transaction_sees_its_own_writes_and_takes_effect_whole_or_not_at_all() {
+fn a_transaction_is_atomic_and_sees_its_own_writes() {
     let mut tables = tables();
     assert_eq!(tables.transact(&[Write::Insert(Item(2, 1)), Write::Delete(1), Write::Delete(1)]), Err(None));
-    assert!(tables.rows().eq([&THERE]));
+    assert!(tables.rows().eq([&EXISTING]));
     assert_eq!(tables.transact(&[Write::Delete(1), Write::Insert(Item(1, 1))]), Ok(()));
     assert!(tables.rows().eq([&Item(1, 1)]));
 }
