@@ -1,4 +1,4 @@
-//! A cache in front of a database: whether it is right, and whether it stands its load.
+//! Caching protocols: consistency with the database, and behaviour under load.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

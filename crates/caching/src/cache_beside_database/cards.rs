@@ -1,14 +1,14 @@
-//! State cards: every place that holds the price, compared with the primary database.
+//! State cards: each node's price, compared with the primary database's.
 
 use super::cache::Cache;
 use super::database::{Database, Log};
 use super::follower::Follower;
 use super::message::{Key, Message};
-use super::observer::{now, position, price, wrong_copies};
+use super::observer::{now, position, price, stale_entries};
 use super::properties::is_older;
 use super::reader::Reader;
 use super::settings::{FillFrom, Local, Settings};
-use super::way::{Step, Way};
+use super::way::{Step, Strategy};
 use super::writer::Writer;
 use faultline_protocol::prelude::*;
 use faultline_sim::world::Action;
@@ -37,9 +37,9 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         }
     };
     let mut cards: Vec<Card> = view.nodes().map(card).collect();
-    for copy in wrong_copies(view) {
-        if let Some(card) = cards.get_mut(copy.node.index()).filter(|_| !is_fix_coming(view, world, copy.price)) {
-            card.alert = Some(if position(view, copy.price).is_some() { STALE } else { UNCOMMITTED });
+    for entry in stale_entries(view) {
+        if let Some(card) = cards.get_mut(entry.node.index()).filter(|_| !is_fix_coming(view, world, entry.price)) {
+            card.alert = Some(if position(view, entry.price).is_some() { STALE } else { UNCOMMITTED });
         }
     }
     cards
@@ -135,7 +135,7 @@ fn cache_card(view: &View, world: &World, node: NodeId, cache: Option<&Cache>, s
     if settings.way.has_versions() {
         card = card.optional(VERSION, row(key).map(|row| literal(row.version)));
     }
-    if settings.way == Way::Lease {
+    if settings.way == Strategy::Lease {
         card = card.optional(leased.short.clone(), is_leased.then_some(Text::new("granted", "已发出")));
     }
     if settings.fill_from == FillFrom::Marker {
@@ -160,7 +160,7 @@ fn writer_card(writer: Option<&Writer>) -> Card {
     // The row gets its version from the commit.
     let wrote = writer.filter(|writer| writer.row.version > 0).map(|writer| literal(writer.row.price));
     let band = writer.filter(|writer| writer.steps.first() == Some(&Step::Sleep)).map(|_| {
-        Band::new(BandKind::Waiting, Text::new("waits to delete again", "等待第二次删除"), Text::new("waits", "等待"))
+        Band::new(BandKind::Waiting, Text::new("second delete pending", "等待第二次删除"), Text::new("waiting", "等待"))
     });
     Card::new(Icon::Client).optional(Text::new("wrote", "写入"), wrote).band(band)
 }

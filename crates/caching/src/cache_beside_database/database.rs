@@ -1,20 +1,20 @@
-//! The database and its replica: one row, and a log that is sent to those who follow it.
+//! The primary database and its replica: one row, and a log that is streamed to subscribers.
 //!
-//! Unlike [`store`](faultline_components::store), it numbers the versions itself, and a load does not wait for a
-//! commit under way: it sees the price before, as under multiversion concurrency control.
+//! Unlike [`store`](faultline_components::store), it assigns versions itself, and a read does not wait for a commit in
+//! progress: it sees the previous price, as under MVCC.
 
 use super::is_first_start;
 use super::message::{Commit, Message, Row, Timer};
 use super::settings::{FillFrom, Settings};
 use faultline_protocol::prelude::*;
 
-/// The intervention that lets the next transaction fail.
+/// The intervention that rolls back the next transaction.
 pub const ROLL_BACK: &str = "roll-back";
 
-/// After a broken connection the log is sent again so often, first after a second, then each time twice as late.
+/// The limit on resends after a connection failure. They back off exponentially from one second.
 const RESENDS_MAX: u8 = 6;
 
-/// What is durable.
+/// The commit log.
 pub type Log = Records<Commit>;
 
 /// A database server.
@@ -22,7 +22,7 @@ pub type Log = Records<Commit>;
 pub struct Database {
     #[serde(skip)]
     settings: Settings,
-    /// The position up to which the log is written, durable or not.
+    /// The end of the log, including records that are not yet durable.
     written: u32,
     /// The price at that position, for the card.
     #[serde(skip)]
@@ -32,7 +32,7 @@ pub struct Database {
 }
 
 impl Database {
-    /// The row as loads see it.
+    /// The latest committed row.
     pub fn row(&self, log: &Log) -> Row {
         log.0.last().map_or(self.settings.first_row(), |commit| commit.row)
     }
@@ -66,13 +66,13 @@ impl Database {
         turn.fsync();
     }
 
-    fn followers(&self, me: NodeId) -> impl Iterator<Item = NodeId> {
+    fn subscribers(&self, me: NodeId) -> impl Iterator<Item = NodeId> {
         let all = self.settings.replica().into_iter().chain(self.settings.follower());
         all.filter(move |node| self.settings.source_of(*node) == me)
     }
 
     fn publish(&self, Commit { row, position }: Commit, turn: &mut Turn<Database>) {
-        for follower in self.followers(turn.me()) {
+        for follower in self.subscribers(turn.me()) {
             turn.send_connected(follower, Message::Logged { row, position });
         }
         if self.settings.fill_from == FillFrom::Marker && turn.me() != self.settings.database() {
@@ -80,7 +80,7 @@ impl Database {
         }
     }
 
-    /// With one row, the last entry is all that anybody can lack.
+    /// With only one row, the last entry is enough to catch up.
     fn publish_last(&self, turn: &mut Turn<Database>) {
         if let Some(&last) = turn.disk().0.last() {
             self.publish(last, turn);
@@ -119,7 +119,7 @@ impl Role for Database {
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Database>) {
-        if self.resends < RESENDS_MAX && self.followers(turn.me()).any(|follower| follower == peer) {
+        if self.resends < RESENDS_MAX && self.subscribers(turn.me()).any(|follower| follower == peer) {
             turn.set(Timer::Resend, Span::seconds(1 << self.resends));
             self.resends += 1;
         }

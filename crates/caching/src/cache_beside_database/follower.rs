@@ -1,33 +1,33 @@
-//! A follower of the committed log, as Canal, Debezium or Facebook's mcsqueal: it changes the cache for the writers.
+//! The CDC consumer, like Canal, Debezium or Facebook's mcsqueal: it tails the commit log and updates the cache.
 
 use super::is_first_start;
 use super::message::{Call, Commit, Message, Timer};
 use super::settings::Settings;
-use super::way::Way;
+use super::way::Strategy;
 use faultline_protocol::prelude::*;
 
-/// A real one never gives up; runs must end. With the default time-out these outlast the default ttl.
+/// A real consumer retries forever, but a run must end. With the default timeout, these outlast the default TTL.
 const ATTEMPTS_MAX: u8 = 10;
 
-/// The process that reads the log.
+/// The CDC consumer.
 #[derive(Clone, Serialize)]
 pub struct Follower {
     #[serde(skip)]
     pub(super) settings: Settings,
     cache: NodeId,
-    /// The last entry, until the cache has replied to it. It stands for all before.
+    /// The latest log entry, until the cache acknowledges it. It supersedes all earlier ones.
     pub(super) pending: Option<Commit>,
     attempt: u8,
 }
 
 impl Follower {
-    fn tell_cache(&mut self, turn: &mut Turn<Follower>) {
+    fn update_cache(&mut self, turn: &mut Turn<Follower>) {
         let Some(Commit { row, position }) = self.pending.filter(|_| self.attempt < ATTEMPTS_MAX) else { return };
         let call = Call::from(position);
-        let sets = self.settings.way == Way::LogSet;
+        let sets = self.settings.way == Strategy::LogSet;
         turn.send(self.cache, if sets { Message::Set { row, call } } else { Message::Delete { call } });
-        if let Some(patience) = self.settings.patience(self.attempt) {
-            turn.set(Timer::Timeout, patience);
+        if let Some(timeout) = self.settings.attempt_timeout(self.attempt) {
+            turn.set(Timer::Timeout, timeout);
         }
         self.attempt += 1;
     }
@@ -50,7 +50,7 @@ impl Role for Follower {
         match *message {
             Message::Logged { row, position } if self.pending.is_none_or(|last| last.position <= position) => {
                 (self.pending, self.attempt) = (Some(Commit { row, position }), 0);
-                self.tell_cache(turn);
+                self.update_cache(turn);
             }
             Message::Deleted { call } | Message::Stored { call } | Message::Refused { call }
                 if self.pending.is_some_and(|last| Call::from(last.position) == call) =>
@@ -64,7 +64,7 @@ impl Role for Follower {
     }
 
     fn fire(&mut self, _timeout: &Timer, turn: &mut Turn<Follower>) {
-        self.tell_cache(turn);
+        self.update_cache(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {

@@ -1,7 +1,7 @@
-//! What a run cost: the same lines for every way.
+//! Measures of staleness and cost, common to all strategies.
 
 use super::message::Message;
-use super::observer::{Times, clock, wrong_copies};
+use super::observer::{Times, clock, stale_entries};
 use super::writer::Writer;
 use faultline_check::measure::{Measure, Total, Unit};
 use faultline_protocol::prelude::*;
@@ -11,7 +11,7 @@ use faultline_sim::role::Now;
 use faultline_sim::trace::{Ending, LocalIndex, Step, Trace};
 use std::sync::Arc;
 
-/// How long readers could be served a price that was not the database's.
+/// How long the cache held a price that differed from the database's.
 pub const STALE_FOR: &str = "stale-for";
 
 pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
@@ -19,14 +19,14 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     let mut unsynced = vec![Vec::new(); nodes.len()];
     let (mut times, mut stale_for, mut stale_answers) = (Times::new(), Total::of(0), 0);
     let (first_writer, mut began, mut saved) = (topology.named("w1"), None, None);
-    for (place, &step) in trace.steps.iter().enumerate() {
+    for (index, &step) in trace.steps.iter().enumerate() {
         if let Some(node) = Arc::get_mut(&mut nodes[step.node.index()]) {
-            repeat(step, node, &mut unsynced[step.node.index()], trace, faults);
+            replay(step, node, &mut unsynced[step.node.index()], trace, faults);
         }
         let view = View::new(step, trace, &nodes);
         let served = times.observe(&view);
         stale_answers += served.iter().filter(|it| it.replaced.is_some_and(|replaced| replaced < it.asked)).count();
-        let next = trace.steps.get(place + 1).map(|next| next.at);
+        let next = trace.steps.get(index + 1).map(|next| next.at);
         if next != Some(step.at) {
             let Total { value, goes_on } = stale_until(&view, next, ending);
             stale_for = Total { value: stale_for.value.zip(value).map(|(sum, more)| sum + more), goes_on };
@@ -41,25 +41,25 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         Total { value: saved.zip(began).map(|(saved, began)| saved.since(began).as_micros()), goes_on: false };
     let line = |id, en, zh, unit, total| Measure::of(id, Text::new(en, zh), unit, total, ending);
     vec![
-        line(STALE_FOR, "A wrong price is cached for", "缓存不一致的时长", Unit::Micros, stale_for),
+        line(STALE_FOR, "Cache is stale for", "缓存不一致的时长", Unit::Micros, stale_for),
         line(
             "stale-answers",
-            "Old answers to reads after the commit",
-            "提交后仍读到旧价格的次数",
+            "Stale reads after the commit",
+            "提交后读到旧值的次数",
             Unit::Count,
             Total::of(stale_answers as u64),
         ),
-        line("loads", "Misses that load", "回源次数", Unit::Count, Total::of(loads.count() as u64)),
-        line("write-time", "Time until “saved”", "写请求耗时", Unit::Micros, write_time),
+        line("loads", "Database reads", "回源次数", Unit::Count, Total::of(loads.count() as u64)),
+        line("write-time", "Write latency", "写请求耗时", Unit::Micros, write_time),
     ]
 }
 
-/// How long some copy is wrong from this step to the next. An expiry is no event: so after the last step of a run that
-/// has come to rest, it is as long as the copy has to live.
+/// How long any cached value is stale between this step and the next. Expiry is not an event, so after the last step of
+/// a quiescent run this is the entry's remaining TTL.
 fn stale_until(view: &View, next: Option<Instant>, ending: Ending) -> Total {
     let at = view.step.at;
     let life = |node, expires| clock(view.trace, node, at).instant_of(LocalTime::from_micros(expires)).since(at);
-    let lives = wrong_copies(view).into_iter().map(|copy| copy.expires.map(|expires| life(copy.node, expires)));
+    let lives = stale_entries(view).into_iter().map(|entry| entry.expires.map(|expires| life(entry.node, expires)));
     let longest = lives.map(|life| life.map_or(u64::MAX, Span::as_micros)).max().unwrap_or(0);
     match next {
         Some(next) => Total::of(longest.min(next.since(at).as_micros())),
@@ -68,10 +68,10 @@ fn stale_until(view: &View, next: Option<Instant>, ending: Ending) -> Total {
     }
 }
 
-/// Takes a node through a step again: a trace tells what happened, and not what a cache held.
-fn repeat(step: Step, node: &mut dyn Node, unsynced: &mut Vec<LocalIndex>, trace: &Trace, faults: &[Fault]) {
+/// Replays a step on a node, because the trace records events but not cache contents.
+fn replay(step: Step, node: &mut dyn Node, unsynced: &mut Vec<LocalIndex>, trace: &Trace, faults: &[Fault]) {
     let clock = clock(trace, step.node, step.at);
-    // No role draws, and the effects that they order are steps of the trace already.
+    // No role uses randomness, and their effects are already steps of the trace.
     let now = Now { me: step.node, monotonic: clock.monotonic(step.at), wall: clock.wall(step.at), seed: 0 };
     let effects = &mut Vec::new();
     match step.kind {

@@ -1,20 +1,20 @@
-//! # A cache beside a database
+//! # Cache-aside
 //!
-//! **The problem.** A price stands in two places, and no transaction covers both.
+//! **The problem.** A price is stored in both the database and the cache, and no transaction spans the two.
 //!
-//! **The idea.** A reader asks the cache; on a miss it loads the row and *fills* the cache, with a ttl. A writer commits
-//! and gets the old copy out of the way. Every recipe that people quote is an order of these two or three steps.
+//! **The idea.** A reader checks the cache. On a miss it queries the database and *fills* the cache, with a TTL. A
+//! writer commits and then invalidates or updates the entry. The well-known strategies are orderings of these steps.
 //!
-//! **What can go wrong.** A fill is a write of something that was read earlier, and it may land after the writer has
-//! cleaned up. No order of deletes prevents that; the cache must refuse the fill, by a *lease* or a *version*. A writer
-//! may die between its steps: then only a follower of the database's log finishes the job. And a replica, or a second
-//! cache, brings old data in by another door. What is left in every case is the ttl.
+//! **What can go wrong.** A fill writes a value that was read earlier, so it can arrive after the invalidation (a
+//! *stale set*). Delayed double delete narrows that window. Closing it takes a cache that rejects the fill, by *lease*
+//! or by *version*. If a writer crashes between its steps, only change data capture (CDC) still invalidates the entry.
+//! A lagging replica or a second cache can also bring stale data back. The TTL bounds the staleness in every case.
 //!
-//! **Where to read.** [`way`] has the recipes, a line each; [`writer`] carries them out; [`reader`] is the same for all;
-//! [`cache`] is where leases and versions are checked.
+//! **Where to read.** [`way`] lists each strategy's steps and [`writer`] executes them. [`reader`] is common to all
+//! strategies. [`cache`] checks leases and versions, and [`follower`] is the CDC consumer.
 //!
-//! **Sources.** R. Nishtala et al., *Scaling Memcache at Facebook*, NSDI 2013. · memcached, `doc/protocol.txt`. · Redis,
-//! *Client-side caching reference*.
+//! **Sources.** R. Nishtala et al., *Scaling Memcache at Facebook*, NSDI 2013. · memcached, `doc/protocol.txt`. ·
+//! Redis, *Client-side caching reference*.
 
 pub mod cache;
 mod cards;
@@ -49,10 +49,10 @@ use reader::Reader;
 use settings::{SecondCache, Settings};
 use writer::Writer;
 
-/// A replica's time is its lag; its disk is a data-centre SSD.
+/// A data-centre SSD. Replication lag is modelled as link latency instead.
 const REPLICA_FSYNC: Span = Span::micros(500);
 
-/// The protocol of this folder.
+/// The cache-aside protocol.
 pub struct CacheBesideDatabase;
 
 faultline_protocol::scenarios!(CacheBesideDatabase, "cache_beside_database");
@@ -61,7 +61,7 @@ impl Definition for CacheBesideDatabase {
     type Settings = Settings;
     const ID: &'static str = "cache-beside-database";
     const FAMILY: Family = Family::Caching;
-    const NAME: Text = Text::new("A cache beside a database", "缓存与数据库一致性");
+    const NAME: Text = Text::new("Cache-aside", "缓存与数据库一致性");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -77,7 +77,7 @@ impl Definition for CacheBesideDatabase {
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
-            "second-delete" => settings.way == way::Way::DeleteTwice,
+            "second-delete" => settings.way == way::Strategy::DeleteTwice,
             "lag" => settings.replica().is_some(),
             _ => true,
         }
@@ -85,17 +85,17 @@ impl Definition for CacheBesideDatabase {
 
     fn topology(settings: &Settings) -> Topology {
         let (fsync, mut nodes) = (Distribution::Fixed(settings.commit), Vec::new());
-        for (place, name) in (0..settings.readers).zip(["r1", "r2", "r3"]) {
-            let position = if place == 0 { Position::Initiator } else { Position::Service(4 + place) };
-            nodes.push(node::<Reader>(name, Text::new("Reader", "读请求"), position, fsync, settings));
+        for (index, name) in (0..settings.readers).zip(["r1", "r2", "r3"]) {
+            let position = if index == 0 { Position::Initiator } else { Position::Service(4 + index) };
+            nodes.push(node::<Reader>(name, Text::new("Reader", "读服务"), position, fsync, settings));
         }
-        for (place, name) in (0..settings.caches()).zip(["c", "c2"]) {
+        for (index, name) in (0..settings.caches()).zip(["c", "c2"]) {
             let title = match settings.second_cache {
-                _ if place == 0 => Text::new("Cache", "缓存"),
+                _ if index == 0 => Text::new("Cache", "缓存"),
                 SecondCache::Replica => Text::new("Cache replica", "缓存从库"),
                 _ => Text::new("Spare cache", "备用缓存"),
             };
-            nodes.push(node::<Cache>(name, title, Position::Service(1 + place), fsync, settings));
+            nodes.push(node::<Cache>(name, title, Position::Service(1 + index), fsync, settings));
         }
         nodes.push(node::<Database>("db", Text::new("Database", "数据库"), Position::Store, fsync, settings));
         let mut links = Vec::new();
@@ -106,12 +106,12 @@ impl Definition for CacheBesideDatabase {
             links.push(LinkSpec { from: settings.database(), to: replica, latency });
         }
         if settings.follower().is_some() {
-            let title = Text::new("Log follower", "日志订阅者");
+            let title = Text::new("CDC consumer", "Canal");
             nodes.push(node::<Follower>("log", title, Position::Service(4), fsync, settings));
         }
         let writers = [("w1", Position::Decider, 80), ("w2", Position::Service(7), 90)];
         for (name, position, price) in writers.into_iter().take(settings.writers.into()) {
-            nodes.push(node::<Writer>(name, Text::new("Writer", "写请求"), position, fsync, &(*settings, price)));
+            nodes.push(node::<Writer>(name, Text::new("Writer", "写服务"), position, fsync, &(*settings, price)));
         }
         Topology { links, ..Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency) }
     }
@@ -141,7 +141,7 @@ impl Definition for CacheBesideDatabase {
     }
 }
 
-/// What is there at first, a warm cache or a request, is gone after a restart.
+/// Initial conditions, such as a warm cache or a scheduled request, do not recur after a restart.
 fn is_first_start<R: Role>(turn: &Turn<R>) -> bool {
     turn.now() == LocalTime::default()
 }

@@ -1,4 +1,4 @@
-//! What only somebody who sees all nodes can tell: which copies are wrong, and how old an answer is.
+//! The global view that properties and measures use: which cached values are stale, and how stale a response is.
 
 use super::cache::Cache;
 use super::database::Database;
@@ -9,7 +9,7 @@ use faultline_sim::clock::Clock;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::Trace;
 
-/// A node's clocks at an instant, also in a trace that goes on beyond it.
+/// A node's clocks at an instant, even if the trace continues past it.
 pub fn clock(trace: &Trace, node: NodeId, at: Instant) -> Clock {
     let last = trace.clocks.iter().rev().find(|(since, changed, _)| *changed == node && *since <= at);
     last.map_or_else(Clock::default, |(.., clock)| clock.clone())
@@ -19,37 +19,37 @@ pub fn now(view: &View, node: NodeId) -> LocalTime {
     clock(view.trace, node, view.step.at).monotonic(view.step.at)
 }
 
-/// What is durable at the database, which stands before its replica.
+/// The primary's durable log. The primary precedes its replica in node order.
 fn log<'a>(view: &View<'a>) -> &'a [Commit] {
     view.nodes().find_map(|node| view.node::<Database>(node)).map_or(&[], |(_, log)| &log.0)
 }
 
-/// The database's price.
+/// The primary's committed price.
 pub fn price(view: &View) -> u32 {
     log(view).last().map_or(FIRST_PRICE, |commit| commit.row.price)
 }
 
-/// How many commits the database had made when this became its price; none if it never did.
+/// The log position at which this price was committed, or `None` if it never was.
 pub fn position(view: &View, price: u32) -> Option<u32> {
     let commit = log(view).iter().rev().find(|commit| commit.row.price == price);
     commit.map(|commit| commit.position).or((price == FIRST_PRICE).then_some(0))
 }
 
-/// A price that readers would be served, and that is not the database's.
+/// A cached price that readers would be served and that differs from the primary's.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct WrongCopy {
-    /// A cache, or a reader with a copy of its own.
+pub struct StaleEntry {
+    /// A cache server, or a reader with a local cache.
     pub node: NodeId,
     pub price: u32,
     /// When it expires by that node's clock, in microseconds.
     pub expires: Option<u64>,
 }
 
-/// Readers' own copies first. A cache server counts while a reader uses it; where none is up, the first does.
-pub fn wrong_copies(view: &View) -> Vec<WrongCopy> {
+/// Local caches come first. A cache server counts while a reader uses it. If no reader is up, the first server counts.
+pub fn stale_entries(view: &View) -> Vec<StaleEntry> {
     let readers = || view.all::<Reader>().filter_map(|(node, reader)| Some((node, reader?)));
-    let own =
-        readers().filter_map(|(node, reader)| Some(WrongCopy { node, price: reader.local?.price, expires: None }));
+    let local =
+        readers().filter_map(|(node, reader)| Some(StaleEntry { node, price: reader.local?.price, expires: None }));
     let shared = view.all::<Cache>().filter_map(|(node, cache)| {
         let (cache, now) = (cache?, now(view, node));
         let is_used = match readers().next() {
@@ -58,32 +58,32 @@ pub fn wrong_copies(view: &View) -> Vec<WrongCopy> {
         };
         let key = cache.settings.read_key();
         let price = cache.row(key, now).filter(|_| is_used)?.price;
-        Some(WrongCopy {
+        Some(StaleEntry {
             node,
             price,
             expires: cache.memory.left(key.name(), now).map(|left| now.after(left).as_micros()),
         })
     });
     let current = price(view);
-    own.chain(shared).filter(|copy| copy.price != current).collect()
+    local.chain(shared).filter(|entry| entry.price != current).collect()
 }
 
-/// An answer, as [`Times`] sees it.
+/// A response, as recorded by [`Times`].
 pub struct Served {
     pub price: u32,
     pub asked: Instant,
-    /// When the database's price stopped being this one, if it has.
+    /// When the primary overwrote this price, if it has.
     pub replaced: Option<Instant>,
 }
 
-/// When things happened; it is shown every step of a run.
+/// The times of commits and reads. It must observe every step of a run.
 #[derive(Clone, Serialize)]
 pub struct Times {
-    /// Of each commit, in order.
+    /// In log order.
     commits: Vec<Instant>,
     asked: SortedMap<(NodeId, Call), Instant>,
     answered: SortedSet<(NodeId, Call)>,
-    /// The longest that a price has been under way to the cache or a user, since its read began or its commit.
+    /// The longest time that a price has been in flight to the cache or a user, since its read began or it committed.
     pub slowest: Span,
 }
 
@@ -92,11 +92,11 @@ impl Times {
         Times { commits: Vec::new(), asked: SortedMap::new(), answered: SortedSet::new(), slowest: Span::ZERO }
     }
 
-    /// Gives the answers of this step.
+    /// Returns this step's responses.
     pub fn observe(&mut self, view: &View) -> Vec<Served> {
         let (node, at) = (view.step.node, view.step.at);
         self.commits.resize(log(view).len(), at);
-        if let Some(since) = self.under_way_since(view) {
+        if let Some(since) = self.in_flight_since(view) {
             self.slowest = self.slowest.max(at.since(since));
         }
         let Some((Some(reader), _)) = view.node::<Reader>(node) else { return Vec::new() };
@@ -115,7 +115,7 @@ impl Times {
         served
     }
 
-    fn under_way_since(&self, view: &View) -> Option<Instant> {
+    fn in_flight_since(&self, view: &View) -> Option<Instant> {
         let message = view.delivered()?;
         match *message.payload.get()? {
             Message::Fill { call, .. } => self.asked.get(&(message.name.from, call)).copied(),

@@ -1,4 +1,4 @@
-//! What the run lets one see: every place where the price stands.
+//! The panel that shows the price in the database and in each cache.
 
 use super::cache::Cache;
 use super::database::Database;
@@ -10,7 +10,7 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View) -> Vec<Panel> {
     let boxes = view.nodes().filter_map(|node| mailbox(view, node)).collect();
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("The price and its copies", "价格和它的副本"), boxes })]
+    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Database and caches", "数据库与缓存"), boxes })]
 }
 
 fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
@@ -25,7 +25,7 @@ fn mailbox(view: &View, node: NodeId) -> Option<Mailbox> {
     }
     let reader = view.node::<Reader>(node)?.0.filter(|reader| reader.settings.local != Local::Off)?;
     named(
-        "Own copy",
+        "Local cache",
         "本地缓存",
         reader.local.iter().map(|row| letter(view, reader.settings.read_key(), *row)).collect(),
     )
@@ -35,7 +35,7 @@ fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<Letter>
     let state = match cache.row(key, now) {
         Some(row) => return Some(letter(view, key, row)),
         None if cache.is_leased(key, now) => Text::new("leased", "已发租约"),
-        None => cache.memory.peek(key.name(), now).map(|_| Text::new("load from the database", "回源读主库"))?,
+        None => cache.memory.peek(key.name(), now).map(|_| Text::new("read from the primary", "回源读主库"))?,
     };
     Some(Letter { name: key.name().into(), state, mood: Mood::Waiting })
 }

@@ -1,7 +1,8 @@
-//! What is judged. A price is as old as its place in the database's log says, whatever version it carries.
+//! Consistency properties. Prices are ordered by their position in the primary's log, not by the version that they
+//! carry.
 
 use super::message::Message;
-use super::observer::{Served, Times, WrongCopy, now, position, price, wrong_copies};
+use super::observer::{Served, StaleEntry, Times, now, position, price, stale_entries};
 use super::reader::{Reader, Request};
 use faultline_protocol::prelude::*;
 
@@ -9,37 +10,35 @@ pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const AGREES: Claim =
-        eventually("cache-agrees", "The cache is put right without waiting for the ttl", "不靠过期，缓存也能回到一致")
+        eventually("cache-agrees", "The cache converges before the TTL expires", "不依赖过期，缓存也能最终一致")
             .so_far("Cache and database differ", "缓存与数据库不一致")
             .broken("A stale price stayed in the cache", "缓存里留下了旧值")
             .held("No stale price stays in the cache", "缓存里没有留下旧值")
             .source("Nishtala 2013, §3.2.1: a stale set leaves a value that is not the latest");
     pub const BOUNDED: Claim = always(
         "age-bounded",
-        "No answer is older than the ttl, with load time and lag",
-        "旧价格最多留到过期，外加回源和主从延迟",
+        "Bounded staleness: at most the TTL plus load time and lag",
+        "旧值最多保留一个过期时间，外加回源耗时和主从延迟",
     )
-    .so_far("No answer has outlived the ttl so far", "目前旧价格没有超期")
-    .broken("An old price outlived the ttl", "旧价格超过了过期时间")
-    .held("No answer outlived the ttl", "没有读到超期的旧价格")
-    .source("an entry expires one ttl after its fill");
-    pub const OWN_WRITE: Claim =
-        always("reads-own-write", "Who has saved a price reads it", "保存之后读得到自己的修改")
-            .so_far("No editor has seen an old price so far", "目前刷新没有看到旧价格")
-            .broken("Saved, reloaded, and the old price shows", "保存后刷新，还是旧价格")
-            .held("No editor saw an old price", "刷新没有看到旧价格")
-            .source("Nishtala 2013, §4.1: a writer invalidates in its own cluster, to read after its write");
-    pub const MONOTONIC: Claim =
-        always("never-back", "No reader sees an older price after a newer", "读到新价格后不会再读到旧的")
-            .so_far("No price has gone back so far", "目前价格没有倒退")
-            .broken("A reader saw the price go back", "读到的价格倒退了")
-            .held("No reader saw the price go back", "读到的价格没有倒退")
-            .source("monotonic reads: what a user has seen is not taken back");
-    pub const COMMITTED: Claim = always("only-committed", "Only committed prices are served", "只返回已提交的价格")
+    .so_far("No stale price past the TTL so far", "目前旧值没有超期")
+    .broken("A stale price outlived the TTL", "旧值超过了过期时间")
+    .held("No stale price outlived the TTL", "没有读到超期的旧值")
+    .source("an entry expires one TTL after its fill");
+    pub const OWN_WRITE: Claim = always("reads-own-write", "Read your writes", "读己之写：保存后能读到自己的修改")
+        .so_far("No stale read after a save so far", "目前保存后没有读到旧值")
+        .broken("A reload after saving was stale", "保存后刷新，读到了旧值")
+        .held("No stale read after a save", "保存后没有读到旧值")
+        .source("Nishtala 2013, §4.1: a writer invalidates its own cluster for read-after-write semantics");
+    pub const MONOTONIC: Claim = always("never-back", "Monotonic reads", "单调读：读到新值后不会再读到旧值")
+        .so_far("Reads are monotonic so far", "目前价格没有倒退")
+        .broken("A read went back in time", "读到的价格倒退了")
+        .held("Reads were monotonic", "读到的价格没有倒退")
+        .source("monotonic reads: a later read never returns an earlier value");
+    pub const COMMITTED: Claim = always("only-committed", "No dirty reads", "没有脏读：只返回已提交的价格")
         .so_far("No uncommitted price served so far", "目前没有读到未提交的价格")
         .broken("An uncommitted price was served", "读到了未提交的价格")
         .held("No uncommitted price was served", "没有读到未提交的价格")
-        .source("a cache holds copies of what the database has had");
+        .source("a cache should hold only values that the database has committed");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -52,15 +51,16 @@ pub static PROPERTIES: &[Property] = &[
 
 #[derive(Clone, Default, Serialize)]
 struct Agreement {
-    /// As of the step before.
-    wrong: Option<WrongCopy>,
-    /// A wrong price that only its ttl has removed. That is no cure, unless the write's own step was still to come.
+    /// As of the previous step.
+    stale: Option<StaleEntry>,
+    /// A stale price that only expiry removed. That is not convergence, unless the write's delete or set was still
+    /// pending.
     expired: Option<u32>,
     outstanding: Outstanding<(u32, Option<u32>)>,
 }
 
-fn agrees(Agreement { wrong, expired, outstanding }: &mut Agreement, view: &View) -> Judgement {
-    if let Some(WrongCopy { node, price, expires: Some(end) }) = *wrong
+fn agrees(Agreement { stale, expired, outstanding }: &mut Agreement, view: &View) -> Judgement {
+    if let Some(StaleEntry { node, price, expires: Some(end) }) = *stale
         && end <= now(view, node).as_micros()
     {
         *expired = Some(price);
@@ -68,11 +68,11 @@ fn agrees(Agreement { wrong, expired, outstanding }: &mut Agreement, view: &View
     if let Some(Message::Delete { .. } | Message::Set { .. }) = view.delivered().and_then(|it| it.payload.get()) {
         *expired = None;
     }
-    *wrong = wrong_copies(view).first().copied();
-    let first = wrong.map(|copy| (copy.price, Some(price(view)))).or(expired.map(|price| (price, None)));
+    *stale = stale_entries(view).first().copied();
+    let first = stale.map(|copy| (copy.price, Some(price(view)))).or(expired.map(|price| (price, None)));
     outstanding.judge(first, |(cached, current)| match current {
         Some(current) => {
-            say!("{cached} is cached, and the database has {current}", "缓存里是 {cached}，数据库里是 {current}")
+            say!("{cached} is cached, but the database has {current}", "缓存里是 {cached}，数据库里是 {current}")
         }
         None => say!("the stale price {cached} stays cached until its TTL expires", "旧值 {cached} 一直留到过期"),
     })
@@ -88,8 +88,8 @@ fn bounded(times: &mut Times, view: &View) -> Judgement {
         Some((price, age)) => {
             let age = age.short();
             Judgement::Broken(say!(
-                "{price} is served {age} after it was replaced",
-                "价格改掉 {age} 之后，仍然读到 {price}"
+                "{price} is served {age} after it was overwritten",
+                "价格修改 {age} 之后，仍然读到 {price}"
             ))
         }
         None => Judgement::Unchanged,
@@ -100,8 +100,8 @@ fn reader<'a>(view: &View<'a>) -> Option<&'a Reader> {
     view.node::<Reader>(view.step.node)?.0
 }
 
-/// What the reader of this step has answered.
-fn answers<'a>(view: &View<'a>) -> &'a [(Request, u32)] {
+/// The responses so far of the reader that runs this step.
+fn responses<'a>(view: &View<'a>) -> &'a [(Request, u32)] {
     reader(view).map_or(&[], |reader| &reader.answered)
 }
 
@@ -110,34 +110,34 @@ pub(super) fn is_older(view: &View, price: u32, than: u32) -> bool {
 }
 
 fn own_write(_: &mut (), view: &View) -> Judgement {
-    let mut reloads = answers(view).iter().filter_map(|(request, price)| Some((request.saved?, *price)));
+    let mut reloads = responses(view).iter().filter_map(|(request, price)| Some((request.saved?, *price)));
     reloads.find(|(saved, price)| is_older(view, *price, *saved)).map_or(Judgement::Unchanged, |(saved, price)| {
         Judgement::Broken(say!(
-            "the editor has saved {saved}, and then reads {price}",
+            "the user saves {saved} and then reads {price}",
             "已经保存了 {saved}，刷新却读到 {price}"
         ))
     })
 }
 
 fn monotonic(_: &mut (), view: &View) -> Judgement {
-    let answers = answers(view);
-    let mut pairs = answers.iter().flat_map(|(request, price)| {
-        answers.iter().take(request.answers_before as usize).map(move |(_, before)| (*before, *price))
+    let responses = responses(view);
+    let mut pairs = responses.iter().flat_map(|(request, price)| {
+        responses.iter().take(request.answers_before as usize).map(move |(_, before)| (*before, *price))
     });
     pairs.find(|(before, price)| is_older(view, *price, *before)).map_or(Judgement::Unchanged, |(before, price)| {
         Judgement::Broken(say!(
-            "after {before} the reader gets the older price {price}",
+            "a read returns the older price {price} after {before}",
             "读到 {before} 之后，又读到更旧的 {price}"
         ))
     })
 }
 
 fn committed(_: &mut (), view: &View) -> Judgement {
-    answers(view).iter().find(|(_, price)| position(view, *price).is_none()).map_or(
+    responses(view).iter().find(|(_, price)| position(view, *price).is_none()).map_or(
         Judgement::Unchanged,
         |(_, price)| {
             Judgement::Broken(say!(
-                "{price} is served, which the database has not committed",
+                "a read returns {price}, which the database has not committed",
                 "读到了 {price}，而数据库并没有提交它"
             ))
         },

@@ -1,15 +1,15 @@
-//! A reader, the same in every way: hit, answer; miss, load, fill, answer. Its reads do not wait for each other.
+//! The cache-aside read path, common to all strategies. A reader's requests run concurrently.
 
 use super::message::{Call, Message, Row, Timer};
 use super::settings::{Local, Settings, Sharing};
 use faultline_protocol::prelude::*;
 
-/// How long a reader without the lease waits before it asks again.
+/// The retry delay of a reader that did not get the lease.
 const WAIT: Span = Span::millis(10);
-/// After so many waits it loads by itself, and fills nothing.
+/// After this many retries, it queries the database without filling the cache.
 const WAITS_MAX: u8 = 3;
 
-/// One process that shows the price.
+/// A process that serves reads.
 #[derive(Clone, Serialize)]
 pub struct Reader {
     #[serde(skip)]
@@ -19,19 +19,19 @@ pub struct Reader {
     reads_left: u8,
     last_call: Call,
     pub(super) pending: Vec<Read>,
-    /// In the order in which they were answered, each with its price.
+    /// Completed requests in order, each with the price returned.
     pub(super) answered: Vec<(Request, u32)>,
-    /// Its own copy.
+    /// The client-side cache.
     pub(super) local: Option<Row>,
 }
 
-/// Somebody's question for the price, with what they knew when they asked.
+/// A read request, with what the user already knew when making it.
 #[derive(Clone, Copy, Serialize)]
 pub(super) struct Request {
     pub call: Call,
-    /// The price that they have just saved.
+    /// The price that the user has just saved.
     pub saved: Option<u32>,
-    /// How many answers this reader had given.
+    /// The number of responses that this reader had already returned.
     pub answers_before: u32,
 }
 
@@ -44,7 +44,7 @@ pub(super) struct Read {
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
 enum Stage {
-    /// The placeholder stands until an invalidation comes.
+    /// An invalidation removes the placeholder.
     Asking {
         has_placeholder: bool,
     },
@@ -54,12 +54,12 @@ enum Stage {
         token: Option<u64>,
         is_shared: bool,
     },
-    /// Waits for the load of another read.
+    /// Coalesced with another read's query.
     Joined(Call),
 }
 
 impl Reader {
-    /// Whether that read waits for the load of another.
+    /// Whether the read is coalesced with another read's query.
     pub(super) fn has_joined(&self, call: Call) -> bool {
         self.pending.iter().any(|read| read.request.call == call && matches!(read.stage, Stage::Joined(_)))
     }
@@ -91,24 +91,24 @@ impl Reader {
         self.begin(Some(saved), turn);
     }
 
-    /// The read that awaits this reply of the cache.
-    fn asking(&mut self, call: Call) -> Option<&mut Read> {
+    /// The read that is waiting for this response from the cache.
+    fn awaiting_cache(&mut self, call: Call) -> Option<&mut Read> {
         self.pending.iter_mut().find(|read| read.request.call == call && matches!(read.stage, Stage::Asking { .. }))
     }
 
     fn hit(&mut self, call: Call, row: Row) {
-        let Some(&mut Read { stage, .. }) = self.asking(call) else { return };
+        let Some(&mut Read { stage, .. }) = self.awaiting_cache(call) else { return };
         match (self.settings.local, stage) {
             (Local::On, _) | (Local::Placeholder, Stage::Asking { has_placeholder: true }) => self.local = Some(row),
             _ => {}
         }
-        self.answer(call, row);
+        self.complete(call, row);
     }
 
     fn load(&mut self, call: Call, fills: bool, token: Option<u64>, is_marked: bool, turn: &mut Turn<Reader>) {
         let shared = self.pending.iter().find(|read| matches!(read.stage, Stage::Loading { is_shared: true, .. }));
         let (shared, settings) = (shared.map(|read| read.request.call), self.settings);
-        let Some(read) = self.asking(call) else { return };
+        let Some(read) = self.awaiting_cache(call) else { return };
         if let Some(other) = shared {
             read.stage = Stage::Joined(other);
             return;
@@ -118,7 +118,7 @@ impl Reader {
     }
 
     fn wait(&mut self, call: Call, is_marked: bool, turn: &mut Turn<Reader>) {
-        let Some(read) = self.asking(call) else { return };
+        let Some(read) = self.awaiting_cache(call) else { return };
         if read.waits == WAITS_MAX {
             return self.load(call, false, None, is_marked, turn);
         }
@@ -126,7 +126,7 @@ impl Reader {
         turn.set(Timer::AskAgain, WAIT);
     }
 
-    fn ask_again(&mut self, turn: &mut Turn<Reader>) {
+    fn retry(&mut self, turn: &mut Turn<Reader>) {
         for read in self.pending.iter_mut().filter(|read| read.stage == Stage::Waiting) {
             read.stage = Stage::Asking { has_placeholder: true };
             turn.send(self.cache, Message::Get { call: read.request.call });
@@ -139,11 +139,11 @@ impl Reader {
         if fills {
             turn.send(self.cache, Message::Fill { row, call, token });
         }
-        self.answer(call, row);
+        self.complete(call, row);
     }
 
-    /// Answers a read, and those that have joined it.
-    fn answer(&mut self, call: Call, row: Row) {
+    /// Completes a read and all reads coalesced with it.
+    fn complete(&mut self, call: Call, row: Row) {
         let done = self.pending.extract_if(.., |read| read.request.call == call || read.stage == Stage::Joined(call));
         self.answered.extend(done.map(|read| (read.request, row.price)));
     }
@@ -169,14 +169,14 @@ impl Role for Reader {
             settings: *settings,
             cache: settings.cache(),
             reads_left: settings.reads,
-            // So no reply to the process before a restart is taken for its own.
+            // Keeps request IDs unique across restarts.
             last_call: turn.now().as_micros() << 8,
             pending: Vec::new(),
             answered: Vec::new(),
             local: None,
         };
-        let in_turn = settings.every.as_micros() * u64::from(turn.me().0) / u64::from(settings.readers);
-        match Span::micros(settings.read_at.as_micros() + in_turn) {
+        let stagger = settings.every.as_micros() * u64::from(turn.me().0) / u64::from(settings.readers);
+        match Span::micros(settings.read_at.as_micros() + stagger) {
             _ if settings.reads == 0 => {}
             Span::ZERO => reader.read_on_schedule(turn),
             later => turn.set(Timer::Read, later),
@@ -193,7 +193,7 @@ impl Role for Reader {
             Message::Reload { price } => self.reload(price, turn),
             Message::Invalidate => self.invalidate(),
             Message::Switch => {
-                // The new server does not know what this reader keeps.
+                // The new server is not tracking this reader's local cache.
                 self.invalidate();
                 self.cache = from;
             }
@@ -203,7 +203,7 @@ impl Role for Reader {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Reader>) {
         match timer {
-            Timer::AskAgain => self.ask_again(turn),
+            Timer::AskAgain => self.retry(turn),
             _ => self.read_on_schedule(turn),
         }
     }

@@ -1,4 +1,4 @@
-//! What can end stale, by searching every order; what mends each scenario; and what the measures say.
+//! Model checks of each strategy, and tests of the scenarios' fixes and measures.
 
 use super::comparison::COMPARISON;
 use super::measures::STALE_FOR;
@@ -17,7 +17,7 @@ fn run(rest: &str) -> Run {
     Run::of(scenario(&format!("1/cache-beside-database{rest}")))
 }
 
-/// Whether any order of events, with timers that run out at any moment, leaves a wrong price.
+/// Whether any interleaving, with timers firing at any time, leaves a stale price.
 fn can_end_stale(way: &str, situation: &str, faults: &str) -> bool {
     let question = Question {
         link: format!("1/cache-beside-database?way={way}&timeout=0s&read-at=2ms&{situation}"),
@@ -34,7 +34,7 @@ fn can_end_stale(way: &str, situation: &str, faults: &str) -> bool {
 }
 
 #[test]
-fn what_can_end_stale_in_any_order() {
+fn model_checking_finds_which_strategies_can_stay_stale() {
     let searched = COMPARISON.searched.unwrap();
     for (way, expected) in [
         ("delete-after", "x--xx"),
@@ -50,7 +50,7 @@ fn what_can_end_stale_in_any_order() {
         let row = COMPARISON.ways.iter().find(|row| row.parameters == [format!("way={way}")]).unwrap();
         let cell = |situation| match Cell::search(searched, row, situation, Catalogue(crate::PROTOCOLS)).unwrap() {
             Cell { breaks: Some(false), .. } => '-',
-            // Only the ttl ends it.
+            // Stale until the TTL expires.
             Cell { lasting: Some(Measure { value: Some(59_000_000..=60_100_000), .. }), .. } => 'x',
             cell => panic!("{way}: {cell:?}"),
         };
@@ -62,16 +62,17 @@ fn what_can_end_stale_in_any_order() {
 }
 
 #[test]
-fn marker_and_placeholder_hold_in_any_order() {
+fn marker_and_placeholder_hold_in_all_interleavings() {
     assert!(!can_end_stale("lease", "fill-from=marker&cached=off", ""));
     assert!(!can_end_stale("delete-after", "local=placeholder", ""));
     assert!(can_end_stale("delete-after", "local=on", ""));
 }
 
 #[test]
-fn what_the_answers_recommend_mends_their_scenarios() {
+fn recommended_fixes_work() {
     for (link, claim) in [
         ("-late-fill?way=lease", AGREES),
+        ("-late-fill?way=delete-twice", AGREES),
         ("-two-writers?way=version-set", AGREES),
         ("-twice-too-soon?second-delete=1s", AGREES),
         ("-delete-lost?mistake=none", AGREES),
@@ -97,9 +98,9 @@ fn suggestions_keep_the_slow_reader_in_the_race() {
 }
 
 #[test]
-fn a_wrong_price_is_counted_until_it_is_deleted_or_expires() {
+fn staleness_is_counted_until_deletion_or_expiry() {
     let stale_for = |link| measure(&run(link), STALE_FOR).value;
-    // From the fill at 15 ms to the tick at 60 s, whether somebody reads then or not.
+    // From the fill at 15 ms to the expiry at 60 s, with or without a read at that time.
     assert_eq!(stale_for("-late-fill"), Some(59_985_000));
     assert_eq!(stale_for("-late-fill?reads=1"), Some(59_985_000));
     // From the commit at 6 ms to the delete at 8 ms.
@@ -110,20 +111,20 @@ fn a_wrong_price_is_counted_until_it_is_deleted_or_expires() {
     assert_eq!(measure(&run("-late-fill"), "stale-answers").value, Some(1));
 }
 
-/// A replica's fills included, for which nothing else is promised.
+/// This includes fills from a replica, which have no other guarantee.
 #[test]
-fn every_way_keeps_the_ttl_as_its_bound() {
+fn the_ttl_bounds_staleness_under_every_strategy() {
     for way in COMPARISON.ways {
-        for accident in ["cached=off&delay=r1:fill.100:c+5s", "fill-from=replica", "writers=2&crash=w1@6ms"] {
+        for fault in ["cached=off&delay=r1:fill.100:c+5s", "fill-from=replica", "writers=2&crash=w1@6ms"] {
             let way = way.parameters[0];
-            let run = run(&format!("?{way}&{accident}&ttl=2s&reads=20&every=400ms&read-at=2ms"));
-            assert!(holds(&run, BOUNDED) && holds(&run, COMMITTED), "{way}, {accident}");
+            let run = run(&format!("?{way}&{fault}&ttl=2s&reads=20&every=400ms&read-at=2ms"));
+            assert!(holds(&run, BOUNDED) && holds(&run, COMMITTED), "{way}, {fault}");
         }
     }
 }
 
 #[test]
-fn leases_and_versions_stand_a_bad_network() {
+fn leases_and_versions_tolerate_network_faults() {
     for way in ["lease", "version-set", "log-set"] {
         let link = format!("?way={way}&cached=off&readers=2&writers=2&reads=3&every=5ms&latency-model=long-tailed");
         for seed in 1..=30 {
@@ -137,8 +138,8 @@ fn leases_and_versions_stand_a_bad_network() {
 }
 
 #[test]
-fn the_advice_is_what_the_comparison_measures() {
-    // The ways that leave the old price in any of a few runs.
+fn the_comparison_supports_its_advice() {
+    // The strategies that leave a stale price under any of a few seeds.
     let failing = |trial: usize, load: usize| -> Vec<&str> {
         let load = &COMPARISON.trials[trial].loads[load];
         let fails =

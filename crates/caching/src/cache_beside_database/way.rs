@@ -1,81 +1,81 @@
-//! The recipes: what a writer does, step by step.
+//! Cache consistency strategies, each as the sequence of a writer's steps.
 
 use super::settings::{FillFrom, Mistake, Settings};
 use faultline_protocol::prelude::*;
 
-/// How the cache is kept in step with the database.
+/// The strategy that keeps the cache consistent with the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
-pub enum Way {
+pub enum Strategy {
     /// update, then delete
     #[word("delete-after", "先更新数据库，再删缓存")]
     DeleteAfter,
     /// delete, then update
     #[word("delete-before", "先删缓存，再更新数据库")]
     DeleteBefore,
-    /// delete twice
+    /// delayed double delete
     #[word("delete-twice", "延迟双删")]
     DeleteTwice,
-    /// write both
+    /// dual write
     #[word("set", "双写")]
     Set,
     /// lease
     #[word("lease", "租约")]
     Lease,
-    /// version, with delete
+    /// versioned, delete on write
     #[word("version-delete", "版本号，写时删除")]
     VersionDelete,
-    /// version, with set
+    /// versioned, set on write
     #[word("version-set", "版本号，写时更新")]
     VersionSet,
-    /// by the log, with delete
-    #[word("log-delete", "订阅日志，删缓存")]
+    /// CDC invalidation
+    #[word("log-delete", "订阅 binlog，删缓存")]
     LogDelete,
-    /// by the log, with versions
-    #[word("log-set", "订阅日志，按版本更新")]
+    /// CDC with versioned set
+    #[word("log-set", "订阅 binlog，按版本更新")]
     LogSet,
 }
 
-/// One thing that a writer does.
+/// One step of a write request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Step {
     Mark,
     Commit,
     Delete,
     Set,
-    /// Tells the editor that the price is saved.
+    /// Acknowledges the write to the user.
     Answer,
     Sleep,
 }
 
-impl Way {
+impl Strategy {
     fn steps(self) -> &'static [Step] {
         use Step::*;
         match self {
-            Way::DeleteAfter | Way::Lease | Way::VersionDelete => &[Commit, Delete, Answer],
-            Way::DeleteBefore => &[Delete, Commit, Answer],
-            Way::DeleteTwice => &[Delete, Commit, Answer, Sleep, Delete],
-            Way::Set | Way::VersionSet => &[Commit, Set, Answer],
-            Way::LogDelete | Way::LogSet => &[Commit, Answer],
+            Strategy::DeleteAfter | Strategy::Lease | Strategy::VersionDelete => &[Commit, Delete, Answer],
+            Strategy::DeleteBefore => &[Delete, Commit, Answer],
+            Strategy::DeleteTwice => &[Delete, Commit, Answer, Sleep, Delete],
+            Strategy::Set | Strategy::VersionSet => &[Commit, Set, Answer],
+            Strategy::LogDelete | Strategy::LogSet => &[Commit, Answer],
         }
     }
 
-    /// Whether the cache stores only what is newer than what it has.
+    /// Whether the cache accepts only versions newer than the one that it holds.
     pub fn has_versions(self) -> bool {
-        matches!(self, Way::VersionDelete | Way::VersionSet | Way::LogSet)
+        matches!(self, Strategy::VersionDelete | Strategy::VersionSet | Strategy::LogSet)
     }
 
     pub fn follows_log(self) -> bool {
-        matches!(self, Way::LogDelete | Way::LogSet)
+        matches!(self, Strategy::LogDelete | Strategy::LogSet)
     }
 }
 
-/// The steps of a way, as marker and mistake change them.
+/// The strategy's steps, adjusted for the remote marker and the selected mistake.
 pub fn recipe(settings: &Settings) -> Vec<Step> {
     let mut steps = settings.way.steps().to_vec();
     if let [Step::Commit, _, Step::Answer] = steps[..] {
         match settings.mistake {
             // A version is known only after the commit.
-            Mistake::BeforeCommit if settings.way != Way::VersionSet => steps.swap(0, 1),
+            Mistake::BeforeCommit if settings.way != Strategy::VersionSet => steps.swap(0, 1),
             Mistake::AnswersEarly => steps.swap(1, 2),
             _ => {}
         }
@@ -85,3 +85,7 @@ pub fn recipe(settings: &Settings) -> Vec<Step> {
     }
     steps
 }
+
+#[deprecated = "renamed to `Strategy`"]
+#[doc(hidden)]
+pub type Way = Strategy;

@@ -1,4 +1,4 @@
-//! A writer: one request that changes the price by its [recipe](super::way). Nothing of it is durable.
+//! The write path: one request that updates the price by the chosen [strategy](super::way). It has no durable state.
 
 use super::is_first_start;
 use super::message::{Call, Message, Row, Timer};
@@ -6,7 +6,7 @@ use super::settings::{Mistake, Settings};
 use super::way::{Step, recipe};
 use faultline_protocol::prelude::*;
 
-/// How often a request tries the cache before it goes on without.
+/// The number of attempts at a cache operation before the writer gives up on it.
 const ATTEMPTS_MAX: u8 = 3;
 
 /// The process that handles the request.
@@ -17,60 +17,60 @@ pub struct Writer {
     cache: NodeId,
     /// Its version is known after the commit.
     pub(super) row: Row,
-    /// What is still to do, the step under way first.
+    /// The remaining steps, starting with the current one.
     pub(super) steps: Vec<Step>,
     attempt: u8,
     pub(super) is_saved: bool,
 }
 
 impl Writer {
-    /// Each step has a number of its own, the same in all attempts.
+    /// Each step has its own request ID, which retries reuse.
     fn call(&self) -> Call {
         self.steps.len() as Call
     }
 
-    fn take_step(&mut self, turn: &mut Turn<Writer>) {
+    fn execute_step(&mut self, turn: &mut Turn<Writer>) {
         let (Row { price, .. }, call) = (self.row, self.call());
         match self.steps.first() {
             Some(Step::Commit) => {
                 let version = self.settings.stamp(turn.wall());
                 turn.send_connected(self.settings.database(), Message::Update { price, version });
             }
-            Some(Step::Delete) => self.ask_cache(Message::Delete { call }, turn),
-            Some(Step::Set) => self.ask_cache(Message::Set { row: self.row, call }, turn),
-            Some(Step::Mark) => self.ask_cache(Message::Mark { call }, turn),
+            Some(Step::Delete) => self.send_to_cache(Message::Delete { call }, turn),
+            Some(Step::Set) => self.send_to_cache(Message::Set { row: self.row, call }, turn),
+            Some(Step::Mark) => self.send_to_cache(Message::Mark { call }, turn),
             Some(Step::Sleep) => turn.set(Timer::SecondDelete, self.settings.second_delete),
             Some(Step::Answer) => {
                 self.is_saved = true;
                 if self.settings.reloads && self.settings.readers > 0 {
                     turn.send(NodeId(0), Message::Reload { price });
                 }
-                self.go_on(turn);
+                self.advance(turn);
             }
             None => {}
         }
     }
 
-    fn ask_cache(&self, message: Message, turn: &mut Turn<Writer>) {
+    fn send_to_cache(&self, message: Message, turn: &mut Turn<Writer>) {
         turn.send(self.cache, message);
-        if let Some(patience) = self.settings.patience(self.attempt) {
-            turn.set(Timer::Timeout, patience);
+        if let Some(timeout) = self.settings.attempt_timeout(self.attempt) {
+            turn.set(Timer::Timeout, timeout);
         }
     }
 
-    fn go_on(&mut self, turn: &mut Turn<Writer>) {
+    fn advance(&mut self, turn: &mut Turn<Writer>) {
         if !self.steps.is_empty() {
             self.steps.remove(0);
         }
         self.attempt = 0;
-        self.take_step(turn);
+        self.execute_step(turn);
     }
 
     fn timed_out(&mut self, turn: &mut Turn<Writer>) {
         self.attempt += 1;
         match self.attempt < ATTEMPTS_MAX && self.settings.mistake != Mistake::FailureIgnored {
-            true => self.take_step(turn),
-            false => self.go_on(turn),
+            true => self.execute_step(turn),
+            false => self.advance(turn),
         }
     }
 }
@@ -79,7 +79,7 @@ impl Role for Writer {
     type Message = Message;
     type Timer = Timer;
     type Durable = Diskless;
-    /// With the price that it writes.
+    /// The settings, and the price to write.
     type Setup = (Settings, u32);
 
     fn start(&(settings, price): &(Settings, u32), turn: &mut Turn<Writer>) -> Writer {
@@ -98,12 +98,12 @@ impl Role for Writer {
         match *message {
             Message::Committed(row) => {
                 self.row = row;
-                self.go_on(turn);
+                self.advance(turn);
             }
             Message::RolledBack => self.steps.clear(),
             Message::Deleted { call } | Message::Stored { call } | Message::Refused { call } if call == self.call() => {
                 turn.cancel(Timer::Timeout);
-                self.go_on(turn);
+                self.advance(turn);
             }
             Message::Switch => self.cache = from,
             _ => {}
@@ -114,14 +114,14 @@ impl Role for Writer {
         match timer {
             Timer::Save => {
                 self.steps = recipe(&self.settings);
-                self.take_step(turn);
+                self.execute_step(turn);
             }
             Timer::Timeout => self.timed_out(turn),
-            _ => self.go_on(turn),
+            _ => self.advance(turn),
         }
     }
 
-    /// The commit ends in an exception, whatever became of it.
+    /// A broken connection raises an exception, whether or not the transaction committed.
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn<Writer>) {
         if self.steps.first() == Some(&Step::Commit) {
             self.steps.clear();

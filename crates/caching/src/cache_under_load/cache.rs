@@ -1,8 +1,8 @@
-//! A cache server: entries that expire, room for so many of them, and the loaders' locks. A restart leaves it empty.
+//! A cache server with TTLs, LRU eviction and per-key locks. It restarts empty.
 
 use super::message::{Item, Key, Message, Read, Timer};
 use super::meter::Meter;
-use super::settings::{BACKLOG_MAX, Settings, Way};
+use super::settings::{BACKLOG_MAX, Settings, Strategy};
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,11 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Cached {
     pub item: Item,
     pub expires: LocalTime,
-    /// Its place in the order of use.
+    /// Its rank in the LRU order.
     used: u64,
 }
 
-/// The right to load a key.
+/// The mutex that guards the load of a key.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Lock {
     pub holder: NodeId,
@@ -45,7 +45,7 @@ pub struct Cache {
     by_use: BTreeMap<u64, Key>,
     by_expiry: BTreeSet<(LocalTime, Key)>,
     pub locks: BTreeMap<Key, Lock>,
-    /// Used where lookups take time.
+    /// The lookup queue, used only if the server's throughput is limited.
     lookups: Pool<Lookup>,
     #[serde(skip)]
     pub(super) meter: Meter,
@@ -72,9 +72,9 @@ impl Cache {
         self.by_expiry.first().map(|(expires, _)| *expires)
     }
 
-    /// Where old values are served, the expiry is part of the value and the server itself knows of none.
+    /// Under stale-while-revalidate the expiry is only logical, so the server never drops an entry.
     pub fn is_gone(&self, expires: LocalTime, now: LocalTime) -> bool {
-        expires <= now && self.settings.way != Way::ServeStale
+        expires <= now && self.settings.way != Strategy::ServeStale
     }
 
     fn remove(&mut self, key: Key) -> Option<Cached> {
@@ -91,21 +91,21 @@ impl Cache {
         self.by_expiry.insert((expires, key));
     }
 
-    /// The entry that makes room for another: one that has expired, or else the least recently used.
+    /// The entry to evict: an expired one, or else the least recently used.
     pub fn victim(&self, now: LocalTime) -> Option<Key> {
         let expired = self.by_expiry.first().filter(|(expires, _)| self.is_gone(*expires, now)).map(|(_, key)| *key);
         expired.or_else(|| self.by_use.values().next().copied().filter(|_| self.settings.evicts))
     }
 
-    /// Whether the key fits only if another goes.
+    /// Whether storing the key needs an eviction.
     pub fn is_full_for(&self, key: Key) -> bool {
         !self.entries.contains_key(&key) && self.entries.len() >= self.settings.size as usize
     }
 
     fn fill(&mut self, key: Key, item: Item, ttl: Span, now: LocalTime) {
-        let goes = if self.is_full_for(key) { self.victim(now) } else { Some(key) };
-        if let Some(goes) = goes {
-            self.remove(goes);
+        let replaced = if self.is_full_for(key) { self.victim(now) } else { Some(key) };
+        if let Some(replaced) = replaced {
+            self.remove(replaced);
             self.insert(key, item, now.after(ttl));
         }
     }
@@ -127,7 +127,7 @@ impl Cache {
 
     fn look_up(&mut self, Lookup { from, read, again }: Lookup, turn: &mut Turn<Cache>) {
         let now = turn.now();
-        let answer = match self.remove(read.key).filter(|cached| !self.is_gone(cached.expires, now)) {
+        let response = match self.remove(read.key).filter(|cached| !self.is_gone(cached.expires, now)) {
             Some(Cached { item, expires, .. }) => {
                 self.insert(read.key, item, expires);
                 self.hits += 1;
@@ -135,7 +135,7 @@ impl Cache {
             }
             None => Message::Miss { read, again },
         };
-        turn.send_connected(from, answer);
+        turn.send_connected(from, response);
     }
 
     /// Redis's `SET … NX PX`.
@@ -148,7 +148,7 @@ impl Cache {
         turn.send_connected(holder, Message::Locked(token));
     }
 
-    /// The first rows that belong here, as many as fit; the very first as the most recently used.
+    /// Preloads this server's lowest keys, as many as fit, with the lowest as the most recently used.
     fn warm_up(&mut self, turn: &Turn<Cache>) {
         let settings = self.settings;
         let own = (1..=settings.keys).filter(|key| settings.belongs(*key, turn.me()));

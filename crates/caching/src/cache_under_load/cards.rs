@@ -1,4 +1,5 @@
-//! State cards: what the cache holds, and how many reads get past it. With many keys, bands show regimes.
+//! State cards: the cache's contents and the reads that get past it. With many keys, bands show the cache's overall
+//! state.
 
 use super::cache::Cache;
 use super::client::Client;
@@ -6,7 +7,7 @@ use super::database::{Database, NewRow};
 use super::instance::Instance;
 use super::message::{HOT_KEY, Key};
 use super::meter::Meter;
-use super::settings::{Popularity, Settings, Way};
+use super::settings::{Popularity, Settings, Strategy};
 use faultline_protocol::prelude::*;
 
 const QUEUED: Text = Text::new("queued", "排队");
@@ -86,10 +87,10 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
         (1.., true) if own_lock.is_none() => {
             Some(Band::new(BandKind::FalseBelief, Text::new("lock lost, still loading", "锁已失效，仍在回源"), loading))
         }
-        (1.., true) => Some(Band::new(BandKind::Held, Text::new("loads under the lock", "持锁回源"), loading)),
-        (1.., false) => Some(Band::new(BandKind::Value, Text::new("loads from the database", "回源查库"), loading)),
+        (1.., true) => Some(Band::new(BandKind::Held, Text::new("loading under the lock", "持锁回源"), loading)),
+        (1.., false) => Some(Band::new(BandKind::Value, Text::new("querying the database", "回源查库"), loading)),
         (0, false) if settings.way.locks() && instance.waiters(world.monotonic(node)) > 0 => {
-            Some(Band::new(BandKind::Waiting, Text::new("waits for the lock", "等锁"), WAITING))
+            Some(Band::new(BandKind::Waiting, Text::new("waiting for the lock", "等锁"), WAITING))
         }
         _ => None,
     };
@@ -128,7 +129,7 @@ fn key_card(
     let fresh = stored.filter(|cached| now < cached.expires);
     let lock = cache.and_then(|cache| cache.locks.get(&key)).filter(|lock| lock.is_held(now));
     let holder = lock.map(|lock| moment.display_name(lock.holder));
-    let unlocked = if stored.is_some() && settings.way == Way::ServeStale {
+    let unlocked = if stored.is_some() && settings.way == Strategy::ServeStale {
         Band::new(BandKind::Value, Text::new("expired, still served", "已过期，仍返回旧值"), EXPIRED)
     } else {
         Band::new(BandKind::Waiting, say!("key {key} missing", "键 {key} 不在缓存"), Text::new("missing", "未缓存"))
@@ -179,7 +180,7 @@ fn keys_card(world: &World, node: NodeId, cache: Option<&Cache>, settings: &Sett
         true if settings.evicts => band(BandKind::Value, "full: evicts keys", "已满，淘汰旧键", full),
         true => band(BandKind::Waiting, "full: rejects new keys", "已满，拒绝新键", full),
         false if settings.popularity == Popularity::OneHot && cache.entries.contains_key(&HOT_KEY) => {
-            band(BandKind::Held, "has the hot key, key 1", "存有热点键（键 1）", Text::new("hot key", "热点键"))
+            band(BandKind::Held, "holds the hot key, key 1", "存有热点键（键 1）", Text::new("hot key", "热点键"))
         }
         false if stored * 2 < own.min(settings.size) => {
             band(BandKind::Waiting, "cold: few keys cached", "冷缓存", Text::new("cold", "冷缓存"))

@@ -1,4 +1,4 @@
-//! The charts: what reaches the database and the cache servers, beside what they can do; and the hits.
+//! Charts of the hit ratio, and of the database's and cache servers' load against their capacity.
 
 use super::closed_forms::{Formula, Quantity, expected};
 use super::measures::{Tally, by_formula};
@@ -13,8 +13,8 @@ use faultline_protocol::prelude::*;
 struct Charts {
     settings: Settings,
     tally: Tally,
-    /// The lookups of each cache server, with its name.
-    lookups: Vec<(NodeId, &'static str, Rate)>,
+    /// Each cache server's lookups, with its display name.
+    lookups: Vec<(NodeId, Text, Rate)>,
     /// None in a run with faults.
     formula: Option<Formula>,
 }
@@ -26,12 +26,12 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     Box::new(Charts {
         settings,
         tally: Tally::new(period),
-        lookups: settings.caches().map(|node| (node, reading.topology.name(node), Rate::new(period))).collect(),
+        lookups: settings.caches().map(|node| (node, reading.topology.display_name(node), Rate::new(period))).collect(),
         formula: expected(&settings).filter(|_| reading.faults.is_empty()),
     })
 }
 
-/// A level line, as long as another.
+/// A horizontal line across the span of another series.
 fn level(name: Text, value: u64, beside: &Series) -> Series {
     let points = beside.points.iter().map(|point| Point { at: point.at, value: Some(value) }).collect();
     Series { name, node: None, points }
@@ -45,41 +45,44 @@ const CAPACITY: Text = Text::new("capacity", "容量");
 
 impl Charts {
     fn database(&self) -> Chart {
-        let loads = self.tally.loads.series(Text::new("loads", "回源"));
+        let loads = self.tally.loads.series(Text::new("queries", "回源"));
         let capacity = level(CAPACITY, self.settings.database_capacity().per_second(), &loads);
-        let title = Text::new("What reaches the database, per second", "每秒到达数据库的查询");
+        let title = Text::new("Database queries per second", "数据库 QPS");
         let note = Text::new(
-            "Each point is the mean of a period: a shorter burst is higher than it is drawn.",
+            "Each point is an average over a period, so short bursts are higher than shown.",
             "每个点是一段时间的平均值，更短的尖峰实际比图上更高。",
         );
         chart("loads", title, note, Unit::Count, vec![loads, capacity])
     }
 
     fn hits(&self) -> Chart {
-        let mut hits = self.tally.hits.series(Text::new("hits", "命中率"));
+        let mut hits = self.tally.hits.series(Text::new("hit ratio", "命中率"));
         for (point, misses) in hits.points.iter_mut().zip(self.tally.misses.series(Text::NONE).points) {
             let counts = point.value.zip(misses.value);
             point.value = counts.and_then(|(hits, misses)| (100 * hits).checked_div(hits + misses));
         }
         let formula = self.formula.as_ref().filter(|formula| formula.quantity == Quantity::Hits);
-        let formula = formula.map(|formula| level(Text::new("by formula", "理论值"), (formula.tenths + 5) / 10, &hits));
+        let formula = formula.map(|formula| level(Text::new("predicted", "理论值"), (formula.tenths + 5) / 10, &hits));
         let note = Text::new(
-            "Of each read's first look, if a cache answers it.",
-            "只统计每个请求的第一次缓存查询；缓存没有答复的不算。",
+            "Counts each read's first lookup, if the cache responds.",
+            "只统计每个请求的第一次缓存查询；缓存没有响应的不算。",
         );
-        chart("hits", Text::new("Hits", "命中率"), note, Unit::Percent, [hits].into_iter().chain(formula).collect())
+        chart(
+            "hits",
+            Text::new("Hit ratio", "命中率"),
+            note,
+            Unit::Percent,
+            [hits].into_iter().chain(formula).collect(),
+        )
     }
 
     fn servers(&self) -> Option<Chart> {
-        let own = |(node, name, rate): &(NodeId, &'static str, Rate)| Series {
-            node: Some(*node),
-            ..rate.series(Text::same(name))
-        };
+        let own = |(node, name, rate): &(NodeId, Text, Rate)| Series { node: Some(*node), ..rate.series(name.clone()) };
         let capacity = self.settings.cache_capacity()?.per_second();
         let mut series: Vec<Series> = self.lookups.iter().map(own).collect();
         series.push(level(CAPACITY, capacity, series.first()?));
-        let title = Text::new("Lookups a second, by cache server", "各台缓存每秒的查询数");
-        let note = Text::new("What arrives beyond a server's capacity waits there.", "超出容量的查询在该服务器排队。");
+        let title = Text::new("Lookups per second, by cache server", "各台缓存的 QPS");
+        let note = Text::new("Lookups beyond a server's capacity are queued.", "超出容量的查询在该服务器排队。");
         Some(chart("lookups", title, note, Unit::Count, series))
     }
 }

@@ -1,4 +1,4 @@
-//! The clients, all in one node. Reads come at their own pace, however the earlier ones fare.
+//! An open-loop load generator: all clients in one node. Arrivals do not depend on earlier responses.
 
 use super::message::{HOT_KEY, Key, Message, Read, Reply, Timer};
 use super::settings::{Popularity, Settings};
@@ -8,10 +8,10 @@ use faultline_sim::random::{Zipf, one_of};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-/// An instance whose connection has failed gets no reads for so long.
+/// How long an instance is avoided after a connection failure.
 const AVOIDED_FOR: Span = Span::seconds(1);
 
-/// Made-up ids are drawn from so many.
+/// The size of the range of random IDs.
 const RANDOM_IDS: u64 = 1_000_000_000;
 
 #[derive(Clone, Serialize)]
@@ -20,17 +20,17 @@ pub struct Client {
     pub settings: Settings,
     #[serde(skip)]
     zipf: Arc<Zipf>,
-    /// The attempts without an answer.
+    /// Attempts in flight.
     awaited: BTreeSet<Read>,
-    /// In the order in which they time out. The first is awaited, and has the timer.
+    /// In deadline order. The first is in flight and owns the timer.
     deadlines: VecDeque<(LocalTime, Read)>,
     avoided: BTreeMap<NodeId, LocalTime>,
-    /// The greatest key that is known to have a row.
+    /// The highest key that is known to exist.
     known: Key,
-    /// The greatest number of a read that was answered, and of one that had an attempt fail.
+    /// The highest numbers of a successful read and of a read with a failed attempt.
     pub last_answered: u32,
     pub last_failed: Option<u32>,
-    /// The first read that was told “not found” of a row that it knew to exist.
+    /// The first read that got “not found” for a row that was known to exist.
     pub denied: Option<Read>,
     #[serde(skip)]
     pub(super) tally: Tally,
@@ -50,7 +50,7 @@ impl Client {
         self.awaited.contains(&read)
     }
 
-    /// The last read that failed, unless a tenth of all reads have been answered after it.
+    /// The last read that failed, unless a tenth of all reads have succeeded since.
     pub(super) fn unrecovered(&self) -> Option<u32> {
         self.last_failed.filter(|failed| self.last_answered < failed + self.settings.requests.div_ceil(10))
     }
@@ -69,12 +69,12 @@ impl Client {
             Popularity::Zipf => 1 + self.zipf.rank(draw),
             Popularity::OneHot if earlier.is_multiple_of(5) || keys == 1 => HOT_KEY,
             Popularity::OneHot => 2 + (earlier - earlier / 5 - 1) % (keys - 1),
-            // With every sixth read another row is among the newest.
+            // The window of newest rows advances every sixth read.
             Popularity::Newest => 1 + (earlier / 6 + earlier % 3) % keys,
         }
     }
 
-    fn expect(&self, number: u32, turn: &mut Turn<Client>) {
+    fn schedule_arrival(&self, number: u32, turn: &mut Turn<Client>) {
         if number > self.settings.requests {
             return;
         }
@@ -85,12 +85,12 @@ impl Client {
         turn.set(Timer::Arrival(number), gap);
     }
 
-    fn ask(&mut self, key: Key, number: u32, retries: u8, turn: &mut Turn<Client>) {
+    fn send_read(&mut self, key: Key, number: u32, retries: u8, turn: &mut Turn<Client>) {
         let (settings, now) = (&self.settings, turn.now());
         let read = Read { key, number, retries, exists: key <= self.known };
         let first = number - 1 + u32::from(settings.retries - retries);
-        let mut in_turn = (0..settings.instances).map(|further| settings.instance(first + u32::from(further)));
-        let instance = in_turn.find(|instance| self.avoided.get(instance).is_none_or(|until| *until <= now));
+        let mut rotation = (0..settings.instances).map(|further| settings.instance(first + u32::from(further)));
+        let instance = rotation.find(|instance| self.avoided.get(instance).is_none_or(|until| *until <= now));
         turn.send_connected(instance.unwrap_or(settings.instance(first)), Message::Read(read));
         if self.deadlines.is_empty() {
             turn.set(Timer::Timeout(read), settings.timeout);
@@ -99,7 +99,7 @@ impl Client {
         self.awaited.insert(read);
     }
 
-    /// Ends an attempt, with a reply or for want of one.
+    /// Ends an attempt with a response, or with `None` on a timeout.
     fn end(&mut self, read: Read, reply: Option<Reply>, turn: &mut Turn<Client>) {
         if !self.awaited.remove(&read) {
             return;
@@ -127,7 +127,7 @@ impl Client {
         }
         self.last_failed = self.last_failed.max(Some(read.number));
         if reply != Some(Reply::Refused) && read.retries > 0 {
-            self.ask(read.key, read.number, read.retries - 1, turn);
+            self.send_read(read.key, read.number, read.retries - 1, turn);
         }
     }
 }
@@ -151,9 +151,9 @@ impl Role for Client {
             denied: None,
             tally: Tally::default(),
         };
-        // After a crash it would use its numbers a second time.
+        // Starting again after a crash would reuse read numbers.
         if turn.now() == LocalTime::default() {
-            client.expect(1, turn);
+            client.schedule_arrival(1, turn);
         }
         client
     }
@@ -170,15 +170,15 @@ impl Role for Client {
         match *timer {
             Timer::Arrival(number) => {
                 self.tally.reads += 1;
-                self.ask(self.key(number, turn), number, self.settings.retries, turn);
-                self.expect(number + 1, turn);
+                self.send_read(self.key(number, turn), number, self.settings.retries, turn);
+                self.schedule_arrival(number + 1, turn);
             }
             Timer::Timeout(read) => self.end(read, None, turn),
             Timer::Sleep(_) | Timer::Work(_) => {}
         }
     }
 
-    /// What the instance had been asked is left to time out.
+    /// Requests in flight to that instance are left to time out.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Client>) {
         self.avoided.insert(peer, turn.now().after(AVOIDED_FOR));
     }

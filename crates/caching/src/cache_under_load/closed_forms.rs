@@ -1,12 +1,12 @@
-//! The closed forms, in integers: what a long run without faults should come to.
+//! Closed-form predictions for long runs without faults, in fixed-point arithmetic.
 
-use super::settings::{HotKey, LATENCY, Mistake, Popularity, Settings, Way};
+use super::settings::{HotKey, LATENCY, Mistake, Popularity, Settings, Strategy};
 use faultline_protocol::prelude::*;
 
-/// Shares are counted in parts of this.
+/// The fixed-point representation of 1.
 pub const ONE: u128 = 1 << 60;
 
-/// A share to the power of a whole number.
+/// Raises a fixed-point fraction to an integer power.
 pub fn power(mut share: u128, mut exponent: u64) -> u128 {
     let mut product = ONE;
     while exponent > 0 {
@@ -18,13 +18,13 @@ pub fn power(mut share: u128, mut exponent: u64) -> u128 {
     product
 }
 
-/// What a formula is about.
+/// The quantity that a formula predicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantity {
     LoadsPerExpiry,
-    /// In per cent of the lookups.
+    /// The hit ratio, in percent.
     Hits,
-    /// In per cent of the reads of absent ids.
+    /// The Bloom filter's false positive rate, in percent.
     Passed,
 }
 
@@ -36,22 +36,22 @@ pub struct Formula {
     pub tenths: u64,
 }
 
-/// The formula whose assumptions these values meet, if there is one.
+/// The formula whose assumptions these settings meet, if any.
 pub fn expected(settings: &Settings) -> Option<Formula> {
     if settings.mistake != Mistake::None || settings.limits_loads || settings.hot_key != HotKey::OneServer {
         return None;
     }
     let percent = |quantity, name, share| Formula { quantity, name, tenths: tenths(100 * share) };
     if let Some(filter) = settings.empty_filter().filter(|_| settings.absent > 0 && settings.has_random_ids) {
-        let name = Text::new("By (1 − e^(−kn/m))^k, in %", "理论值 (1 − e^(−kn/m))^k（%）");
+        let name = Text::new("Predicted: (1 − e^(−kn/m))^k (%)", "理论值 (1 − e^(−kn/m))^k（%）");
         return Some(percent(Quantity::Passed, name, filter.false_positives(settings.keys)));
     }
     let reads_in = |time: Span| u128::from(settings.rate) * u128::from(time.as_micros()) * ONE / 1_000_000;
     // From a miss at the cache to the fill there are four hops.
     let delta = settings.load_time + LATENCY.times(4);
     let (per_load, per_ttl) = (reads_in(delta), reads_in(settings.ttl));
-    if settings.has_one_key() && settings.way == Way::None && settings.is_random && per_load < ONE / 10 {
-        let name = Text::new("By λT/(1 + λT), in %", "理论值 λT/(1 + λT)（%）");
+    if settings.has_one_key() && settings.way == Strategy::None && settings.is_random && per_load < ONE / 10 {
+        let name = Text::new("Predicted: λT/(1 + λT) (%)", "理论值 λT/(1 + λT)（%）");
         return Some(percent(Quantity::Hits, name, ONE - ONE * ONE / (ONE + per_ttl)));
     }
     if settings.has_one_key() {
@@ -62,7 +62,7 @@ pub fn expected(settings: &Settings) -> Option<Formula> {
     let Settings { keys, size, .. } = *settings;
     let is_lru = settings.evicts && settings.servers == 1 && size < keys && per_ttl >= 100 * u128::from(size) * ONE;
     (is_lru && settings.popularity == Popularity::Zipf && settings.absent == 0).then(|| {
-        let name = Text::new("By Che's approximation, in %", "理论值，Che 近似（%）");
+        let name = Text::new("Predicted: Che's approximation (%)", "理论值，Che 近似（%）");
         percent(Quantity::Hits, name, lru_hits(keys, size))
     })
 }
@@ -73,31 +73,31 @@ fn tenths(amount: u128) -> u64 {
 
 fn loads_per_expiry(settings: &Settings, reads_per_load: u128, delta: Span) -> Option<(Text, u128)> {
     match settings.way {
-        Way::None => Some((Text::new("By 1 + λδ", "理论值 1 + λδ"), ONE + reads_per_load)),
-        Way::Singleflight => {
+        Strategy::None => Some((Text::new("Predicted: 1 + λδ", "理论值 1 + λδ"), ONE + reads_per_load)),
+        Strategy::Singleflight => {
             let processes = u128::from(settings.instances) * ONE;
             (processes <= reads_per_load)
-                .then(|| (Text::new("One for each process", "理论值：每个进程一次"), processes))
+                .then(|| (Text::new("Predicted: one per process", "理论值：每个进程一次"), processes))
         }
-        Way::Lock | Way::ServeStale => {
+        Strategy::Lock | Strategy::ServeStale => {
             let lasts = settings.lock_ttl == Span::ZERO || settings.lock_ttl > delta;
-            lasts.then(|| (Text::new("One for all", "理论值：总共一次"), ONE))
+            lasts.then(|| (Text::new("Predicted: one in total", "理论值：总共一次"), ONE))
         }
-        // A first expiry that comes too soon to be forestalled is a stampede, and would spoil the mean.
-        Way::EarlyRefresh if settings.warm < delta.times(4) => None,
-        Way::EarlyRefresh => {
-            // e^(−x) is (1 − x/n)^n for a great n.
+        // If the first expiry comes too soon for an early refresh, its stampede skews the mean.
+        Strategy::EarlyRefresh if settings.warm < delta.times(4) => None,
+        Strategy::EarlyRefresh => {
+            // e^(−x) ≈ (1 − x/n)^n for large n.
             const STEPS: u64 = 1 << 24;
             let step = ONE * 100 / u128::from(settings.beta) / u128::from(STEPS);
-            Some((Text::new("By e^(1/β)", "理论值 e^(1/β)"), ONE * ONE / power(ONE - step, STEPS)))
+            Some((Text::new("Predicted: e^(1/β)", "理论值 e^(1/β)"), ONE * ONE / power(ONE - step, STEPS)))
         }
     }
 }
 
-/// The share of hits of an LRU cache under Zipf's law (Che, Tung, Wang 2002): it holds the keys of the last so many
-/// reads, and that number is the one that fills it.
+/// Che's approximation of the hit ratio of an LRU cache under a Zipf distribution (Che, Tung, Wang 2002): the cache
+/// holds the keys of the last T reads, where T is the number of reads that fills it.
 pub fn lru_hits(keys: u32, size: u32) -> u128 {
-    // Neighbouring ranks are taken together: how many they are, and the weight of each.
+    // Neighbouring ranks are grouped, as a count and the weight of each.
     let mut groups = Vec::new();
     let mut first = 1;
     while first <= keys {

@@ -1,4 +1,4 @@
-//! The database: so many queries at once, the others in a queue. It also stands for whoever inserts a row.
+//! The database: a connection pool with a queue. It also plays the writer that inserts a row.
 
 use super::message::{Found, Message, Read, Timer};
 use super::meter::Meter;
@@ -7,11 +7,11 @@ use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
 use std::collections::BTreeSet;
 
-/// The interventions.
+/// The keys of the interventions.
 pub const FAIL: &str = "fail";
 pub const INSERT: &str = "insert";
 
-/// The row of the id that was absent.
+/// The row of the ID that did not exist.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[word("new-row" = "new row", "新记录", "原本不存在的那个 ID 的记录。")]
 pub struct NewRow;
@@ -20,13 +20,13 @@ pub struct NewRow;
 pub struct Database {
     #[serde(skip)]
     pub settings: Settings,
-    /// It works each off, whether anybody still waits for it or not.
+    /// Every query is executed, even after its caller has timed out.
     pub queries: Pool<(NodeId, Read)>,
     #[serde(skip)]
     pub(super) meter: Meter,
     fails_next: bool,
     has_inserted: bool,
-    /// Who must note the new row before it is announced.
+    /// The nodes that must acknowledge the new row before it is announced.
     to_note: BTreeSet<NodeId>,
 }
 
@@ -36,7 +36,7 @@ impl Database {
         turn.write(NewRow);
         turn.fsync();
         if settings.mistake != Mistake::FilterNotTold {
-            self.to_note.extend((0..settings.instances).map(|place| settings.instance(place.into())));
+            self.to_note.extend((0..settings.instances).map(|index| settings.instance(index.into())));
         }
         if settings.mistake != Mistake::EmptyStays {
             self.to_note.extend(settings.caches());
@@ -46,7 +46,7 @@ impl Database {
         }
     }
 
-    fn answer(&mut self, to: NodeId, read: Read, turn: &mut Turn<Database>) {
+    fn respond(&mut self, to: NodeId, read: Read, turn: &mut Turn<Database>) {
         let rows = self.settings.keys + u32::from(!turn.disk().0.is_empty());
         let found = match std::mem::take(&mut self.fails_next) {
             true => Found::Failed,
@@ -98,7 +98,7 @@ impl Role for Database {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Database>) {
         let Timer::Work(worker) = *timer else { return };
         if let Some((from, read)) = self.queries.finish(worker) {
-            self.answer(from, read, turn);
+            self.respond(from, read, turn);
         }
         if let Some((worker, _)) = self.queries.start_next() {
             turn.set(Timer::Work(worker), self.settings.load_time);

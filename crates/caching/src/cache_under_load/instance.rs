@@ -1,40 +1,40 @@
-//! An instance of the service. A read goes to the filter, then to the cache, and after a miss waits for a *flight*:
+//! A service instance. A read checks the Bloom filter, then the cache, and after a miss waits for a *flight*:
 //!
 //! ```text
 //! none, early refresh   a flight of its own     load, fill
 //! singleflight          the process's flight    load, fill
-//! lock, serve stale     the process's flight    lock, look again, load, fill, unlock
-//!                                               or, if the lock is taken: sleep, look again, lock …
+//! lock, serve stale     the process's flight    lock, double-check, load, fill, unlock
+//!                                               or, if the lock is taken: sleep, check again, lock …
 //! ```
 //!
-//! Early refresh and serving stale also begin flights after a hit. Nobody waits for those.
+//! Early refresh and stale-while-revalidate also start background flights after a hit.
 
 use super::bloom::Bloom;
 use super::message::{Found, HOT_KEY, Item, Key, Message, Read, Reply, Timer};
-use super::settings::{HotKey, Mistake, Settings, Way};
+use super::settings::{HotKey, Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-/// How long one sleeps who finds the lock taken.
+/// The retry delay when the lock is taken.
 pub const SLEEP: Span = Span::millis(50);
 
-/// How long the hot key is kept in the process.
+/// The TTL of the hot key in the in-process cache.
 const LOCAL_TTL: Span = Span::seconds(1);
 
 const GUESSED_DELTA: Span = Span::millis(1);
 
-/// A coarse die gives so many values: 0, 0.01 … 0.99.
+/// The number of values of the coarse random generator: 0, 0.01 … 0.99.
 const COARSE_VALUES: u64 = 100;
 
-/// One effort to get a key into the cache, named by the read that began it.
+/// One attempt to load a key into the cache, identified by the read that started it.
 #[derive(Clone, Debug, Serialize)]
 pub struct Flight {
-    /// Where the lock is and the fill goes; none if the cache cannot be reached.
+    /// The cache server for the lock and the fill, or `None` if it is unreachable.
     server: Option<NodeId>,
-    /// The reads that wait for it, each with the time at which it is given up; the oldest first.
+    /// The waiting reads with their deadlines, oldest first.
     waiters: VecDeque<(LocalTime, Read)>,
     has_lock: bool,
     loading_since: Option<LocalTime>,
@@ -45,14 +45,14 @@ pub struct Instance {
     #[serde(skip)]
     pub settings: Settings,
     pub filter: Option<Arc<Bloom>>,
-    /// Until when the process's own copy of the hot key is good.
+    /// When the hot key expires from the in-process cache.
     local_until: Option<LocalTime>,
-    /// For each cache server, the reads and flights that wait for its answer.
+    /// The reads and flights that await each cache server's response.
     asked: BTreeMap<NodeId, BTreeSet<Read>>,
     flights: BTreeMap<Read, Flight>,
     /// The flight that further reads of a key join.
     shared: BTreeMap<Key, Read>,
-    /// When the loads of the last query's length began: what the limit counts.
+    /// The rate limiter's sliding window: the start times of the loads within one query time.
     recent_loads: VecDeque<LocalTime>,
     /// Totals for the card: reads, those that the filter stopped, and queries.
     #[serde(skip)]
@@ -63,7 +63,7 @@ pub struct Instance {
     pub(super) loads: u32,
 }
 
-fn answer(read: Read, reply: Reply, turn: &mut Turn<Instance>) {
+fn respond(read: Read, reply: Reply, turn: &mut Turn<Instance>) {
     turn.send_connected(Settings::CLIENTS, Message::Answer { read, reply });
 }
 
@@ -72,13 +72,13 @@ fn reads_of(key: Key) -> RangeInclusive<Read> {
 }
 
 impl Instance {
-    /// Whether the flight's query has timed out. Nothing needs doing at that instant, so it has no timer.
+    /// Whether the flight's query has timed out. It is checked lazily, so it needs no timer.
     pub fn has_given_up(&self, id: Read, now: LocalTime) -> bool {
         let since = self.flights.get(&id).and_then(|flight| flight.loading_since);
         since.is_some_and(|since| now.since(since) > self.settings.timeout)
     }
 
-    /// How many queries for the key it waits for.
+    /// The number of queries in flight for the key.
     pub fn loads_of(&self, key: Key, now: LocalTime) -> usize {
         let loading = self.flights.range(reads_of(key)).filter(|(_, flight)| flight.loading_since.is_some());
         loading.filter(|(id, _)| !self.has_given_up(**id, now)).count()
@@ -97,45 +97,45 @@ impl Instance {
         self.reads += 1;
         if self.filter.as_ref().is_some_and(|filter| !filter.may_have(read.key)) {
             self.filtered += 1;
-            answer(read, Reply::Filtered, turn);
+            respond(read, Reply::Filtered, turn);
         } else if read.key == HOT_KEY && self.local_until.is_some_and(|until| turn.now() < until) {
-            answer(read, Reply::Value, turn);
+            respond(read, Reply::Value, turn);
         } else {
-            self.ask(self.settings.home(read), read, Message::Get { read, again: false }, turn);
+            self.send_to_cache(self.settings.home(read), read, Message::Get { read, again: false }, turn);
         }
     }
 
-    fn ask(&mut self, server: NodeId, read: Read, message: Message, turn: &mut Turn<Instance>) {
+    fn send_to_cache(&mut self, server: NodeId, read: Read, message: Message, turn: &mut Turn<Instance>) {
         self.asked.entry(server).or_default().insert(read);
         turn.send_connected(server, message);
     }
 
     fn hit(&mut self, server: NodeId, read: Read, item: Item, left: Span, turn: &mut Turn<Instance>) {
-        answer(read, item.reply(), turn);
+        respond(read, item.reply(), turn);
         if read.key == HOT_KEY && item.is_row && self.settings.hot_key == HotKey::Local {
             self.local_until = Some(turn.now().after(LOCAL_TTL));
         }
         let refreshes = match self.settings.way {
-            Way::EarlyRefresh => self.head_start(read, item, turn).is_none_or(|head_start| head_start >= left),
-            Way::ServeStale => left == Span::ZERO,
-            Way::None | Way::Singleflight | Way::Lock => false,
+            Strategy::EarlyRefresh => self.lead_time(read, item, turn).is_none_or(|lead_time| lead_time >= left),
+            Strategy::ServeStale => left == Span::ZERO,
+            Strategy::None | Strategy::Singleflight | Strategy::Lock => false,
         };
         if refreshes && self.joinable(read.key, turn.now()).is_none() {
             self.begin(read, Some(server), VecDeque::new(), turn);
         }
     }
 
-    /// −δ · β · ln(random): how long before the expiry this read would refresh. None if that is infinite.
-    fn head_start(&self, read: Read, item: Item, turn: &Turn<Instance>) -> Option<Span> {
+    /// −δ · β · ln(random): how long before the expiry this read would refresh, or `None` for infinity.
+    fn lead_time(&self, read: Read, item: Item, turn: &Turn<Instance>) -> Option<Span> {
         let Settings { mistake, beta, .. } = self.settings;
         let delta = if mistake == Mistake::GuessedDelta { GUESSED_DELTA } else { item.took };
-        let thrower = if mistake == Mistake::OneThrow { item.loaded_by } else { read.number };
+        let sampler = if mistake == Mistake::OneThrow { item.loaded_by } else { read.number };
         let mean = Span::micros(delta.as_micros() * u64::from(beta) / 100);
-        let mut draw = turn.draw("refresh", &[read.key.into(), thrower.into()]);
+        let mut draw = turn.draw("refresh", &[read.key.into(), sampler.into()]);
         if mistake == Mistake::ZeroThrow {
             match one_of(draw, COARSE_VALUES) {
                 0 => return None,
-                // The distribution takes the logarithm of the draw's complement.
+                // The distribution takes the logarithm of the random value's complement.
                 value => draw = !(u64::MAX / COARSE_VALUES * value),
             }
         }
@@ -167,7 +167,7 @@ impl Instance {
             self.shared.insert(id.key, id);
         }
         match server {
-            Some(server) if self.settings.way.locks() => self.ask(server, id, Message::Lock(id), turn),
+            Some(server) if self.settings.way.locks() => self.send_to_cache(server, id, Message::Lock(id), turn),
             _ => self.load(id, turn),
         }
     }
@@ -177,8 +177,8 @@ impl Instance {
         flight.has_lock = true;
         match self.settings.mistake {
             Mistake::NoSecondLook => self.load(id, turn),
-            // The last holder may have filled the cache since the miss.
-            _ => self.ask(server, id, Message::Get { read: id, again: true }, turn),
+            // Double-check: the previous holder may have filled the cache since the miss.
+            _ => self.send_to_cache(server, id, Message::Get { read: id, again: true }, turn),
         }
     }
 
@@ -190,16 +190,16 @@ impl Instance {
         if waiters.is_empty() { self.end(id, Reply::Error, turn) } else { turn.set(Timer::Sleep(id), SLEEP) }
     }
 
-    fn looked_again(&mut self, server: NodeId, id: Read, found: Option<(Item, Span)>, turn: &mut Turn<Instance>) {
+    fn double_checked(&mut self, server: NodeId, id: Read, found: Option<(Item, Span)>, turn: &mut Turn<Instance>) {
         let Some(&Flight { has_lock, .. }) = self.flights.get(&id) else { return };
         match found {
             Some((item, left)) if left > Span::ZERO || !has_lock => self.end(id, item.reply(), turn),
             _ if has_lock => self.load(id, turn),
-            _ => self.ask(server, id, Message::Lock(id), turn),
+            _ => self.send_to_cache(server, id, Message::Lock(id), turn),
         }
     }
 
-    /// Counts one more load, if the instance's share of the database has room for it.
+    /// Admits a load if it fits in this instance's share of the database's capacity.
     fn admits(&mut self, now: LocalTime) -> bool {
         let Settings { connections, instances, load_time, .. } = self.settings;
         while self.recent_loads.front().is_some_and(|began| now.since(*began) >= load_time) {
@@ -244,7 +244,7 @@ impl Instance {
         }
     }
 
-    /// All who still wait for the flight get the same reply.
+    /// Ends the flight and sends the same response to every read that is still waiting.
     fn end(&mut self, id: Read, reply: Reply, turn: &mut Turn<Instance>) {
         let Some(flight) = self.flights.remove(&id) else { return };
         if self.shared.get(&id.key) == Some(&id) {
@@ -255,28 +255,28 @@ impl Instance {
         }
         let now = turn.now();
         for (_, read) in flight.waiters.into_iter().filter(|(until, _)| now < *until) {
-            answer(read, reply, turn);
+            respond(read, reply, turn);
         }
     }
 
-    /// A read tries its second home, if it has one. Otherwise it goes on without cache and lock, as a flight does.
+    /// A read tries its fallback server, if any. Otherwise it bypasses the cache and the lock, as a flight does.
     fn unreachable(&mut self, server: NodeId, read: Read, turn: &mut Turn<Instance>) {
         if let Some(flight) = self.flights.get_mut(&read) {
             flight.server = None;
             return self.load(read, turn);
         }
         match self.settings.second_home(read).filter(|second| *second != server) {
-            Some(second) => self.ask(second, read, Message::Get { read, again: false }, turn),
+            Some(second) => self.send_to_cache(second, read, Message::Get { read, again: false }, turn),
             None => self.miss(None, read, turn),
         }
     }
 
-    fn cache_answers(&mut self, server: NodeId, message: Message, turn: &mut Turn<Instance>) {
+    fn on_cache_response(&mut self, server: NodeId, message: Message, turn: &mut Turn<Instance>) {
         match message {
             Message::Hit { read, again: false, item, left } => self.hit(server, read, item, left, turn),
-            Message::Hit { read, item, left, .. } => self.looked_again(server, read, Some((item, left)), turn),
+            Message::Hit { read, item, left, .. } => self.double_checked(server, read, Some((item, left)), turn),
             Message::Miss { read, again: false } => self.miss(Some(server), read, turn),
-            Message::Miss { read, .. } => self.looked_again(server, read, None, turn),
+            Message::Miss { read, .. } => self.double_checked(server, read, None, turn),
             Message::Locked(id) => self.locked(server, id, turn),
             Message::Busy(id) => self.busy(id, turn),
             Message::Overloaded(read) => self.unreachable(server, read, turn),
@@ -294,7 +294,7 @@ impl Role for Instance {
     fn start((settings, filter): &Self::Setup, turn: &mut Turn<Instance>) -> Instance {
         Instance {
             settings: *settings,
-            // After a restart the first rows' filter might lack a newer one.
+            // After a restart, the initial filter could be missing a newer row.
             filter: filter.clone().filter(|_| turn.now() == LocalTime::default()),
             local_until: None,
             asked: BTreeMap::new(),
@@ -324,7 +324,7 @@ impl Role for Instance {
             | Message::Overloaded(read)
                 if self.asked.get_mut(&from).is_some_and(|asked| asked.remove(&read)) =>
             {
-                self.cache_answers(from, *message, turn);
+                self.on_cache_response(from, *message, turn);
             }
             _ => {}
         }
@@ -333,8 +333,13 @@ impl Role for Instance {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Instance>) {
         let Timer::Sleep(id) = *timer else { return };
         let Some(server) = self.flights.get(&id).and_then(|flight| flight.server) else { return };
-        let looks = self.settings.mistake != Mistake::NoSecondLook;
-        self.ask(server, id, if looks { Message::Get { read: id, again: true } } else { Message::Lock(id) }, turn);
+        let checks_cache = self.settings.mistake != Mistake::NoSecondLook;
+        self.send_to_cache(
+            server,
+            id,
+            if checks_cache { Message::Get { read: id, again: true } } else { Message::Lock(id) },
+            turn,
+        );
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Instance>) {

@@ -8,7 +8,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
     let word = |en, zh| MessageLabel::of(Text::new(en, zh));
     let words = |en, zh, short_en, short_zh| MessageLabel::new(Text::new(en, zh), Text::new(short_en, short_zh));
     let command = |verb: &'static str, key: u32| {
-        // Made-up IDs never recur, and their digits say nothing.
+        // Random IDs never recur, so their digits carry no information.
         let long = match key > settings.next_key() {
             true => say!("{verb} random ID", "{verb} 随机 ID"),
             false => say!("{verb} key {key}", "{verb} 键 {key}"),

@@ -1,4 +1,4 @@
-//! What a run cost, counted step by step: the same for a trace and for a million requests.
+//! Measures, computed incrementally so that they work for a trace and for a million-request load test.
 
 use super::closed_forms::{Formula, Quantity, expected};
 use super::message::{Key, Message, Read, Reply, Timer};
@@ -10,35 +10,35 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::Trace;
 use std::collections::BTreeMap;
 
-/// The peak is that of so long a period.
+/// The window over which the peak rate is measured.
 const PEAK_PERIOD: Span = Span::millis(100);
 
 pub(super) struct Tally {
     pub traffic: Traffic,
     pub loads: Rate,
-    /// Of the reads' first looks.
+    /// Counts only each read's first lookup.
     pub hits: Rate,
     pub misses: Rate,
-    /// The reads that have not ended, by number: since when, and the latest attempt.
+    /// Reads in flight, by number: the start time and the latest attempt.
     open: BTreeMap<u32, (Instant, Read)>,
     stale: u64,
-    /// The reads of absent ids that reached an instance, and those that its filter stopped.
+    /// Reads of nonexistent IDs that reached an instance, and those that its filter stopped.
     absent: u64,
     filtered: u64,
-    /// The period of the last load with its count, and the greatest count.
+    /// The current window with its count of loads, and the highest such count.
     period: (u64, u64),
     peak: u64,
     expiries: Expiries,
 }
 
-/// How often the key had to be loaded anew, in a run that loads one row only.
+/// The number of times that the key expired, in a run that loads only one row.
 #[derive(Default)]
 struct Expiries {
     count: u64,
     key: Option<Key>,
     is_of_several: bool,
     is_unfilled: bool,
-    /// Loads belong to the same expiry until half the life of its first fill is over.
+    /// Loads count toward the same expiry until half the TTL of its first fill has passed.
     next_from: Instant,
 }
 
@@ -58,7 +58,7 @@ impl Expiries {
 }
 
 impl Tally {
-    /// With charts whose points are at least so far apart.
+    /// `period` is the minimum distance between chart points.
     pub fn new(period: Span) -> Tally {
         Tally {
             traffic: Traffic::new(period),
@@ -102,7 +102,7 @@ impl Tally {
         }
     }
 
-    /// An attempt ends at the client, with a reply or for want of one.
+    /// An attempt ends at the client with a response, or with `None` on a timeout.
     fn ended(&mut self, read: Read, reply: Option<Reply>, at: Instant) {
         let Some(&(since, _)) = self.open.get(&read.number).filter(|(_, attempt)| *attempt == read) else { return };
         match reply {
@@ -123,12 +123,12 @@ impl Tally {
         let passed = tenths(100 * absent.saturating_sub(filtered), absent).filter(|_| filtered > 0);
         let peak = self.peak * 1_000_000 / PEAK_PERIOD.as_micros();
         [
-            ("loads", Text::new("Loads from the database", "回源次数"), Unit::Count, Some(loads)),
-            ("loads-peak", Text::new("Loads a second, at the peak", "每秒回源峰值"), Unit::Count, Some(peak)),
-            ("loads-per-expiry", Text::new("Loads for each expiry", "每次过期的回源次数"), Unit::Tenths, per_expiry),
-            ("hits", Text::new("Hits, in %", "命中率（%）"), Unit::Tenths, hit_ratio),
-            ("stale", Text::new("Old values served", "返回旧值的次数"), Unit::Count, Some(self.stale)),
-            ("passed", Text::new("Absent ids let through, in %", "过滤器误判率（%）"), Unit::Tenths, passed),
+            ("loads", Text::new("Database queries", "回源次数"), Unit::Count, Some(loads)),
+            ("loads-peak", Text::new("Peak queries per second", "回源 QPS 峰值"), Unit::Count, Some(peak)),
+            ("loads-per-expiry", Text::new("Queries per expiry", "每次过期的回源次数"), Unit::Tenths, per_expiry),
+            ("hits", Text::new("Hit ratio (%)", "命中率（%）"), Unit::Tenths, hit_ratio),
+            ("stale", Text::new("Stale values served", "返回旧值的次数"), Unit::Count, Some(self.stale)),
+            ("passed", Text::new("False positive rate (%)", "过滤器误判率（%）"), Unit::Tenths, passed),
         ]
     }
 }

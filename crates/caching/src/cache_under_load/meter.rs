@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 /// Rates are measured over at least this long: single instants are noise.
 const WINDOW: Span = Span::millis(100);
 
-/// Records an arrival. If the window has more than can be done in it: how many, how many can, and its length.
+/// Records an arrival. If the window is over capacity, returns its arrivals, its capacity and its length.
 pub fn excess(arrivals: &mut VecDeque<LocalTime>, now: LocalTime, capacity: Capacity) -> Option<(u64, u64, Span)> {
     let rounds = WINDOW.as_micros().div_ceil(capacity.time.as_micros());
     let (window, possible) = (capacity.time.times(rounds), u64::from(capacity.requests) * rounds);
@@ -15,7 +15,7 @@ pub fn excess(arrivals: &mut VecDeque<LocalTime>, now: LocalTime, capacity: Capa
         arrivals.pop_front();
     }
     arrivals.push_back(now);
-    Some((arrivals.len() as u64, possible, window)).filter(|(asked, ..)| *asked > possible)
+    Some((arrivals.len() as u64, possible, window)).filter(|(arrived, ..)| *arrived > possible)
 }
 
 /// A server's load, kept only for its card.

@@ -1,24 +1,25 @@
 //! # A cache under load
 //!
-//! **The problem.** A database that stands behind a cache is sized for the misses. It falls when many reads miss at
-//! once, and that has three causes. One hot key expires, and all who come during its load go to the database (a
-//! *stampede*, 击穿). Keys are asked for that do not exist, so that nothing is ever cached (穿透). Many keys expire
-//! together, or the cache is gone (an *avalanche*, 雪崩).
+//! **The problem.** A database behind a cache is sized for the misses, so it is overloaded when many reads miss at
+//! once. There are three causes. A hot key expires, and every read during its reload goes to the database (a
+//! *stampede*, 击穿). Clients request keys that do not exist, so nothing is ever cached (*penetration*, 穿透). Many
+//! keys expire together, or the cache fails (an *avalanche*, 雪崩).
 //!
-//! **The idea.** For the hot key, let few load: one in each process, or one for all under a lock; or load before anybody
-//! has to wait, by chance shortly before the expiry or while the old value is served. For absent keys, cache “nothing”,
-//! or ask a Bloom filter first. For the avalanche, spread the expiries, and refuse what the database cannot do.
+//! **The idea.** For a stampede, coalesce loads per process (singleflight) or globally (a mutex), or reload before
+//! anyone has to wait (probabilistic early refresh, stale-while-revalidate). For penetration, use negative caching or a
+//! Bloom filter. For an avalanche, add jitter to TTLs and shed the load that exceeds the database's capacity.
 //!
-//! **What can go wrong.** A lock outlives its holder, or expires under it. “Nothing” and the filter deny a row that
-//! has been created since. A filter that is too small lets much through. And once queries wait for longer than their
-//! time-out, none of them fills the cache: the overload then keeps itself going.
+//! **What can go wrong.** A lock outlives its holder, or expires during the load. A cached null or the filter hides a
+//! row that was inserted later. An undersized filter has many false positives. And once queries time out in the queue,
+//! none of them fills the cache, so the overload sustains itself: a metastable failure.
 //!
-//! **Where to read.** [`instance`] has the ways; [`cache`], [`database`] and [`client`] are the other roles; [`closed_forms`]
-//! has the closed forms that stand beside what is measured.
+//! **Where to read.** [`instance`] implements the strategies. [`cache`], [`database`] and [`client`] are the other
+//! roles. [`closed_forms`] has the analytical predictions that are shown beside the measurements. A *load* is a
+//! database query after a miss or for a refresh.
 //!
-//! **Sources.** R. Nishtala and others, *Scaling Memcache at Facebook*, 2013 (leases, stale values, the spare pool). ·
-//! A. Vattani, F. Chierichetti, K. Lowenstein, *Optimal Probabilistic Cache Stampede Prevention*, 2015. · B. Bloom,
-//! *Space/Time Trade-offs in Hash Coding with Allowable Errors*, 1970. · N. Bronson and others, *Metastable Failures in
+//! **Sources.** R. Nishtala et al., *Scaling Memcache at Facebook*, 2013 (leases, stale values, the Gutter pool). · A.
+//! Vattani, F. Chierichetti, K. Lowenstein, *Optimal Probabilistic Cache Stampede Prevention*, 2015. · B. Bloom,
+//! *Space/Time Trade-offs in Hash Coding with Allowable Errors*, 1970. · N. Bronson et al., *Metastable Failures in
 //! Distributed Systems*, 2021. · Go, `x/sync/singleflight`. · Redis, `redis.conf`.
 
 pub mod bloom;
@@ -53,10 +54,10 @@ use faultline_sim::random::Zipf;
 use faultline_sim::trace::{self, Ending, Trace};
 use instance::Instance;
 use properties::claim;
-use settings::{LATENCY, OnFailure, Settings, Way};
+use settings::{LATENCY, OnFailure, Settings, Strategy};
 use std::sync::Arc;
 
-/// The protocol of this folder.
+/// The protocol for cache stampedes, penetration and avalanches.
 pub struct CacheUnderLoad;
 
 faultline_protocol::scenarios!(CacheUnderLoad, "cache_under_load");
@@ -64,14 +65,14 @@ faultline_protocol::scenarios!(CacheUnderLoad, "cache_under_load");
 const INSTANCES: [&str; 8] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8"];
 const SERVERS: [&str; 10] = ["r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9", "r10"];
 
-/// Zipf's own exponent, in thousandths.
+/// The classic Zipf exponent of 1, in thousandths.
 const ZIPF_EXPONENT: u32 = 1_000;
 
 impl Definition for CacheUnderLoad {
     type Settings = Settings;
     const ID: &'static str = "cache-under-load";
     const FAMILY: Family = Family::Caching;
-    const NAME: Text = Text::new("A cache under load", "缓存击穿、穿透、雪崩");
+    const NAME: Text = Text::new("Cache under load", "缓存击穿、穿透、雪崩");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -89,10 +90,10 @@ impl Definition for CacheUnderLoad {
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         let Settings { way, cache_limit, .. } = *settings;
         match property.id {
-            id if id == claim::ONE_LOAD.id => way.locks() || (way == Way::None && settings.has_one_key()),
-            id if id == claim::ONE_PER_PROCESS.id => way == Way::Singleflight,
+            id if id == claim::ONE_LOAD.id => way.locks() || (way == Strategy::None && settings.has_one_key()),
+            id if id == claim::ONE_PER_PROCESS.id => way == Strategy::Singleflight,
             id if id == claim::NO_MISS.id => {
-                matches!(way, Way::EarlyRefresh | Way::ServeStale) && settings.has_one_key()
+                matches!(way, Strategy::EarlyRefresh | Strategy::ServeStale) && settings.has_one_key()
             }
             id if id == claim::SERVERS_COPE.id => cache_limit > 0,
             _ => true,
@@ -127,7 +128,7 @@ impl Definition for CacheUnderLoad {
     }
 
     fn panels(moment: &Moment, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(&moment.view(), settings)
+        panels::panels(moment, settings)
     }
 
     fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<Card> {
@@ -159,7 +160,7 @@ impl Definition for CacheUnderLoad {
         values.set("requests", Value::Number(requests));
         let settings = Settings::of(&values);
         // Twice the mean leaves room for random arrivals.
-        let coming = settings.gap().times(2 * u64::from(requests));
-        Some((values, coming + settings.timeout.times(1 + u64::from(settings.retries)) + Span::seconds(60)))
+        let duration = settings.gap().times(2 * u64::from(requests));
+        Some((values, duration + settings.timeout.times(1 + u64::from(settings.retries)) + Span::seconds(60)))
     }
 }

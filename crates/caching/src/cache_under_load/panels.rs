@@ -1,4 +1,4 @@
-//! What the run lets one see: what the cache servers have, and what the database works on.
+//! The panel of the cache servers' entries and the database's queries.
 
 use super::cache::{Cache, Cached};
 use super::database::Database;
@@ -6,14 +6,15 @@ use super::message::Read;
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 
-/// So many entries or queries are listed; the others are counted.
+/// The most entries or queries to list. The rest are counted.
 const LISTED: usize = 6;
 
-pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
+pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
+    let view = &moment.view();
     let cached = |(node, cache): (NodeId, Option<&Cache>)| Mailbox {
         node,
-        name: Text::new("Last used", "最近使用的键"),
-        letters: cache.map(|cache| entries(cache, view.now(node))).unwrap_or_default(),
+        name: Text::new("Recently used", "最近使用的键"),
+        letters: cache.map(|cache| entries(moment, cache, view.now(node))).unwrap_or_default(),
     };
     let mut boxes: Vec<Mailbox> = view.all().map(cached).collect();
     let node = settings.database();
@@ -28,21 +29,21 @@ fn listed(letters: impl Iterator<Item = Letter>, all: usize) -> Vec<Letter> {
     letters.take(LISTED).chain((more > 0).then_some(rest)).collect()
 }
 
-fn entries(cache: &Cache, now: LocalTime) -> Vec<Letter> {
+fn entries(moment: &Moment, cache: &Cache, now: LocalTime) -> Vec<Letter> {
     let entry = |(key, Cached { item, expires, .. }): (u32, &Cached)| {
         let left = expires.since(now).short();
         let (state, mood) = match item.is_row {
             _ if *expires <= now => (Text::new("expired", "已过期"), Mood::Waiting),
             true => (say!("{left} left", "还剩 {left}"), Mood::Idle),
-            false => (say!("“nothing”, {left} left", "空值，还剩 {left}"), Mood::Idle),
+            false => (say!("null, {left} left", "空值，还剩 {left}"), Mood::Idle),
         };
         Letter { name: format!("k{key}"), state, mood }
     };
     let held = cache.locks.iter().filter(|(_, lock)| lock.is_held(now));
     let locks = held.take(LISTED).map(|(key, lock)| {
-        let holder = lock.holder.0;
+        let holder = moment.display_name(lock.holder);
         Letter {
-            name: format!("lock:k{key}"), state: say!("held by s{holder}", "s{holder} 持有"), mood: Mood::Holding
+            name: format!("lock:k{key}"), state: say!("held by {holder}", "{holder:#}持有"), mood: Mood::Holding
         }
     });
     locks.chain(listed(cache.recent().map(entry), cache.entries.len())).collect()
@@ -50,12 +51,11 @@ fn entries(cache: &Cache, now: LocalTime) -> Vec<Letter> {
 
 fn queries(Database { queries, .. }: &Database) -> Vec<Letter> {
     let letter = |Read { number, .. }: Read, state, mood| Letter { name: format!("#{number}"), state, mood };
-    let running = queries
-        .serving()
-        .map(|(_, &(_, read @ Read { key, .. }))| letter(read, say!("k{key}, running", "k{key}，执行中"), Mood::Busy));
-    let waiting = queries
-        .waiting
-        .iter()
-        .map(|&(_, read @ Read { key, .. })| letter(read, say!("k{key}, queued", "k{key}，排队中"), Mood::Waiting));
+    let running = queries.serving().map(|(_, &(_, read @ Read { key, .. }))| {
+        letter(read, say!("key {key}, running", "键 {key}，执行中"), Mood::Busy)
+    });
+    let waiting = queries.waiting.iter().map(|&(_, read @ Read { key, .. })| {
+        letter(read, say!("key {key}, queued", "键 {key}，排队中"), Mood::Waiting)
+    });
     listed(running.chain(waiting), queries.serving().count() + queries.waiting.len())
 }

@@ -1,4 +1,4 @@
-//! What is judged. A load lasts from its query until that is answered, has timed out, or its process has died.
+//! Load and correctness properties. A load lasts until its query returns or times out, or its process crashes.
 
 use super::cache::Cache;
 use super::client::Client;
@@ -14,47 +14,47 @@ pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const DATABASE_COPES: Claim =
-        always("database-copes", "The database is asked no more than it can do", "回源量不超过数据库的处理能力")
-            .so_far("The database copes so far", "目前数据库扛得住")
+        always("database-copes", "Database load stays within capacity", "回源量不超过数据库的处理能力")
+            .so_far("No database overload so far", "目前数据库没有过载")
             .broken("The database was overloaded", "数据库过载了")
             .held("The database was never overloaded", "数据库始终没有过载")
-            .source("what arrives beyond its capacity, in a window of 100 ms or more, can only queue");
-    pub const ONE_LOAD: Claim = always("one-load", "A missing key is loaded by one only", "缺失的键只由一个请求回源")
-        .so_far("No needless load so far", "目前没有重复回源")
+            .source("arrivals beyond capacity, over a window of 100 ms or more, can only queue");
+    pub const ONE_LOAD: Claim = always("one-load", "A missing key is loaded only once", "缺失的键只由一个请求回源")
+        .so_far("No duplicate load so far", "目前没有重复回源")
         .broken("One key was loaded several times", "同一个键被重复回源")
-        .held("No load was needless", "没有重复回源")
+        .held("No load was duplicated", "没有重复回源")
         .source("Nishtala 2013, §3.2.1: one client gets the lease, and the others wait for its fill");
     pub const ONE_PER_PROCESS: Claim =
-        always("one-per-process", "A process has one load of a key at a time", "每个进程对同一个键同时只回源一次")
+        always("one-per-process", "At most one load per key in each process", "每个进程对同一个键同时只回源一次")
             .so_far("One load per process so far", "目前每个进程只回源一次")
             .broken("A process loaded a key twice at once", "同一进程并发回源同一个键")
             .held("One load per process at a time", "进程内没有并发回源")
             .source("Go singleflight: one execution is in flight for a key at a time");
-    pub const NO_MISS: Claim = always("no-miss", "The hot key is always in the cache", "热点键一直在缓存里")
+    pub const NO_MISS: Claim = always("no-miss", "The hot key is always cached", "热点键一直在缓存里")
         .so_far("No read has missed so far", "目前没有请求未命中")
-        .broken("A read found the key missing", "有请求没命中缓存")
+        .broken("A read missed the cache", "有请求没命中缓存")
         .held("No read had to wait for a load", "没有请求需要等回源")
-        .source("Vattani 2015: the value is computed anew before it expires, with high probability");
+        .source("Vattani 2015: with high probability the value is recomputed before it expires");
     pub const SERVERS_COPE: Claim =
-        always("servers-cope", "No cache server is asked more than it can do", "每台缓存的请求量都不超过其处理能力")
-            .so_far("The cache servers cope so far", "目前各台缓存都扛得住")
+        always("servers-cope", "Every cache server stays within capacity", "每台缓存的请求量都不超过其处理能力")
+            .so_far("No cache overload so far", "目前没有缓存过载")
             .broken("A cache server was overloaded", "有一台缓存过载了")
             .held("No cache server was overloaded", "没有缓存服务器过载")
             .source("Nishtala 2013, §3.3: one key can be a fifth of a server's requests");
-    pub const NEVER_DENIED: Claim = always("never-denied", "What exists is never denied", "存在的数据不会被说成不存在")
-        .so_far("No row was denied so far", "目前没有误报不存在")
-        .broken("A row exists, and was denied", "数据存在，却答复不存在")
-        .held("No row was denied", "没有误报不存在")
-        .source("a row that was committed and announced before a read is there for that read");
+    pub const NEVER_DENIED: Claim = always("never-denied", "No false “not found”", "存在的数据不会被误报为不存在")
+        .so_far("No false “not found” so far", "目前没有误报不存在")
+        .broken("An existing row was reported missing", "数据存在，却返回不存在")
+        .held("No row was wrongly reported missing", "没有误报不存在")
+        .source("a read must find a row that was committed and announced before it");
     pub const RECOVERS: Claim = eventually(
         "recovers",
-        "After a failure, a tenth of all reads succeed in a row",
-        "失败之后，能连续答复总数一成的请求",
+        "Recovery: after a failure, a tenth of all reads succeed in a row",
+        "故障后能恢复：连续成功的请求达到总数的 10%",
     )
     .so_far("Reads have failed; no recovery yet", "有请求失败，还没恢复")
     .broken("Reads still failed near the end", "临近结束仍有请求失败")
-    .held("In the end reads are answered", "最终请求都能得到答复")
-    .source("Bronson 2021: a failure is metastable if it stays when its trigger has gone");
+    .held("Reads eventually succeed", "请求最终都能成功")
+    .source("Bronson 2021: a metastable failure persists after its trigger is removed");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -84,9 +84,9 @@ fn database_copes(arrivals: &mut VecDeque<LocalTime>, view: &View) -> Judgement 
     let Some(Message::Load(_)) = delivered(view) else { return Judgement::Unchanged };
     let capacity = at::<Database>(view, view.step.node).map(|database| database.settings.database_capacity());
     match capacity.and_then(|capacity| excess(arrivals, view.now(view.step.node), capacity)) {
-        Some((asked, possible, window)) => Judgement::Broken(say!(
-            "{asked} queries arrive within {window}, and the database can do {possible}",
-            "{window} 内来了 {asked} 次查询，数据库只能处理 {possible} 次"
+        Some((arrived, possible, window)) => Judgement::Broken(say!(
+            "{arrived} queries arrive within {window}, but the database can handle {possible}",
+            "{window} 内来了 {arrived} 次查询，数据库只能处理 {possible} 次"
         )),
         None => Judgement::Unchanged,
     }
@@ -97,9 +97,9 @@ fn servers_cope(arrivals: &mut BTreeMap<NodeId, VecDeque<LocalTime>>, view: &Vie
     let server = view.step.node;
     let capacity = at::<Cache>(view, server).and_then(|cache| cache.settings.cache_capacity());
     match capacity.and_then(|capacity| excess(arrivals.entry(server).or_default(), view.now(server), capacity)) {
-        Some((asked, possible, window)) => Judgement::Broken(say!(
-            "{asked} lookups reach one server within {window}, and it can do {possible}",
-            "{window} 内有 {asked} 次查询落到同一台缓存，它只能处理 {possible} 次"
+        Some((arrived, possible, window)) => Judgement::Broken(say!(
+            "{arrived} lookups reach one server within {window}, but it can handle {possible}",
+            "{window} 内有 {arrived} 次查询落到同一台缓存，它只能处理 {possible} 次"
         )),
         None => Judgement::Unchanged,
     }
@@ -110,7 +110,7 @@ fn one_load(_: &mut (), view: &View) -> Judgement {
     let loads = view.all::<Instance>().filter_map(|(node, instance)| Some(instance?.loads_of(key, view.now(node))));
     if loads.sum::<usize>() > 1 {
         return Judgement::Broken(say!(
-            "key {key} is loaded while another load of it is under way",
+            "key {key} is loaded while another load of it is in flight",
             "键 {key} 的上一次回源还没结束，又开始了一次"
         ));
     }
@@ -120,7 +120,7 @@ fn one_load(_: &mut (), view: &View) -> Judgement {
     let cached = at::<Cache>(view, home).and_then(|cache| cache.entries.get(&key));
     if cached.is_some_and(|cached| view.now(home) < cached.expires) {
         return Judgement::Broken(say!(
-            "key {key} is loaded although the cache has it, fresh",
+            "key {key} is loaded although a fresh value is cached",
             "缓存里已经有键 {key} 的新值，却又回源了一次"
         ));
     }
@@ -133,7 +133,7 @@ fn one_per_process(_: &mut (), view: &View) -> Judgement {
     match at::<Instance>(view, node).map_or(0, |instance| instance.loads_of(key, view.now(node))) {
         0 | 1 => Judgement::Unchanged,
         loads => Judgement::Broken(say!(
-            "one process has {loads} loads of key {key} at once",
+            "one process has {loads} concurrent loads of key {key}",
             "同一个进程对键 {key} 同时发起了 {loads} 次回源"
         )),
     }

@@ -1,4 +1,5 @@
-//! The closed forms against long runs, the filter against `tests/vectors/data`, and the sound ways against faults.
+//! Tests of the predictions against long runs, the Bloom filter against `tests/vectors/data`, and the strategies
+//! against faults.
 
 use super::bloom::Bloom;
 use super::closed_forms::{ONE, lru_hits};
@@ -25,7 +26,7 @@ fn share(parts: u128) -> f64 {
 }
 
 #[test]
-fn filters_are_sized_and_err_as_published() {
+fn filter_sizes_and_false_positive_rates_match_published_values() {
     for row in table::<9>(include_str!("../../../../tests/vectors/data/bloom.csv")) {
         let [wanted, _, hashes, _, bits, errors @ ..] = row.map(|field| field.parse::<f64>().unwrap());
         let filter = Bloom::new(1_000_000, (wanted * 1e6).round() as u32);
@@ -37,7 +38,7 @@ fn filters_are_sized_and_err_as_published() {
 }
 
 #[test]
-fn a_filter_has_all_its_keys_and_lets_as_many_others_through_as_expected() {
+fn a_filter_has_no_false_negatives_and_the_predicted_false_positives() {
     for items in [10_000, 20_000, 30_000] {
         let mut filter = Bloom::new(10_000, 10_000);
         (1..=items).for_each(|key| filter.add(key));
@@ -48,15 +49,15 @@ fn a_filter_has_all_its_keys_and_lets_as_many_others_through_as_expected() {
 }
 
 #[test]
-fn more_memory_buys_less_and_less() {
+fn cache_size_has_diminishing_returns() {
     let hits = [100, 500, 1_000, 3_000].map(|size| (100.0 * share(lru_hits(10_000, size))).round());
     assert_eq!(hits, [39.0, 59.0, 68.0, 82.0]);
 }
 
 #[test]
-fn long_runs_come_to_their_closed_forms() {
+fn long_runs_converge_to_the_predictions() {
     let often = "1/cache-under-load?arrivals=random&reads=500&load-time=20ms&connections=40&ttl=300ms&warm=300ms";
-    // Each with its formula's value in tenths, and how far chance may take so short a run from it.
+    // Each case has its predicted value in tenths, and the tolerance for a run this short.
     for (link, requests, id, formula, allowed) in [
         (often, 6_000, "loads-per-expiry", 115, 12),
         (&format!("{often}&way=singleflight&instances=4"), 1_000, "loads-per-expiry", 40, 2),
@@ -73,7 +74,7 @@ fn long_runs_come_to_their_closed_forms() {
 }
 
 #[test]
-fn scenarios_load_as_often_as_their_answers_say() {
+fn query_counts_match_the_scenario_answers() {
     for (id, loads) in [("hot-key", 6), ("singleflight", 4), ("lock", 1), ("serve-stale", 1), ("slow-load", 3)] {
         assert_eq!(measured(&run(&format!("1/cache-under-load-{id}")), "loads"), loads, "{id}");
     }
@@ -83,7 +84,7 @@ fn scenarios_load_as_often_as_their_answers_say() {
 }
 
 #[test]
-fn a_die_with_a_zero_reloads_a_fresh_key_for_one_read_in_a_hundred() {
+fn a_random_zero_refreshes_a_fresh_key_on_one_percent_of_reads() {
     let link = "1/cache-under-load-mistake-zero-throw";
     assert_eq!(measured(&run(link), "loads"), 2);
     assert_eq!(measured(&run(&format!("{link}?mistake=none")), "loads"), 0);
@@ -93,7 +94,7 @@ fn a_die_with_a_zero_reloads_a_fresh_key_for_one_read_in_a_hundred() {
 }
 
 #[test]
-fn suggested_cures_cure() {
+fn suggested_fixes_work() {
     for link in [
         "absent-key?empty-ttl=1s",
         "random-ids?filter=1000",
@@ -109,14 +110,14 @@ fn suggested_cures_cure() {
 }
 
 #[test]
-fn a_cold_cache_stays_cold_unless_loads_are_limited() {
+fn a_cold_cache_stays_cold_without_rate_limiting() {
     let failed = |id, requests| figure(&under_load(&format!("1/cache-under-load-{id}"), requests), "failed");
     assert!(failed("cold-start", 1_000) > 600);
     assert_eq!(failed("cold-start-limited", 1_000), failed("cold-start-limited", 110));
 }
 
 #[test]
-fn a_guarded_cache_keeps_its_promises_when_an_instance_dies() {
+fn protections_hold_when_an_instance_crashes() {
     for seed in 1..=30 {
         let (way, claim) = [("singleflight", ONE_PER_PROCESS), ("lock", ONE_LOAD), ("serve-stale", ONE_LOAD)][seed % 3];
         let (crash, restart, insert) = (40 + 3 * seed, 60 + 5 * seed, 10 * seed);
@@ -132,7 +133,7 @@ fn a_guarded_cache_keeps_its_promises_when_an_instance_dies() {
 }
 
 #[test]
-fn no_crash_gets_a_second_load_past_singleflight_or_a_new_row_denied() {
+fn no_crash_breaks_singleflight_or_hides_a_new_row() {
     let small = "1/cache-under-load?way=singleflight&requests=3&warm=0s";
     assert_eq!(can_break(small, ONE_PER_PROCESS, "crash=1"), None);
     assert_eq!(can_break("1/cache-under-load-new-row?filter=10", NEVER_DENIED, "crash=1"), None);
