@@ -1,4 +1,4 @@
-//! How web applications remember who is logged in when they run on several servers.
+//! Session management for web applications that run on several servers.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

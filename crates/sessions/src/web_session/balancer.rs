@@ -1,4 +1,4 @@
-//! The balancer: hands each request to a server, by the cookie, the address or whose turn it is.
+//! The load balancer: routes each request by cookie, IP hash or round robin.
 
 use super::message::{Action, Answer, Ask, Message, Page, SetCookie};
 use super::settings::{SERVER_NAMES, Settings};
@@ -10,45 +10,45 @@ use std::net::Ipv4Addr;
 
 type Turn<'a> = RoleTurn<'a, Balancer>;
 
-/// A request that a server has not answered.
+/// A request in flight to a server.
 #[derive(Clone, Serialize)]
-struct Awaited {
+struct InFlight {
     browser: NodeId,
     ask: Ask,
     server: u8,
 }
 
-/// The balancer's memory.
+/// The load balancer.
 #[derive(Clone, Serialize)]
 pub struct Balancer {
     #[serde(skip)]
     settings: Settings,
-    /// The servers in its configuration, in the order in which they came: a place in the fleet is a place here.
+    /// The configured servers in the order in which they joined, indexed like `fleet`.
     members: Vec<u8>,
     fleet: Fleet,
     picker: Picker,
-    awaited: SortedMap<u32, Awaited>,
-    /// How many requests each server has been sent.
+    awaited: SortedMap<u32, InFlight>,
+    /// The number of requests sent to each server.
     sent: SortedMap<u8, u32>,
 }
 
 impl Balancer {
-    /// Whether requests may go to the server of that place.
+    /// Whether the server is in the pool.
     pub fn is_available(&self, server: u8) -> bool {
-        self.place(server).is_some_and(|place| self.fleet.is_available(place))
+        self.fleet_index(server).is_some_and(|index| self.fleet.is_available(index))
     }
 
-    /// How many requests that server has been sent, and how many of them it has not answered.
+    /// The number of requests sent to the server, and the number still in flight.
     pub fn load(&self, server: u8) -> (u32, u32) {
         let in_flight = self.awaited.values().filter(|awaited| awaited.server == server).count();
         (self.sent.get(&server).copied().unwrap_or(0), in_flight as u32)
     }
 
-    fn place(&self, server: u8) -> Option<u16> {
-        self.members.iter().position(|member| *member == server).map(|place| place as u16)
+    fn fleet_index(&self, server: u8) -> Option<u16> {
+        self.members.iter().position(|member| *member == server).map(|index| index as u16)
     }
 
-    /// To whom a request goes: where its cookie says, if that one is there.
+    /// Picks the server that the cookie names if it is available, and otherwise uses the algorithm.
     fn pick(&mut self, ask: &Ask, turn: &Turn) -> Option<u8> {
         let route = self.settings.route(ask.cookie.as_ref());
         if let Some(server) = route.filter(|server| self.is_available(*server)) {
@@ -57,8 +57,8 @@ impl Balancer {
         let address = Ipv4Addr::from(ask.address).to_string();
         let draw = |ordinal| turn.draw("pick", &[ask.number.into(), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
-        let place = self.picker.pick(&request, &self.fleet)?;
-        self.members.get(usize::from(place)).copied()
+        let index = self.picker.pick(&request, &self.fleet)?;
+        self.members.get(usize::from(index)).copied()
     }
 
     fn dispatch(&mut self, browser: NodeId, ask: Ask, turn: &mut Turn) {
@@ -69,20 +69,20 @@ impl Balancer {
         };
         *self.sent.entry(server).or_default() += 1;
         turn.send_connected(self.settings.server(server), Message::Ask(ask.clone()));
-        self.awaited.insert(number, Awaited { browser, ask, server });
+        self.awaited.insert(number, InFlight { browser, ask, server });
     }
 
-    /// A server comes or goes. Whoever is new comes last, and the rotation begins anew, as after nginx has read its
-    /// configuration again.
+    /// Adds a server to the pool or removes it. A new server is appended and the rotation restarts, as after an nginx
+    /// reload.
     fn set_available(&mut self, server: u8, available: bool) {
-        match self.place(server) {
-            Some(place) => self.fleet.set_available(place, available),
+        match self.fleet_index(server) {
+            Some(index) => self.fleet.set_available(index, available),
             None if available => {
-                let were: Vec<bool> = self.members.iter().map(|member| self.is_available(*member)).collect();
+                let availability: Vec<bool> = self.members.iter().map(|member| self.is_available(*member)).collect();
                 self.members.push(server);
                 *self = Balancer { fleet: fleet(&self.members), picker: self.settings.picker(), ..self.clone() };
-                for (place, was) in (0..).zip(were) {
-                    self.fleet.set_available(place, was);
+                for (index, was) in (0..).zip(availability) {
+                    self.fleet.set_available(index, was);
                 }
             }
             None => {}
@@ -106,7 +106,7 @@ impl Role for Balancer {
     type Durable = Diskless;
     type Setup = Settings;
 
-    /// With those servers that its configuration names.
+    /// Starts with the configured servers.
     fn start(settings: &Settings, _turn: &mut Turn) -> Self {
         let members: Vec<u8> = (0..settings.servers).collect();
         Balancer {
@@ -124,8 +124,10 @@ impl Role for Balancer {
         match (message, server) {
             (Message::Ask(ask), None) => self.dispatch(from, ask.clone(), turn),
             (Message::Answer(answer), Some(server)) => {
-                let is_it = |awaited: &&Awaited| awaited.server == server;
-                if let Some(browser) = self.awaited.get(&answer.number).filter(is_it).map(|awaited| awaited.browser) {
+                let is_from_server = |awaited: &&InFlight| awaited.server == server;
+                if let Some(browser) =
+                    self.awaited.get(&answer.number).filter(is_from_server).map(|awaited| awaited.browser)
+                {
                     self.awaited.remove(&answer.number);
                     turn.send_connected(browser, Message::Answer(answer.clone()));
                 }
@@ -140,8 +142,8 @@ impl Role for Balancer {
         match *timer {}
     }
 
-    /// A server has gone. Whoever only looks is sent elsewhere; what changes something is a POST, which nginx does not send
-    /// again once a server has had it.
+    /// Retries a failed server's reads on another one. Writes are POSTs, which nginx does not retry once they have been
+    /// sent.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
         let Some(server) = self.settings.place(peer) else { return };
         self.set_available(server, false);
@@ -149,8 +151,8 @@ impl Role for Balancer {
             self.awaited.iter().filter(|(_, awaited)| awaited.server == server).map(|(number, _)| *number).collect();
         for number in lost {
             match self.awaited.remove(&number) {
-                Some(Awaited { browser, ask, .. }) if ask.action == Action::View => self.dispatch(browser, ask, turn),
-                Some(Awaited { browser, .. }) => fail(browser, number, turn),
+                Some(InFlight { browser, ask, .. }) if ask.action == Action::View => self.dispatch(browser, ask, turn),
+                Some(InFlight { browser, .. }) => fail(browser, number, turn),
                 None => {}
             }
         }

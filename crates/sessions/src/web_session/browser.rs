@@ -1,28 +1,27 @@
-//! A user at a browser: logs in, puts one thing after the other into the session, perhaps logs out; and the cookie.
+//! A user's browser: logs in, adds items to the session, optionally logs out, and stores the cookie.
 
 use super::message::{Action, Answer, Ask, Click, Message, Page, SetCookie};
 use super::session::{COOKIE_BYTES_MAX, Contents, Cookie, Holds, Session, SessionId, Token};
-use super::settings::{FOREIGN_FROM, Keeping, LogOut, NUMBERS_OF_A_USER, Settings, is_foreign};
+use super::settings::{FOREIGN_FROM, LogOut, NUMBERS_OF_A_USER, Settings, Storage, is_foreign};
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 type Turn<'a> = RoleTurn<'a, Browser>;
 
-/// How long after the user before it each one logs in.
+/// The delay between consecutive users' logins.
 const START_GAP: Span = Span::millis(100);
 
-/// How its user stands to the application, as the user knows.
+/// The login state, as the user sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Standing {
-    /// Has not been let in yet.
+pub enum LoginState {
     LoggingIn,
-    /// What was put into the session is what the user was told of: `told`.
+    /// `told` is the items that the server has confirmed.
     LoggedIn {
         id: SessionId,
         told: Contents,
     },
-    /// Has clicked on “log out”.
+    /// The logout request has been sent.
     LoggingOut,
     LoggedOut,
 }
@@ -34,47 +33,47 @@ pub(super) enum Incident {
     LoggedOut,
     /// The page lacked this many confirmed items.
     Missing(u32),
-    /// The new cookie, of this many bytes, was too large to keep.
+    /// The new cookie, of this many bytes, was too large to store.
     CookieDropped(u32),
-    /// A copy of the cookie was accepted after the logout.
+    /// A replayed cookie was accepted after the logout.
     Replayed,
     /// The page of this other user.
     PageOf(u8),
     Error,
 }
 
-/// A request without an answer.
+/// A request in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Awaited {
+struct InFlight {
     action: Action,
-    /// The session that it is about.
+    /// The session that it belongs to.
     id: Option<SessionId>,
     /// The items confirmed before it was sent, for display only.
     #[serde(skip)]
     confirmed: Contents,
 }
 
-/// The browser's memory.
+/// A user's browser.
 #[derive(Clone, Serialize)]
 pub struct Browser {
     #[serde(skip)]
     settings: Settings,
     user: u8,
-    /// How often its address has changed.
+    /// The number of IP address changes.
     moves: u32,
     cookie: Option<Cookie>,
-    /// The last cookie that it had, as somebody else may have copied it.
+    /// The most recent cookie, which an attacker can replay.
     copied: Option<Cookie>,
-    standing: Standing,
-    /// The number that the next request gets, among the user's.
+    standing: LoginState,
+    /// The next request's sequence number.
     next: u32,
     clicks: u32,
-    awaited: SortedMap<u32, Awaited>,
-    /// Requests that were answered with an error, or not at all.
+    awaited: SortedMap<u32, InFlight>,
+    /// Requests that got an error or lost their connection.
     failed: SortedSet<u32>,
-    /// How many requests others have made with its cookie.
+    /// The number of requests made by attackers.
     foreign: u32,
-    /// It has come back from a crash and knows nothing of its user.
+    /// It has restarted after a crash and lost its state.
     lost_its_memory: bool,
     /// What was wrong with the last response, for display only.
     #[serde(skip)]
@@ -86,7 +85,7 @@ impl Browser {
         &self.settings
     }
 
-    pub fn standing(&self) -> Standing {
+    pub fn login_state(&self) -> LoginState {
         self.standing
     }
 
@@ -94,10 +93,10 @@ impl Browser {
         self.cookie.as_ref()
     }
 
-    /// The session that the user believes to be in, and what the user was told is in it.
-    pub fn told(&self) -> Option<(SessionId, Contents)> {
+    /// The user's current session, and its confirmed items.
+    pub fn confirmed(&self) -> Option<(SessionId, Contents)> {
         match self.standing {
-            Standing::LoggedIn { id, told } => Some((id, told)),
+            LoginState::LoggedIn { id, told } => Some((id, told)),
             _ => None,
         }
     }
@@ -110,7 +109,7 @@ impl Browser {
         self.incident
     }
 
-    /// The first request that has failed or is not answered, if one has.
+    /// The first request that failed or is still in flight.
     pub fn unanswered(&self) -> Option<u32> {
         self.failed.first().or_else(|| self.awaited.keys().next()).copied()
     }
@@ -119,20 +118,20 @@ impl Browser {
         self.failed.contains(&number)
     }
 
-    /// Whether the user has clicked as often as it will.
+    /// Whether the user has finished all actions.
     pub fn is_done(&self) -> bool {
         let logs_out = self.settings.log_out != LogOut::Never;
-        let is_out = matches!(self.standing, Standing::LoggedOut);
+        let is_out = matches!(self.standing, LoginState::LoggedOut);
         !self.lost_its_memory && self.clicks >= self.settings.clicks && (is_out || !logs_out)
     }
 
-    fn ask(&mut self, action: Action, turn: &mut Turn) {
+    fn request(&mut self, action: Action, turn: &mut Turn) {
         let number = u32::from(self.user) * NUMBERS_OF_A_USER + self.next;
         self.next += 1;
-        // A log-in comes without the cookie of a session before it.
+        // A login does not send the previous session's cookie.
         let cookie = self.cookie.clone().filter(|_| !matches!(action, Action::LogIn { .. }));
-        let confirmed = self.told().map(|(_, told)| told).unwrap_or_default();
-        self.awaited.insert(number, Awaited { action, id: cookie.as_ref().map(Cookie::id), confirmed });
+        let confirmed = self.confirmed().map(|(_, told)| told).unwrap_or_default();
+        self.awaited.insert(number, InFlight { action, id: cookie.as_ref().map(Cookie::id), confirmed });
         self.send(number, cookie, action, turn);
     }
 
@@ -142,22 +141,22 @@ impl Browser {
     }
 
     fn log_in(&mut self, turn: &mut Turn) {
-        self.standing = Standing::LoggingIn;
-        self.ask(Action::LogIn { user: self.user }, turn);
+        self.standing = LoginState::LoggingIn;
+        self.request(Action::LogIn { user: self.user }, turn);
     }
 
     fn log_out(&mut self, turn: &mut Turn) {
-        self.standing = Standing::LoggingOut;
-        self.ask(Action::LogOut, turn);
+        self.standing = LoginState::LoggingOut;
+        self.request(Action::LogOut, turn);
     }
 
-    /// One click, in as many tabs as there are.
+    /// Sends one request from each tab.
     fn click(&mut self, click: u32, turn: &mut Turn) {
         self.clicks = click;
         for tab in 0..self.settings.tabs {
             let attribute = if self.settings.own_attributes { tab } else { 0 };
             let item = (click.saturating_sub(1) as u8).wrapping_mul(2) + tab;
-            self.ask(Action::Add { attribute, item }, turn);
+            self.request(Action::Add { attribute, item }, turn);
         }
         if click >= self.settings.clicks && self.settings.log_out == LogOut::WhileLoading {
             self.log_out(turn);
@@ -167,11 +166,11 @@ impl Browser {
     fn incident_in(&self, answer: &Answer) -> Option<Incident> {
         match (&answer.page, self.standing, self.awaited.get(&answer.number)) {
             (Page::Shows { session, .. }, ..) if session.user != self.user => Some(Incident::PageOf(session.user)),
-            (Page::Shows { .. }, Standing::LoggedOut, _) if is_foreign(answer.number) => Some(Incident::Replayed),
+            (Page::Shows { .. }, LoginState::LoggedOut, _) if is_foreign(answer.number) => Some(Incident::Replayed),
             (.., None) => self.incident,
             (Page::Error, ..) => Some(Incident::Error),
-            // A user who rests for longer than the timeout is logged out by design.
-            (Page::PleaseLogIn, Standing::LoggedIn { .. } | Standing::LoggingIn, _) => {
+            // A user who is idle for longer than the timeout is logged out by design.
+            (Page::PleaseLogIn, LoginState::LoggedIn { .. } | LoginState::LoggingIn, _) => {
                 (self.settings.think < self.settings.time_out).then_some(Incident::LoggedOut)
             }
             (Page::Shows { id, session }, _, Some(awaited)) => {
@@ -187,12 +186,12 @@ impl Browser {
         }
     }
 
-    fn answered(&mut self, answer: &Answer, turn: &mut Turn) {
+    fn on_response(&mut self, answer: &Answer, turn: &mut Turn) {
         self.incident = self.incident_in(answer);
         let Some(awaited) = self.awaited.remove(&answer.number) else { return };
         match &answer.cookie {
             SetCookie::Keep => {}
-            // What is too large a browser does not keep: the cookie stays as it was.
+            // Browsers ignore an oversized cookie and keep the previous one.
             SetCookie::Set(cookie) if cookie.bytes() > COOKIE_BYTES_MAX => {}
             SetCookie::Set(cookie) => {
                 self.cookie = Some(cookie.clone());
@@ -201,41 +200,41 @@ impl Browser {
             SetCookie::Clear => self.cookie = None,
         }
         match (&answer.page, self.standing) {
-            (Page::Shows { id, .. }, Standing::LoggingIn) if matches!(awaited.action, Action::LogIn { .. }) => {
-                self.standing = Standing::LoggedIn { id: *id, told: Contents::default() };
+            (Page::Shows { id, .. }, LoginState::LoggingIn) if matches!(awaited.action, Action::LogIn { .. }) => {
+                self.standing = LoginState::LoggedIn { id: *id, told: Contents::default() };
             }
-            (Page::Shows { .. }, Standing::LoggedIn { id, mut told }) if awaited.id == Some(id) => {
+            (Page::Shows { .. }, LoginState::LoggedIn { id, mut told }) if awaited.id == Some(id) => {
                 if let Action::Add { attribute, item } = awaited.action {
                     told.add(attribute, item);
                 }
-                self.standing = Standing::LoggedIn { id, told };
+                self.standing = LoginState::LoggedIn { id, told };
             }
-            (Page::PleaseLogIn, Standing::LoggedIn { id, .. }) if awaited.id == Some(id) => {
+            (Page::PleaseLogIn, LoginState::LoggedIn { id, .. }) if awaited.id == Some(id) => {
                 self.cookie = None;
                 self.log_in(turn);
             }
-            // Whoever is not let out because they are not in is out.
-            (Page::Goodbye { .. } | Page::PleaseLogIn, Standing::LoggingOut) if awaited.action == Action::LogOut => {
-                self.standing = Standing::LoggedOut;
+            // The login form also completes a logout: the session was already gone.
+            (Page::Goodbye { .. } | Page::PleaseLogIn, LoginState::LoggingOut) if awaited.action == Action::LogOut => {
+                self.standing = LoginState::LoggedOut;
             }
             (Page::Error, _) => {
                 self.failed.insert(answer.number);
             }
             _ => {}
         }
-        self.go_on(turn);
+        self.schedule_next_click(turn);
     }
 
-    /// Once all tabs have loaded, the user thinks and clicks again.
-    fn go_on(&self, turn: &mut Turn) {
-        let clicks_on = self.clicks < self.settings.clicks || self.settings.log_out != LogOut::Never;
-        if self.awaited.is_empty() && clicks_on && matches!(self.standing, Standing::LoggedIn { .. }) {
+    /// Schedules the next action once all tabs have loaded.
+    fn schedule_next_click(&self, turn: &mut Turn) {
+        let continues = self.clicks < self.settings.clicks || self.settings.log_out != LogOut::Never;
+        if self.awaited.is_empty() && continues && matches!(self.standing, LoginState::LoggedIn { .. }) {
             turn.set(Click(self.clicks + 1), self.settings.think);
         }
     }
 
-    /// Somebody else asks with a cookie: an answer to them is none to the user.
-    fn ask_as_somebody_else(&mut self, cookie: Cookie, turn: &mut Turn) -> bool {
+    /// Sends an attacker's request. Its response does not affect the user's state.
+    fn send_as_attacker(&mut self, cookie: Cookie, turn: &mut Turn) -> bool {
         if self.foreign >= NUMBERS_OF_A_USER - FOREIGN_FROM {
             return false;
         }
@@ -245,13 +244,13 @@ impl Browser {
         true
     }
 
-    /// A cookie that nobody has given: a token in another user's name that is not signed, or a guess.
+    /// A forged cookie: an unsigned token for another user, or a guessed session ID.
     fn forged(&self, turn: &Turn) -> Cookie {
         let session = Session::of(self.user % self.settings.users + 1);
         let expires = turn.wall().after(self.settings.time_out);
         let bytes = Token::bytes(&session, self.settings.item_bytes);
         let holds = match self.settings.keeping {
-            Keeping::Token => Holds::Token(Token { id: SessionId(0), session, key: None, expires, bytes }),
+            Storage::Token => Holds::Token(Token { id: SessionId(0), session, key: None, expires, bytes }),
             _ => Holds::Identifier(SessionId(0)),
         };
         Cookie { holds, route: None }
@@ -275,7 +274,7 @@ impl Role for Browser {
             moves: 0,
             cookie: None,
             copied: None,
-            standing: Standing::LoggingIn,
+            standing: LoginState::LoggingIn,
             next: 1,
             clicks: 0,
             awaited: SortedMap::new(),
@@ -288,7 +287,7 @@ impl Role for Browser {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
         if let Message::Answer(answer) = message {
-            self.answered(answer, turn);
+            self.on_response(answer, turn);
         }
     }
 
@@ -300,7 +299,7 @@ impl Role for Browser {
         }
     }
 
-    /// The balancer has gone, and with it every answer.
+    /// The connection to the load balancer broke, so all requests in flight fail.
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn) {
         let lost: Vec<u32> = self.awaited.keys().copied().collect();
         self.awaited.clear();
@@ -309,8 +308,7 @@ impl Role for Browser {
         }
     }
 
-    /// `roam`: the user's address changes. `replay`: somebody who has copied the last cookie uses it. `forge`: somebody
-    /// makes up a cookie.
+    /// `roam` changes the IP address, `replay` reuses the last cookie, and `forge` sends a forged one.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         match key {
             "roam" => {
@@ -318,12 +316,12 @@ impl Role for Browser {
                 true
             }
             "replay" => match self.copied.clone() {
-                Some(cookie) => self.ask_as_somebody_else(cookie, turn),
+                Some(cookie) => self.send_as_attacker(cookie, turn),
                 None => false,
             },
             "forge" => {
                 let cookie = self.forged(turn);
-                self.ask_as_somebody_else(cookie, turn)
+                self.send_as_attacker(cookie, turn)
             }
             _ => false,
         }
@@ -336,11 +334,29 @@ impl Role for Browser {
             _ if !self.failed.is_empty() => {
                 Face { word: Text::new("Got an error", "看到错误页"), mood: Mood::Decided(Outcome::Abort) }
             }
-            Standing::LoggedIn { .. } => Face { word: Text::new("Logged in", "已登录"), mood: Mood::Holding },
-            Standing::LoggedOut => Face { word: Text::new("Logged out", "已登出"), mood: Mood::Idle },
-            Standing::LoggingIn | Standing::LoggingOut => {
+            LoginState::LoggedIn { .. } => Face { word: Text::new("Logged in", "已登录"), mood: Mood::Holding },
+            LoginState::LoggedOut => Face { word: Text::new("Logged out", "已登出"), mood: Mood::Idle },
+            LoginState::LoggingIn | LoginState::LoggingOut => {
                 Face { word: Text::new("Logged out", "未登录"), mood: Mood::Idle }
             }
         }
     }
 }
+
+impl Browser {
+    #[deprecated = "renamed to `login_state`"]
+    #[doc(hidden)]
+    pub fn standing(&self) -> LoginState {
+        self.login_state()
+    }
+
+    #[deprecated = "renamed to `confirmed`"]
+    #[doc(hidden)]
+    pub fn told(&self) -> Option<(SessionId, Contents)> {
+        self.confirmed()
+    }
+}
+
+#[deprecated = "renamed to `LoginState`"]
+#[doc(hidden)]
+pub type Standing = LoginState;

@@ -1,11 +1,11 @@
 //! State cards: what each user has seen, how the balancer routes, and where the sessions are.
 
 use super::balancer::Balancer;
-use super::browser::{Browser, Incident, Standing};
+use super::browser::{Browser, Incident, LoginState};
 use super::properties::Store;
-use super::server::{DENIED, Keys, Part, Server};
+use super::server::{DENIED, Keys, ReplicaRole, Server};
 use super::session::{Holds, Session, SessionId};
-use super::settings::{Keeping, Routing, Settings};
+use super::settings::{Routing, Settings, Storage};
 use faultline_components::locking::clock;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
@@ -22,8 +22,8 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
             routing(balancer, settings)
         } else if let Some((server, disk)) = view.node::<Server>(node) {
             match settings.keeping {
-                Keeping::Token => signer(server.map_or(*disk, Server::keys)),
-                Keeping::Container | Keeping::Above if !settings.local_copy => {
+                Storage::Token => signer(server.map_or(*disk, Server::keys)),
+                Storage::Container | Storage::Above if !settings.local_copy => {
                     Card::new(Icon::Server).field(SESSIONS, Text::new("in Redis", "存在 Redis"))
                 }
                 _ => memory(view, server, settings),
@@ -52,15 +52,15 @@ pub(super) fn users(users: &mut dyn Iterator<Item = u8>) -> Option<Text> {
 }
 
 fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
-    let told = browser.and_then(Browser::told).map(|(_, told)| told);
+    let confirmed = browser.and_then(Browser::confirmed).map(|(_, confirmed)| confirmed);
     let cookie = browser.and_then(Browser::cookie);
     let content = cookie.map(|cookie| match (&cookie.holds, cookie.route) {
         (Holds::Token(token), _) => {
             let (bytes, key) = (token.bytes, token.key.unwrap_or(0));
             say!("{bytes} B, key {key}", "{bytes} B，密钥 {key}")
         }
-        (Holds::Identifier(_), Some(place)) => {
-            let number = place + 1;
+        (Holds::Identifier(_), Some(index)) => {
+            let number = index + 1;
             say!("to Server {number}", "指向服务器 {number}")
         }
         (Holds::Identifier(_), None) => Text::new("session ID", "会话 ID"),
@@ -71,20 +71,20 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
             .optional(Text::same("IP"), browser.map(|browser| literal(std::net::Ipv4Addr::from(browser.address()))));
     }
     let card = card
-        .optional(Text::new("added", "已放入"), told.map(|told| items(told.count())))
+        .optional(Text::new("added", "已加购"), confirmed.map(|confirmed| items(confirmed.count())))
         .optional(Text::new("cookie", "Cookie"), content);
     let Some(browser) = browser else { return card };
     if let Some(incident) = browser.incident() {
         let (label, alert) = describe(incident);
         return card.band(Some(Band::new(BandKind::Wrong, label, alert.clone()))).alert(Some(alert));
     }
-    let short = match browser.standing() {
-        Standing::LoggingIn => return card,
-        Standing::LoggedIn { .. } | Standing::LoggingOut => Text::new("logged in", "已登录"),
-        Standing::LoggedOut => Text::new("logged out", "已登出"),
+    let short = match browser.login_state() {
+        LoginState::LoggingIn => return card,
+        LoginState::LoggedIn { .. } | LoginState::LoggingOut => Text::new("logged in", "已登录"),
+        LoginState::LoggedOut => Text::new("logged out", "已登出"),
     };
-    let is_incomplete = match (cookie.map(|cookie| &cookie.holds), told) {
-        (Some(Holds::Token(token)), Some(told)) => token.session.contents.lacks(&told) > 0,
+    let is_incomplete = match (cookie.map(|cookie| &cookie.holds), confirmed) {
+        (Some(Holds::Token(token)), Some(confirmed)) => token.session.contents.lacks(&confirmed) > 0,
         _ => false,
     };
     card.band(Some(Band::new(BandKind::Value, short.clone(), short))).alert(is_incomplete.then_some(ITEMS_MISSING))
@@ -98,7 +98,7 @@ fn describe(incident: Incident) -> (Text, Text) {
         }
         Incident::Missing(count) => {
             let items = items(count);
-            (say!("page lacks {items}", "页面少了 {}", items.zh), ITEMS_MISSING)
+            (say!("page lacks {items}", "页面少了{items:#}"), ITEMS_MISSING)
         }
         Incident::CookieDropped(bytes) => {
             (say!("drops {bytes} B cookie", "丢弃 {bytes} B 的 Cookie"), Text::new("Over 4 KB", "超过 4 KB"))
@@ -115,14 +115,14 @@ fn describe(incident: Incident) -> (Text, Text) {
 
 fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
     let rule = match settings.routing {
-        Routing::Cookie => Text::new("sticky", "会话粘滞"),
+        Routing::Cookie => Text::new("sticky", "粘性会话"),
         Routing::IpHash => Text::same("ip_hash"),
         Routing::RoundRobin => Text::new("round robin", "轮询"),
     };
-    let is_available = |place: &u8| balancer.is_some_and(|balancer| balancer.is_available(*place));
-    let pool = list(&mut settings.places().filter(is_available).map(|place| place + 1));
+    let is_available = |index: &u8| balancer.is_some_and(|balancer| balancer.is_available(*index));
+    let pool = list(&mut settings.places().filter(is_available).map(|index| index + 1));
     let band = pool.as_ref().map(|pool| {
-        Band::new(BandKind::Value, say!("{rule}: servers {pool}", "{}：服务器 {pool}", rule.zh), rule.clone())
+        Band::new(BandKind::Value, say!("{rule}: servers {pool}", "{rule:#}：服务器 {pool}"), rule.clone())
     });
     Card::new(Icon::Balancer)
         .field(Text::new("routing", "路由"), rule)
@@ -144,10 +144,10 @@ fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
     let kept = || server.into_iter().flat_map(Server::sessions);
     let sessions: Vec<(SessionId, Session)> = kept().map(|(id, kept)| (id, kept.session)).collect();
     let card = holder(view, Icon::Server, &sessions, settings);
-    if settings.keeping != Keeping::Backup {
+    if settings.keeping != Storage::Backup {
         return card;
     }
-    let backups = kept().filter(|(_, kept)| matches!(kept.part, Part::Backup { .. }));
+    let backups = kept().filter(|(_, kept)| matches!(kept.part, ReplicaRole::Backup { .. }));
     card.optional(Text::new("as backup", "其中备份"), users(&mut backups.map(|(_, kept)| kept.session.user)))
 }
 
@@ -155,7 +155,7 @@ fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
     let (store, disk) = view.node::<Store>(node)?;
     let (keys, now) = (store.map_or(disk.keys(), Store::keys), clock(view, node).wall(view.step.at));
     let live = || keys.all().filter(|(key, _)| keys.get(key, now).is_some());
-    if settings.keeping == Keeping::Token {
+    if settings.keeping == Storage::Token {
         let count = live().filter(|(key, _)| key.starts_with(DENIED)).count();
         let label = say!("revoked tokens: {count}", "已吊销 {count} 个令牌");
         let band = (count > 0).then(|| Band::new(BandKind::Value, label, Text::new("revoked", "已吊销")));
@@ -178,13 +178,13 @@ fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
     Some(card.band(Some(band)).alert(Some(Text::new("Corrupt", "会话残缺"))))
 }
 
-/// A server or a Redis that holds these sessions. It is wrong if one of them lacks an item that its user saw confirmed.
+/// The card of a server or Redis that holds these sessions. It is flagged if one of them lacks a confirmed item.
 fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: &Settings) -> Card {
     let lacks = |(id, session): &(SessionId, Session)| {
         let (browser, _) =
             view.node::<Browser>(view.nodes().find(|node| settings.user(*node) == Some(session.user))?)?;
-        let (_, told) = browser?.told().filter(|(current, _)| current == id)?;
-        Some(session.contents.lacks(&told))
+        let (_, confirmed) = browser?.confirmed().filter(|(current, _)| current == id)?;
+        Some(session.contents.lacks(&confirmed))
     };
     let missing: u32 = sessions.iter().filter_map(lacks).sum();
     let count: u32 = sessions.iter().map(|(_, session)| session.contents.count()).sum();
@@ -194,16 +194,13 @@ fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: 
     if missing > 0 {
         let (all, lacking) = (count + missing, items(missing));
         let share = say!("{count} of {all}", "{count} / {all}");
-        let band =
-            Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话少了 {}", lacking.zh), share.clone());
+        let band = Band::new(BandKind::Wrong, say!("session lacks {lacking}", "会话少了{lacking:#}"), share.clone());
         return card.with(label, FieldValue::Wrong(share)).band(Some(band)).alert(Some(ITEMS_MISSING));
     }
     // With several users the count would change at every request.
     let band = match items(count) {
-        items if settings.users == 1 => {
-            Band::new(BandKind::Value, say!("session: {items}", "会话：{}", items.zh), items)
-        }
-        _ => Band::new(BandKind::Value, say!("session of {owners}", "{} 的会话", owners.zh), owners),
+        items if settings.users == 1 => Band::new(BandKind::Value, say!("session: {items}", "会话：{items:#}"), items),
+        _ => Band::new(BandKind::Value, say!("session of {owners}", "{owners:#}的会话"), owners),
     };
     card.field(label, literal(count)).band(Some(band))
 }

@@ -25,7 +25,7 @@ pub(super) fn label(message: &Sent, moment: &Moment, settings: &Settings) -> Opt
 
 /// "page: 2 items", with the content alone as the short form.
 fn carrying(what: &Text, content: Text) -> MessageLabel {
-    MessageLabel::new(say!("{what}: {content}", "{}：{}", what.zh, content.zh), content)
+    MessageLabel::new(say!("{what}: {content}", "{what:#}：{content:#}"), content)
 }
 
 /// Behind the balancer, an arrow does not show whose request it is.
@@ -43,13 +43,13 @@ fn request(ask: &Ask, settings: &Settings) -> MessageLabel {
                 Holds::Identifier(SessionId(0)) => {
                     (Text::new("guessed session ID", "猜测的会话 ID"), Text::new("guess", "猜测"))
                 }
-                _ => (Text::new("replay copied cookie", "重放复制的 Cookie"), Text::new("replay", "重放")),
+                _ => (Text::new("replay stolen cookie", "重放窃取的 Cookie"), Text::new("replay", "重放")),
             };
             return MessageLabel::new(long, short);
         }
         (Action::LogIn { .. }, _) => Text::new("log in", "登录"),
         (Action::Add { attribute: 0, .. }, _) => Text::new("add to cart", "加购物车"),
-        (Action::Add { .. }, _) => Text::new("add to seen", "记录浏览"),
+        (Action::Add { .. }, _) => Text::new("record a view", "记录浏览"),
         (Action::View, _) => Text::new("view page", "查看页面"),
         (Action::LogOut, _) => Text::new("log out", "登出"),
     };

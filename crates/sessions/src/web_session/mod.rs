@@ -1,26 +1,25 @@
-//! # A web session
+//! # Web sessions
 //!
-//! **The problem.** HTTP forgets everything between two requests. So an application names a *session* in a cookie, and keeps under
-//! that name who has logged in and what they have put together. That is simple on one server. On several the next
-//! request may reach another.
+//! **The problem.** HTTP is stateless. So an application puts a *session* ID in a cookie, and stores the user's login
+//! and cart under that ID. With several servers, the next request may reach one that does not have the session.
 //!
-//! **The ideas.** Send the user back to the server that has the session (*sticky*): by a route in the cookie, or by a hash of
-//! the address. Give the session to others: to *all*, or to one *backup*. Keep it in a *store* that all servers share:
-//! either the container does that, which loads and saves whole sessions, or a layer above it, which saves changed
-//! attributes. Or keep nothing, and let the browser bring the session along, *signed*, so that it cannot be changed.
+//! **The ideas.** Route each user to the server that has the session (*sticky sessions*), by a route in the cookie or
+//! by an IP hash. Replicate the session to *all* servers, or to one *backup*. Keep it in a shared *store*: either the
+//! container loads and saves whole sessions, or Spring Session saves only changed attributes. Or store nothing, and put
+//! the session in a *signed token* (JWT) that the browser sends with each request.
 //!
-//! **What can go wrong.** What is in one memory dies with it, in a crash as in a deployment. An address is no user: behind a NAT
-//! many have the same one, and one who moves has several; a server more, and hashes point elsewhere. What is copied is
-//! late: the next request may read before the copy comes. Two requests at once both read, both write, and one of them has
-//! written for nothing. The store fails, evicts, or its clock jumps, and everybody is out. A token is valid until it
-//! expires, whoever has it and whatever its user has clicked; it grows with what is in it; and its key must be changed some day.
+//! **What can go wrong.** An in-memory session is lost in a crash or a deployment. An IP address does not identify a
+//! user: a NAT shares it, roaming changes it, and adding a server remaps the hashes. Asynchronous replication lags, so
+//! the next request may read a stale session. Concurrent requests cause lost updates. If the store crashes, evicts keys
+//! or has a clock jump, users are logged out. A token is valid until it expires, even after a logout. It also grows
+//! with its contents, and its signing key must be rotated.
 //!
-//! **Where to read.** [`server`], [`browser`] and [`balancer`], each with one function for each thing that can happen to
-//! it; [`session`] has what travels; [`settings`] says what can be varied; [`properties`] what is judged.
+//! **Where to read.** [`server`], [`browser`] and [`balancer`] are the roles. [`session`] has the session and cookie
+//! types, [`settings`] the parameters, and [`properties`] the properties.
 //!
-//! **Sources.** Apache Tomcat, *Clustering/Session Replication How-To* and *The Cluster Manager object* (`DeltaManager`,
-//! `BackupManager`). · Spring Session, *Redis Configurations*. · nginx, `ngx_http_upstream_module` (`ip_hash`, `sticky`). ·
-//! RFC 6265 (cookies), RFC 7519 (JWT), RFC 8725 (JWT best practices).
+//! **Sources.** Apache Tomcat, *Clustering/Session Replication How-To* and *The Cluster Manager object*
+//! (`DeltaManager`, `BackupManager`). · Spring Session, *Redis Configurations*. · nginx, `ngx_http_upstream_module`
+//! (`ip_hash`, `sticky`). · RFC 6265 (cookies), RFC 7519 (JWT), RFC 8725 (JWT best practices).
 
 pub mod balancer;
 pub mod browser;
@@ -49,7 +48,7 @@ use properties::Store;
 use server::Server;
 use settings::{BALANCER, SERVER_NAMES, SERVERS_MAX, STANDBY_MAX, STORE, Settings, USER_NAMES};
 
-/// The protocol of this folder.
+/// The web session protocol.
 pub struct WebSession;
 
 faultline_protocol::scenarios!(WebSession, "web_session");
@@ -65,87 +64,87 @@ fn is_browser(node: NodeId, topology: &Topology) -> bool {
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "join",
-        name: Text::new("The server joins", "加入"),
+        name: Text::new("Join the pool", "加入集群"),
         help: Text::new(
-            "It fetches from the others what it must know of sessions, and then takes requests.",
-            "先向其他服务器取得会话信息，之后开始接收请求。",
+            "The server fetches any replicated sessions from its peers, then accepts requests.",
+            "先从其他服务器拉取会话，再开始接收请求。",
         ),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "leave",
-        name: Text::new("The server leaves", "下线"),
+        name: Text::new("Drain the server", "摘除流量"),
         help: Text::new(
-            "It finishes what it has and gets nothing more, as before a deployment.",
-            "处理完手头的请求，不再接收新的，即发布前的摘流量。",
+            "The server finishes its requests and gets no new ones, as before a deployment.",
+            "处理完已有的请求，不再接收新请求，即发布前的优雅下线。",
         ),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "publish-key",
-        name: Text::new("The next key is made known", "公布下一把密钥"),
+        name: Text::new("Publish the next key", "下发新密钥"),
         help: Text::new(
-            "The server accepts tokens that are signed with the next key, and goes on to sign with the present one.",
-            "服务器开始接受用下一把密钥签名的令牌，自己仍用当前密钥签名。",
+            "The server accepts tokens signed with the next key, but still signs with the current one.",
+            "服务器开始接受新密钥签名的令牌，自己仍用当前密钥签名。",
         ),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "rotate-key",
-        name: Text::new("The next key signs", "改用下一把密钥签名"),
+        name: Text::new("Rotate the signing key", "轮换签名密钥"),
         help: Text::new(
-            "The server signs with the next key from now on; what older ones have signed it still accepts.",
-            "服务器此后用下一把密钥签名，仍接受用旧密钥签名的令牌。",
+            "The server signs with the next key, and still accepts tokens signed with older ones.",
+            "服务器改用新密钥签名，仍接受旧密钥签名的令牌。",
         ),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "roam",
-        name: Text::new("The user's address changes", "更换网络地址"),
+        name: Text::new("IP address change", "更换 IP"),
         help: Text::new(
-            "From wireless to mobile: the same browser, the same cookie, another address.",
-            "从 Wi-Fi 换到移动网络：浏览器和 Cookie 没变，地址变了。",
+            "The user moves from Wi-Fi to mobile data: same cookie, new IP address.",
+            "从 Wi-Fi 换到移动网络：Cookie 没变，IP 变了。",
         ),
         applies: is_browser,
         arguments: &[],
     },
     Intervention {
         key: "replay",
-        name: Text::new("Somebody uses a copy of the cookie", "Cookie 被人复制使用"),
+        name: Text::new("Cookie replay", "Cookie 被盗用"),
         help: Text::new(
-            "Somebody who has copied the browser's last cookie asks for the user's page with it.",
-            "有人复制了浏览器最近的 Cookie，用它访问该用户的页面。",
+            "An attacker requests the user's page with a stolen copy of the last cookie.",
+            "攻击者窃取了最近的 Cookie，用它访问该用户的页面。",
         ),
         applies: is_browser,
         arguments: &[],
     },
     Intervention {
         key: "forge",
-        name: Text::new("Somebody makes up a cookie", "发出伪造的 Cookie"),
+        name: Text::new("Cookie forgery", "伪造 Cookie"),
         help: Text::new(
-            "A token in another user's name that is not signed; where cookies only name sessions, a guess.",
-            "以别人的名义伪造一个没有签名的令牌；如果 Cookie 里只有会话 ID，就随便猜一个。",
+            "An attacker sends an unsigned token for another user, or guesses a session ID.",
+            "攻击者以他人名义伪造没有签名的令牌，或者猜一个会话 ID。",
         ),
         applies: is_browser,
         arguments: &[],
     },
     Intervention {
         key: "evict",
-        name: Text::new("Redis evicts a key", "内存不足，淘汰一个键"),
+        name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
-            "Memory is full, and Redis deletes a key to make room; which one, by the order of the keys.",
+            "Redis is out of memory and evicts a key, chosen by its rank in key order.",
             "内存已满，Redis 淘汰一个键来腾出空间；参数指定按键名排序的第几个。",
         ),
         applies: |node, topology| topology.name(node) == STORE,
-        arguments: &[Argument::number("place", "place", "序号", 1..=20)],
+        arguments: &[Argument::number("place", "rank", "序号", 1..=20)],
     },
 ];
 
-/// Positions of browsers beyond the first come after all servers'.
+/// Browsers after the first are drawn after all servers.
 const FURTHER_USERS: u8 = (SERVERS_MAX + STANDBY_MAX) as u8;
 
 impl Definition for WebSession {
@@ -181,9 +180,9 @@ impl Definition for WebSession {
         }
         let title = Text::new("Balancer", "负载均衡");
         nodes.push(node::<Balancer>(BALANCER, title, Position::Decider, fsync, settings));
-        for (place, name) in settings.places().zip(SERVER_NAMES) {
-            let (title, position) = (Text::new("Server", "服务器"), Position::Service(1 + place));
-            nodes.push(node::<Server>(name, title, position, fsync, &(*settings, place)));
+        for (index, name) in settings.places().zip(SERVER_NAMES) {
+            let (title, position) = (Text::new("Server", "服务器"), Position::Service(1 + index));
+            nodes.push(node::<Server>(name, title, position, fsync, &(*settings, index)));
         }
         if settings.has_store() {
             let (persistence, clients) = (settings.persistence(), Vec::new());

@@ -1,21 +1,21 @@
-//! The properties as small state machines: what users see, and where copies of their sessions are.
+//! Session properties, checked against what users see and against the stored sessions.
 
-use super::browser::{Browser, Standing};
+use super::browser::{Browser, LoginState};
 use super::message::{Action, Answer, Ask, Message, Page};
 use super::server::{Server, key_of};
 use super::session::{Contents, Holds, Session, SessionId};
-use super::settings::{Keeping, Settings, is_foreign, user_of};
+use super::settings::{Settings, Storage, is_foreign, user_of};
 use faultline_components::redis;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// The identifiers of the properties, as links and catalogue entries name them.
+/// The properties' IDs and wording.
 pub mod claim {
     use faultline_check::{Claim, always, eventually};
 
     pub const STAYS: Claim = always(
         "stays-logged-in",
-        "Whoever has logged in and goes on is never asked to log in again",
+        "An active user is never asked to log in again",
         "用户登录后只要一直在用，就不会被要求重新登录",
     )
     .so_far("Nobody is unexpectedly logged out yet", "还没有用户被意外登出")
@@ -24,29 +24,28 @@ pub mod claim {
     .source("Tomcat, Clustering/Session Replication How-To");
     pub const SEES: Claim = always(
         "sees-own-writes",
-        "A page shows everything that its user was told is in the session",
-        "已确认放入会话的内容，页面上都能看到",
+        "Read your writes: a page shows every confirmed item",
+        "读己之写：已确认加入的商品，页面上都能看到",
     )
     .so_far("Every page is complete so far", "页面目前都完整")
-    .broken("Something is missing from a page", "页面少了已放入的内容")
+    .broken("A page lacked confirmed items", "页面少了已加入的商品")
     .held("Every page was complete", "页面都完整")
     .source("Terry and others, Session Guarantees, 1994: read your writes");
-    pub const OUT_IS_OUT: Claim =
-        always("out-is-out", "Nobody is let in with a session that was logged out", "登出之后，谁也不能再用这个会话")
-            .so_far("No logged-out session was let in yet", "登出的会话还没再放行")
-            .broken("A logged-out session was let in", "登出的会话又放行了")
-            .held("No logged-out session was let in", "登出的会话没再放行")
-            .source("OWASP Web Security Testing Guide, WSTG-SESS-06: log-out");
+    pub const OUT_IS_OUT: Claim = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
+        .so_far("No session used after logout so far", "目前登出的会话都已失效")
+        .broken("A session worked after logout", "登出后会话仍然有效")
+        .held("No session worked after logout", "登出的会话都已失效")
+        .source("OWASP Web Security Testing Guide, WSTG-SESS-06: logout");
     pub const OWN_ONLY: Claim =
-        always("own-session-only", "Nobody is shown another user's page", "任何人都看不到别人的页面")
-            .so_far("All see only their own pages so far", "目前都只看到自己的页面")
-            .broken("A user saw another's page", "有人看到了别人的页面")
-            .held("All saw only their own pages", "都只看到自己的页面")
+        always("own-session-only", "No user sees another user's page", "任何人都看不到别人的页面")
+            .so_far("No page has leaked so far", "目前都只看到自己的页面")
+            .broken("A user saw another user's page", "有人看到了别人的页面")
+            .held("Users saw only their own pages", "都只看到自己的页面")
             .source("OWASP Web Security Testing Guide: session management");
     pub const KEPT: Claim = eventually(
         "updates-kept",
-        "In the end every copy of a session has everything that its user was told is in it",
-        "最终，会话的每个副本都包含已确认放入的全部内容",
+        "No lost updates: every replica eventually has all confirmed items",
+        "不丢失更新：会话的每个副本最终都包含已确认的商品",
     )
     .so_far("A session is incomplete for now", "有会话暂时不完整")
     .broken("A session is incomplete", "有会话不完整")
@@ -54,26 +53,26 @@ pub mod claim {
     .source("Tomcat, Clustering/Session Replication How-To");
     pub const ANSWERED: Claim = eventually(
         "every-request-answered",
-        "Every request is answered, and not with an error",
-        "每个请求都得到正常答复，而不是错误页",
+        "Every request gets a response without an error",
+        "每个请求都得到正常响应，而不是错误页",
     )
-    .so_far("Not every user is served yet", "还有用户没服务完")
+    .so_far("Not every user is served yet", "还有用户的请求没完成")
     .broken("Not every user was served", "有用户没得到正常服务")
     .held("Every user was served", "用户都得到正常服务")
-    .source("RFC 9110, §15.6: a 5xx is the server's fault");
+    .source("RFC 9110, §15.6: a 5xx is a server error");
 }
 
-/// All properties, in the order of the page.
+/// In display order.
 pub static PROPERTIES: &[Property] = &[
     claim::STAYS.watched(stays_logged_in),
     claim::SEES.watched(sees_own_writes),
-    claim::OUT_IS_OUT.watched(out_is_out),
+    claim::OUT_IS_OUT.watched(logout_invalidates),
     claim::OWN_ONLY.watched(own_only),
     claim::KEPT.watched(updates_kept),
-    claim::ANSWERED.watched(answered_all),
+    claim::ANSWERED.watched(all_requests_succeed),
 ];
 
-/// The store of this protocol.
+/// The Redis role.
 pub type Store = redis::server::Server<Message>;
 
 fn browser<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Browser> {
@@ -81,7 +80,7 @@ fn browser<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Browser> {
 }
 
 /// The request that a browser sent in this step.
-fn asked<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Ask)> {
+fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Ask)> {
     let message = view.sent()?;
     match message.payload.get::<Message>()? {
         Message::Ask(ask) => Some((browser(view, message.name.from)?, ask)),
@@ -89,8 +88,8 @@ fn asked<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Ask)> {
     }
 }
 
-/// The answer that reached a browser in this step.
-fn answered<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Answer)> {
+/// The response that a browser received in this step.
+fn response<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Answer)> {
     let message = view.delivered()?;
     match message.payload.get::<Message>()? {
         Message::Answer(answer) => Some((browser(view, view.step.node)?, answer)),
@@ -98,25 +97,26 @@ fn answered<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a Answer)> {
     }
 }
 
-/// When each user last asked with a cookie; and which requests came after too long a rest.
+/// The time of each user's last request, and the requests that followed an idle timeout.
 #[derive(Clone, Default, Serialize)]
-struct Rests {
+struct Activity {
     last: SortedMap<u8, Instant>,
     rested: SortedSet<u32>,
 }
 
 pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
-    watching(Rests::default(), |rests, view| {
-        if let Some((browser, ask)) = asked(view).filter(|(_, ask)| !is_foreign(ask.number)) {
-            let last = rests.last.insert(user_of(ask.number), view.step.at);
+    watching(Activity::default(), |activity, view| {
+        if let Some((browser, ask)) = request(view).filter(|(_, ask)| !is_foreign(ask.number)) {
+            let last = activity.last.insert(user_of(ask.number), view.step.at);
             if last.is_some_and(|last| view.step.at.since(last) >= browser.settings().time_out) {
-                rests.rested.insert(ask.number);
+                activity.rested.insert(ask.number);
             }
         }
-        let Some((browser, answer)) = answered(view) else { return Judgement::Unchanged };
+        let Some((browser, answer)) = response(view) else { return Judgement::Unchanged };
         let number = answer.number;
-        let leaves = matches!(browser.standing(), Standing::LoggingOut | Standing::LoggedOut);
-        if answer.page != Page::PleaseLogIn || is_foreign(number) || leaves || rests.rested.contains(&number) {
+        let is_logging_out = matches!(browser.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
+        if answer.page != Page::PleaseLogIn || is_foreign(number) || is_logging_out || activity.rested.contains(&number)
+        {
             return Judgement::Unchanged;
         }
         let (user, time_out) = (user_of(number), browser.settings().time_out.short());
@@ -127,95 +127,97 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
     })
 }
 
-/// What each user had been told of when a request was sent, by the request.
+/// By request: the items that had been confirmed when it was sent.
 type Expected = SortedMap<u32, (SessionId, Contents)>;
 
 pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
     watching(Expected::new(), |expected, view| {
-        if let Some((browser, ask)) = asked(view)
-            && let Some(told) = browser.told().filter(|_| !is_foreign(ask.number))
+        if let Some((browser, ask)) = request(view)
+            && let Some(confirmed) = browser.confirmed().filter(|_| !is_foreign(ask.number))
         {
-            expected.insert(ask.number, told);
+            expected.insert(ask.number, confirmed);
         }
-        let Some((_, Answer { number, page: Page::Shows { id, session }, .. })) = answered(view) else {
+        let Some((_, Answer { number, page: Page::Shows { id, session }, .. })) = response(view) else {
             return Judgement::Unchanged;
         };
-        let Some((_, told)) = expected.remove(number).filter(|(of, _)| of == id) else { return Judgement::Unchanged };
-        match session.contents.lacks(&told) {
+        let Some((_, confirmed)) = expected.remove(number).filter(|(of, _)| of == id) else {
+            return Judgement::Unchanged;
+        };
+        match session.contents.lacks(&confirmed) {
             0 => Judgement::Unchanged,
             missing => {
-                let (user, all) = (user_of(*number), told.count());
+                let (user, all) = (user_of(*number), confirmed.count());
                 Judgement::Broken(say!(
                     "User {user}'s page is missing confirmed items: {missing} of {all}",
-                    "用户 {user} 已确认放入 {all} 件商品，看到的页面却少了 {missing} 件"
+                    "用户 {user} 已确认加入 {all} 件商品，看到的页面却少了 {missing} 件"
                 ))
             }
         }
     })
 }
 
-/// The copies of a session that requests may come to work on, and where each is.
-pub(super) fn copies(
-    view: &View,
-    settings: &Settings,
-    browser: &Browser,
-    id: SessionId,
-) -> Vec<(&'static str, Session)> {
+/// The replicas of a session that a request could read, each with its node (`None` for the cookie).
+fn replicas(view: &View, settings: &Settings, browser: &Browser, id: SessionId) -> Vec<(Option<NodeId>, Session)> {
     let in_memory = || {
-        settings.places().filter_map(|place| {
-            let kept = view.node::<Server>(settings.server(place))?.0?.kept(id)?;
-            Some((super::settings::SERVER_NAMES[usize::from(place)], kept.session))
+        settings.places().filter_map(|index| {
+            let kept = view.node::<Server>(settings.server(index))?.0?.kept(id)?;
+            Some((Some(settings.server(index)), kept.session))
         })
     };
     match settings.keeping {
-        Keeping::Memory | Keeping::AllToAll | Keeping::Backup => in_memory().collect(),
-        Keeping::Container | Keeping::Above => {
+        Storage::Memory | Storage::AllToAll | Storage::Backup => in_memory().collect(),
+        Storage::Container | Storage::Above => {
             let store = settings.store().and_then(|store| view.node::<Store>(store));
             let entry = store.and_then(|(store, disk)| store.map_or(disk.keys(), Store::keys).kept(&key_of(id)));
             let session = entry.and_then(|entry| Session::stored(&entry.value));
-            session.map(|session| (super::settings::STORE, session)).into_iter().collect()
+            session.map(|session| (settings.store(), session)).into_iter().collect()
         }
-        Keeping::Token => match browser.cookie().map(|cookie| &cookie.holds) {
-            Some(Holds::Token(token)) if token.id == id => vec![("?", token.session)],
+        Storage::Token => match browser.cookie().map(|cookie| &cookie.holds) {
+            Some(Holds::Token(token)) if token.id == id => vec![(None, token.session)],
             _ => Vec::new(),
         },
     }
 }
 
-/// Why the copies of a user's session do not have what the user was told of, if they do not.
+/// Describes a replica of the user's session that lacks confirmed items, if there is one.
 fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
-    let (id, told) = browser.told()?;
-    let copies = copies(view, browser.settings(), browser, id);
-    if copies.is_empty() {
+    let (id, confirmed) = browser.confirmed()?;
+    let replicas = replicas(view, browser.settings(), browser, id);
+    if replicas.is_empty() {
         return Some(say!("User {user}'s session no longer exists", "用户 {user} 的会话已经不存在了"));
     }
-    let (place, lacks) =
-        copies.iter().map(|(place, session)| (*place, session.contents.lacks(&told))).find(|(_, lacks)| *lacks > 0)?;
-    Some(match place {
-        "?" => say!(
+    let mut shortfalls = replicas.iter().map(|(node, session)| (*node, session.contents.lacks(&confirmed)));
+    let (node, lacks) = shortfalls.find(|(_, lacks)| *lacks > 0)?;
+    Some(match node.map(|node| display_name(browser.settings(), node)) {
+        None => say!(
             "User {user}'s cookie is missing {lacks} of the confirmed items",
-            "用户 {user} 的 Cookie 里少了 {lacks} 件已确认放入的商品"
+            "用户 {user} 的 Cookie 里少了 {lacks} 件已确认的商品"
         ),
-        place => {
-            let place = place.strip_prefix('s').map_or(Text::same("Redis"), |n| say!("Server {n}", "服务器 {n}"));
-            say!(
-                "User {user}'s session on {place} is missing {lacks} of the confirmed items",
-                "{} 上用户 {user} 的会话少了 {lacks} 件已确认放入的商品",
-                place.zh
-            )
-        }
+        Some(node) => say!(
+            "User {user}'s session on {node} is missing {lacks} of the confirmed items",
+            "{node:#}上用户 {user} 的会话少了 {lacks} 件已确认的商品"
+        ),
     })
 }
 
-/// Every user's browser; none while it is down.
+/// The display name of a server or Redis. Monitors have no topology to ask.
+fn display_name(settings: &Settings, node: NodeId) -> Text {
+    match settings.place(node).map(|index| index + 1) {
+        Some(_) if settings.places().len() == 1 => Text::new("Server", "服务器"),
+        Some(number) => say!("Server {number}", "服务器 {number}"),
+        None => Text::same("Redis"),
+    }
+}
+
+/// Every user's browser, or `None` while it is down.
 fn browsers<'a>(view: &'a View<'a>) -> impl Iterator<Item = (u8, Option<&'a Browser>)> {
     view.nodes().map_while(|node| Some((node.0 + 1, view.node::<Browser>(node)?.0)))
 }
 
 pub(super) fn updates_kept() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |last, view| {
-        let moves = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_));
-        if last.has_begun() && !moves {
+        let can_change = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_));
+        if last.has_begun() && !can_change {
             return Judgement::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| missing(view, user, browser?));
@@ -223,31 +225,31 @@ pub(super) fn updates_kept() -> Box<dyn Monitor> {
     })
 }
 
-/// Sessions whose users have read that they are out; and requests that were sent with them since.
+/// Sessions with a confirmed logout, and the requests that have used them since.
 #[derive(Clone, Default, Serialize)]
-struct Outs {
+struct Logouts {
     sessions: SortedSet<SessionId>,
     since: SortedSet<u32>,
 }
 
-pub(super) fn out_is_out() -> Box<dyn Monitor> {
-    watching(Outs::default(), |outs, view| {
-        if let Some((_, ask)) = asked(view) {
-            let is_out = ask.cookie.as_ref().is_some_and(|cookie| outs.sessions.contains(&cookie.id()));
+pub(super) fn logout_invalidates() -> Box<dyn Monitor> {
+    watching(Logouts::default(), |logouts, view| {
+        if let Some((_, ask)) = request(view) {
+            let is_out = ask.cookie.as_ref().is_some_and(|cookie| logouts.sessions.contains(&cookie.id()));
             if is_out && ask.action != Action::LogOut {
-                outs.since.insert(ask.number);
+                logouts.since.insert(ask.number);
             }
         }
-        match answered(view).map(|(_, answer)| answer) {
+        match response(view).map(|(_, answer)| answer) {
             Some(Answer { page: Page::Goodbye { id }, .. }) => {
-                outs.sessions.insert(*id);
+                logouts.sessions.insert(*id);
                 Judgement::Unchanged
             }
-            Some(Answer { page: Page::Shows { .. }, number, .. }) if outs.since.contains(number) => {
+            Some(Answer { page: Page::Shows { .. }, number, .. }) if logouts.since.contains(number) => {
                 let user = user_of(*number);
                 Judgement::Broken(say!(
                     "User {user}'s cookie is still accepted after the logout",
-                    "用户 {user} 已经登出，其 Cookie 却仍能进入会话"
+                    "用户 {user} 已经登出，其 Cookie 却仍然有效"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -257,24 +259,27 @@ pub(super) fn out_is_out() -> Box<dyn Monitor> {
 
 pub(super) fn own_only() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some((_, Answer { number, page: Page::Shows { session, .. }, .. })) = answered(view) else {
+        let Some((_, Answer { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
             return Judgement::Unchanged;
         };
-        let (asker, owner) = (user_of(*number), session.user);
-        if asker == owner {
+        let (requester, owner) = (user_of(*number), session.user);
+        if requester == owner {
             return Judgement::Unchanged;
         }
-        Judgement::Broken(say!("User {asker} is shown User {owner}'s page", "用户 {asker} 看到了用户 {owner} 的页面"))
+        Judgement::Broken(say!(
+            "User {requester} is shown User {owner}'s page",
+            "用户 {requester} 看到了用户 {owner} 的页面"
+        ))
     })
 }
 
-pub(super) fn answered_all() -> Box<dyn Monitor> {
+pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |last, view| {
-        let moves = matches!(
+        let can_change = matches!(
             view.step.kind,
             StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_) | StepKind::Disconnected(_)
         );
-        if last.has_begun() && !moves {
+        if last.has_begun() && !can_change {
             return Judgement::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| match browser {

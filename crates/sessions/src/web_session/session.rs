@@ -1,4 +1,4 @@
-//! A session and its cookie as plain data.
+//! Sessions, tokens and cookies as plain data.
 
 use faultline_components::Word;
 use faultline_components::redis::Value;
@@ -6,28 +6,27 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::fmt;
 
-/// How many attributes a session has: enough for two tabs that write different ones.
+/// Enough attributes for two tabs to write different ones.
 pub const ATTRIBUTES: usize = 2;
-/// Their names where they are fields of a hash.
+/// The attributes' field names in a Redis hash.
 pub const ATTRIBUTE_NAMES: [&str; ATTRIBUTES] = ["cart", "seen"];
-/// The field that says whose session it is.
+/// The field with the session's owner.
 pub const USER_FIELD: &str = "user";
-/// The field that says when it was last used. Every request writes it.
+/// The field with the last access time. Every request writes it.
 pub const USED_FIELD: &str = "lastAccessedTime";
-/// The largest cookie that browsers are bound to keep (RFC 6265, §6.1).
+/// The largest cookie that browsers must support (RFC 6265, §6.1).
 pub const COOKIE_BYTES_MAX: u32 = 4_096;
 
 /// `JSESSIONID=` and the 32 hexadecimal digits of Tomcat's 16 random bytes.
 const IDENTIFIER_BYTES: u32 = 43;
-/// What a route adds to it: `.s1`.
+/// The `jvmRoute` suffix, such as `.s1`.
 const ROUTE_BYTES: u32 = 3;
 /// `token=`, the encoded header `{"alg":"HS256","typ":"JWT","kid":"1"}`, a SHA-256 signature and two dots.
 const ENVELOPE_BYTES: u32 = 6 + 50 + 43 + 2;
 /// `{"sub":"u1","jti":"101","iat":1700000000,"exp":1700001800}` before it is encoded.
 const CLAIMS_BYTES: u32 = 58;
 
-/// A session's identifier. In truth 128 random bits that nobody guesses; here the number of the request that logged in,
-/// which is as unique. Zero is a guess.
+/// A session ID. A real one is 128 random bits; here it is the login request's number. Zero is an attacker's guess.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct SessionId(pub u32);
 
@@ -43,7 +42,7 @@ impl fmt::Display for SessionId {
     }
 }
 
-/// What is in a session besides its user: two attributes, each a set of things that were put there, one bit each.
+/// A session's attributes, each a bit set of items.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Contents([u64; ATTRIBUTES]);
 
@@ -65,18 +64,18 @@ impl Contents {
         }
     }
 
-    /// How many things there are.
+    /// The number of items.
     pub fn count(&self) -> u32 {
         self.0.iter().map(|set| set.count_ones()).sum()
     }
 
-    /// How many of these it does not have.
+    /// The number of items in `wanted` that are missing here.
     pub fn lacks(&self, wanted: &Contents) -> u32 {
         self.0.iter().zip(&wanted.0).map(|(has, wants)| (wants & !has).count_ones()).sum()
     }
 }
 
-/// A session: who is logged in, and what the application keeps for them.
+/// A session: its user and its attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Session {
     pub user: u8,
@@ -88,7 +87,7 @@ impl Session {
         Session { user, contents: Contents::default() }
     }
 
-    /// The whole session as one text, as a container serialises it.
+    /// The whole session as one string, as a container serializes it.
     pub fn serialised(&self) -> Word {
         let [cart, seen] = self.contents.0;
         format!("{} {cart} {seen}", self.user).into()
@@ -107,7 +106,7 @@ impl Session {
         [(Word::from(USER_FIELD), i64::from(self.user))].into_iter().chain(attributes).collect()
     }
 
-    /// A hash without its user is what is left of a session, and no session.
+    /// Returns `None` for a partial hash, which has no user field.
     pub fn from_fields(fields: &SortedMap<Word, i64>) -> Option<Session> {
         let user = u8::try_from(*fields.get(USER_FIELD)?).ok()?;
         let mut contents = Contents::default();
@@ -117,7 +116,7 @@ impl Session {
         Some(Session { user, contents })
     }
 
-    /// What stands under a session's key, whichever way wrote it.
+    /// Parses a Redis value in either storage format.
     pub fn stored(value: &Value) -> Option<Session> {
         match value {
             Value::Text(text) => Session::read(text),
@@ -126,36 +125,36 @@ impl Session {
     }
 }
 
-/// A signed token: the session itself, in the hands of the browser.
+/// A JWT that carries the whole session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Token {
     pub id: SessionId,
     pub session: Session,
-    /// The number of the key that it is signed with; none if it is not signed.
+    /// The signing key's number, or `None` if the token is unsigned.
     pub key: Option<u32>,
-    /// By the wall clock of whoever signed it.
+    /// By the signer's wall clock.
     pub expires: WallTime,
     pub bytes: u32,
 }
 
 impl Token {
-    /// How long the cookie is: base64 takes four bytes for three.
+    /// The cookie's size. Base64 takes four bytes for every three.
     pub fn bytes(session: &Session, item_bytes: u32) -> u32 {
         let claims = CLAIMS_BYTES + session.contents.count() * item_bytes;
         ENVELOPE_BYTES + (claims * 4).div_ceil(3)
     }
 }
 
-/// What a cookie holds.
+/// A cookie's value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Holds {
-    /// The session's name: the session is elsewhere.
+    /// The ID of a server-side session.
     Identifier(SessionId),
-    /// The session.
+    /// The session itself.
     Token(Token),
 }
 
-/// A cookie, and the server that the balancer is to send it to, where the routing goes by cookies.
+/// A cookie, with the index of its server under sticky routing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cookie {
     pub holds: Holds,
@@ -191,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_session_is_read_as_it_was_written() {
+    fn a_session_round_trips_in_both_formats() {
         assert_eq!(Session::read(&session().serialised()), Some(session()));
         assert_eq!(Session::from_fields(&session().fields().into_iter().collect()), Some(session()));
         for broken in ["", "1", "1 2", "x 0 0", "300 0 0"] {
@@ -200,13 +199,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_of_a_session_is_none() {
+    fn a_partial_hash_is_not_a_session() {
         let left = [(Word::from("cart"), 1)].into_iter().collect();
         assert_eq!(Session::from_fields(&left), None);
     }
 
     #[test]
-    fn a_token_grows_with_what_is_in_it_and_an_identifier_does_not() {
+    fn a_token_grows_with_its_contents_and_a_session_id_does_not() {
         let empty = Token::bytes(&Session::of(1), 100);
         assert_eq!(Token::bytes(&session(), 100) - empty, 344 - 78, "258 bytes and 58, in base64");
         let cookie = Cookie { holds: Holds::Identifier(SessionId(101)), route: Some(0) };

@@ -1,4 +1,4 @@
-//! Sessions, run: what each way of keeping them promises, what mends each scenario, and what each way costs.
+//! Tests of each strategy's guarantees and costs, and of the scenarios' fixes.
 
 use super::WebSession;
 use super::properties::claim::{ANSWERED, KEPT, OUT_IS_OUT, OWN_ONLY, SEES, STAYS};
@@ -28,11 +28,11 @@ fn breaks(link: &str, properties: &[&str]) {
     assert_eq!(broken(link), properties, "{link}");
 }
 
-const KEEPINGS: [&str; 6] = ["memory", "all-to-all", "backup", "store-container", "store-above", "token"];
+const STORAGES: [&str; 6] = ["memory", "all-to-all", "backup", "store-container", "store-above", "token"];
 
 #[test]
-fn without_a_fault_only_memory_needs_users_to_stick() {
-    for keeping in KEEPINGS {
+fn without_faults_only_in_memory_sessions_need_sticky_routing() {
+    for keeping in STORAGES {
         for routing in ["cookie", "ip-hash", "round-robin"] {
             let expected: &[&str] = if (keeping, routing) == ("memory", "round-robin") { &[STAYS.id] } else { &[] };
             for more in ["", "&log-out=after", "&replication=synchronous", "&revocation=denylist"] {
@@ -42,10 +42,10 @@ fn without_a_fault_only_memory_needs_users_to_stick() {
     }
 }
 
-/// A server dies while users think, and comes back.
+/// The server crashes between requests, with and without a restart.
 #[test]
-fn who_survives_the_crash_of_a_server() {
-    for keeping in KEEPINGS {
+fn only_in_memory_sessions_are_lost_in_a_server_crash() {
+    for keeping in STORAGES {
         let expected: &[&str] = if keeping == "memory" { &[STAYS.id] } else { &[] };
         for back in ["", "&restart=s1@11s"] {
             breaks(&format!("session?keeping={keeping}&crash=s1@8s{back}"), expected);
@@ -54,16 +54,20 @@ fn who_survives_the_crash_of_a_server() {
 }
 
 #[test]
-fn a_backup_that_had_time_to_be_copied_again_survives_a_second_crash() {
+fn a_re_replicated_session_survives_a_second_crash() {
     breaks("session?keeping=backup&crash=s1@8s&crash=s2@8s", &[STAYS.id]);
     breaks("session?keeping=backup&crash=s1@8s&crash=s2@9s", &[]);
-    assert_eq!(measured(&run("session?keeping=backup&crash=s1@8s&crash=s2@8s"), "logins-lost"), 1, "u2's is at s3");
+    assert_eq!(
+        measured(&run("session?keeping=backup&crash=s1@8s&crash=s2@8s"), "logins-lost"),
+        1,
+        "the second user's backup is on the third server"
+    );
 }
 
-/// Holds wherever a session can be ended, and for tokens only with a list.
+/// Tokens need a denylist for this.
 #[test]
-fn who_is_out_after_a_log_out() {
-    for keeping in KEEPINGS {
+fn logout_invalidates_every_session_except_a_token() {
+    for keeping in STORAGES {
         let expected: &[&str] = if keeping == "token" { &[OUT_IS_OUT.id] } else { &[] };
         breaks(&format!("session?keeping={keeping}&log-out=after&do=u1@60s:replay"), expected);
     }
@@ -72,7 +76,7 @@ fn who_is_out_after_a_log_out() {
 }
 
 #[test]
-fn what_mends_each_scenario() {
+fn recommended_fixes_work() {
     breaks("session-round-robin?keeping=all-to-all", &[]);
     breaks("session-ip-hash-scale-out?routing=cookie", &[]);
     breaks("session-replicated-late?replication=synchronous", &[]);
@@ -91,7 +95,7 @@ fn what_mends_each_scenario() {
 }
 
 #[test]
-fn a_new_key_must_be_known_before_anybody_signs_with_it() {
+fn a_key_must_be_published_before_it_signs() {
     let rotated = "&do=s1@10s:rotate-key&do=s2@17s:rotate-key&do=s3@30s:rotate-key";
     breaks(&format!("session-token-key-rotation?faults=none{rotated}"), &[STAYS.id]);
     breaks("session-token-key-rotation", &[]);
@@ -100,14 +104,14 @@ fn a_new_key_must_be_known_before_anybody_signs_with_it() {
 }
 
 #[test]
-fn an_address_that_changes_is_another_user_to_a_hash() {
+fn an_ip_change_loses_the_session_under_ip_hash() {
     breaks("session?routing=ip-hash&do=u1@10s:roam", &[STAYS.id]);
     breaks("session?routing=cookie&do=u1@10s:roam", &[]);
 }
 
 #[test]
-fn whoever_rests_too_long_may_be_asked_to_log_in() {
-    for keeping in KEEPINGS {
+fn an_idle_timeout_is_not_a_violation() {
+    for keeping in STORAGES {
         let link = format!("session?keeping={keeping}&time-out=5s");
         breaks(&link, &[]);
         assert!(measured(&run(&link), "logins-lost") > 0, "{keeping}");
@@ -116,16 +120,16 @@ fn whoever_rests_too_long_may_be_asked_to_log_in() {
 }
 
 #[test]
-fn a_made_up_cookie_lets_nobody_in() {
-    for keeping in KEEPINGS {
+fn forged_cookies_are_rejected() {
+    for keeping in STORAGES {
         breaks(&format!("session?keeping={keeping}&do=u1@10s:forge"), &[]);
     }
     breaks("session?keeping=token&mistake=no-signature&do=u1@10s:forge", &[OWN_ONLY.id]);
 }
 
-/// What has been read twice at once is written twice, one over the other; only a server's own memory is shared.
+/// Concurrent read-modify-write loses an update, unless both requests share one server's in-memory session.
 #[test]
-fn two_tabs_at_once() {
+fn concurrent_requests_lose_updates_unless_they_share_memory() {
     for (keeping, routing, expected) in [
         ("memory", "cookie", &[][..]),
         ("all-to-all", "cookie", &[]),
@@ -140,20 +144,20 @@ fn two_tabs_at_once() {
 }
 
 #[test]
-fn every_way_has_its_price() {
+fn each_strategy_has_the_expected_costs() {
     let of = |keeping: &str, id| measured(&run(&format!("session?keeping={keeping}")), id);
-    // Two users' sessions: once, at all three servers, twice, or nowhere.
-    let copies: Vec<u64> = KEEPINGS.iter().map(|keeping| of(keeping, "sessions-in-memory")).collect();
-    assert_eq!(copies, [2, 6, 4, 0, 0, 0]);
-    // 32 digits, a name and a route; or the session itself.
-    let bytes: Vec<u64> = KEEPINGS.iter().map(|keeping| of(keeping, "cookie-bytes-most")).collect();
+    // Two sessions, stored once, three times, twice, or not in server memory.
+    let replicas: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "sessions-in-memory")).collect();
+    assert_eq!(replicas, [2, 6, 4, 0, 0, 0]);
+    // A session ID with its name and route, or the whole token.
+    let bytes: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "cookie-bytes-most")).collect();
     assert_eq!(bytes[..5], [46; 5]);
     assert!(bytes[5] > 400, "{bytes:?}");
-    // Four hops of 1 ms and 20 ms of work; a backup confirms, and every command to Redis is one way there and one back.
-    let latencies: Vec<u64> = KEEPINGS.iter().map(|keeping| of(keeping, "latency")).collect();
+    // Four 1 ms hops and 20 ms of processing, plus a round trip for a backup or for each Redis command.
+    let latencies: Vec<u64> = STORAGES.iter().map(|keeping| of(keeping, "latency")).collect();
     let log_in_and_three = |log_in: u64, click: u64| (log_in + 3 * click) * 1_000 / 4;
     assert_eq!(latencies, [24_000, 24_000, 26_000, log_in_and_three(26, 28), log_in_and_three(28, 32), 24_000,]);
-    assert_eq!(of("all-to-all", "between-servers"), 20, "two others hear of each request");
+    assert_eq!(of("all-to-all", "between-servers"), 20, "each request is replicated to two peers");
 }
 
 fn boxes(run: &Run) -> Vec<Mailbox> {
@@ -166,18 +170,18 @@ fn boxes(run: &Run) -> Vec<Mailbox> {
 }
 
 #[test]
-fn the_panel_shows_where_each_session_lives() {
-    let where_it_lives = |keeping: &str| -> Vec<(&'static str, usize)> {
+fn the_panel_shows_where_each_session_is_stored() {
+    let locations = |keeping: &str| -> Vec<(&'static str, usize)> {
         let run = run(&format!("session?keeping={keeping}"));
         boxes(&run).iter().map(|mailbox| (run.topology.name(mailbox.node), mailbox.letters.len())).collect()
     };
     let [s1, s2, s3] = [SERVER_NAMES[0], SERVER_NAMES[1], SERVER_NAMES[2]];
-    assert_eq!(where_it_lives("memory"), [(s1, 1), (s2, 1), (s3, 0)]);
-    assert_eq!(where_it_lives("all-to-all"), [(s1, 2), (s2, 2), (s3, 2)]);
-    assert_eq!(where_it_lives("backup"), [(s1, 1), (s2, 2), (s3, 1)]);
-    assert_eq!(where_it_lives("store-above"), [("r", 2)]);
-    assert_eq!(where_it_lives("token"), [("u1", 1), ("u2", 1)]);
+    assert_eq!(locations("memory"), [(s1, 1), (s2, 1), (s3, 0)]);
+    assert_eq!(locations("all-to-all"), [(s1, 2), (s2, 2), (s3, 2)]);
+    assert_eq!(locations("backup"), [(s1, 1), (s2, 2), (s3, 1)]);
+    assert_eq!(locations("store-above"), [("r", 2)]);
+    assert_eq!(locations("token"), [("u1", 1), ("u2", 1)]);
     let backup = boxes(&run("session?keeping=backup"));
-    assert_eq!(backup[0].letters[0].state.en, "u1, 3 things, primary");
-    assert_eq!(backup[1].letters[0].state.zh, "u1，3 件商品，备份");
+    assert_eq!(backup[0].letters[0].state.en, "User 1, 3 items, primary");
+    assert_eq!(backup[1].letters[0].state.zh, "用户 1，3 件商品，备份");
 }

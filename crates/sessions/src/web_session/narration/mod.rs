@@ -1,14 +1,15 @@
-//! What happened at an event and why it matters, in one sentence.
+//! Narration of the browsers, the load balancer and faults.
 
 mod at_server;
-mod between;
+mod replication;
 
-use super::browser::{Browser, Standing};
+use super::browser::{Browser, LoginState};
+use super::cards::items;
 use super::message::{Action, Answer, Ask, Click, Message, Page, ServerTimer, SetCookie};
 use super::properties::Store;
 use super::server::{Keys, Server};
 use super::session::{COOKIE_BYTES_MAX, SessionId};
-use super::settings::{Keeping, Routing, Settings, is_foreign, user_of};
+use super::settings::{Routing, Settings, Storage, is_foreign, user_of};
 use faultline_components::redis::{Command, message::Message as Redis};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
@@ -17,7 +18,7 @@ use std::sync::Arc;
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let step = moment.step();
     let settings = *role::<Browser>(moment.after, NodeId(0)).or(role::<Browser>(moment.before, NodeId(0)))?.settings();
-    let event = Event { moment, node: step.node, here: moment.name(step.node), settings };
+    let event = Event { moment, node: step.node, here: &moment.display_name(step.node), settings };
     match step.kind {
         StepKind::Start => event.started(),
         StepKind::Deliver(message) => {
@@ -27,17 +28,17 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         StepKind::Fire(timer) => {
             let payload = &moment.trace.local(timer).payload;
             match (payload.get::<Click>(), payload.get::<ServerTimer>()) {
-                (Some(click), _) => event.clicked(*click),
-                (_, Some(timer)) => event.timer_of_server(*timer),
+                (Some(_), _) => event.user_action(),
+                (_, Some(timer)) => event.server_timer(*timer),
                 _ => None,
             }
         }
         StepKind::Durable(record) => {
             let (keys, here) = (moment.trace.local(record).payload.get::<Keys>(), event.here);
-            keys.map(|_| say!("{here} has its keys on disk", "{here} 的密钥已落盘"))
+            keys.map(|_| say!("{here}'s keys are durable", "{here:#}的密钥已落盘"))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.struck(),
+        StepKind::Strike(_) => event.fault(),
         _ => None,
     }
 }
@@ -47,26 +48,46 @@ fn role<R: Role>(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<&R> {
     look::<R>(&**nodes.get(node.index())?)?.0
 }
 
+/// "User 1's request". Sentences name requests and sessions by their user, not by their number.
+fn request_name(number: u32) -> Text {
+    match user_of(number) {
+        _ if is_foreign(number) => Text::new("the attacker's request", "攻击者的请求"),
+        user => say!("User {user}'s request", "用户 {user} 的请求"),
+    }
+}
+
+fn session_name(id: SessionId) -> Text {
+    match user_of(id.0) {
+        0 => Text::new("the forged session", "伪造的会话"),
+        user => say!("User {user}'s session", "用户 {user} 的会话"),
+    }
+}
+
+fn counted(count: usize, noun: &str, zh: &str) -> Text {
+    let plural = if count == 1 { "" } else { "s" };
+    say!("{count} {noun}{plural}", "{count} 个{zh}")
+}
+
 /// An event at its node.
 struct Event<'a> {
     moment: &'a Moment<'a>,
     node: NodeId,
-    here: &'static str,
+    here: &'a Text,
     settings: Settings,
 }
 
 impl Event<'_> {
-    /// The first message that the event's handler sent and that is of interest, with its receiver.
+    /// The first message sent in this event that `wanted` accepts.
     fn sent<T>(&self, wanted: impl Fn(NodeId, &Message) -> Option<T>) -> Option<T> {
         self.moment.sent().find_map(|(to, message)| wanted(to, message))
     }
 
-    /// The page that the handler answered with.
-    fn answer(&self) -> Option<Answer> {
+    /// The HTTP response sent in this event.
+    fn response(&self) -> Option<Answer> {
         self.sent(|_, message| if let Message::Answer(answer) = message { Some(answer.clone()) } else { None })
     }
 
-    /// The command that the handler asked Redis to do.
+    /// The Redis command sent in this event.
     fn command(&self) -> Option<Command> {
         self.sent(|_, message| match message {
             Message::Store(Redis::Ask { command, .. }) => Some(command.clone()),
@@ -85,291 +106,255 @@ impl Event<'_> {
         }
         if let Some(store) = role::<Store>(self.moment.after, self.node) {
             return Some(match store.keys().all().count() {
-                0 => say!("Redis is back with an empty memory", "Redis 恢复，内存是空的"),
+                0 => Text::new("Redis restarts with no data", "Redis 重启，数据为空"),
                 count => {
-                    say!("Redis is back; keys that its file had: {count}", "Redis 恢复，从文件中载入 {count} 个键")
+                    let keys = counted(count, "key", "键");
+                    say!("Redis restarts and loads {keys} from its AOF", "Redis 重启，从 AOF 恢复{keys:#}")
                 }
             });
         }
         self.server().map(|_| match self.settings.replicates() {
             true => say!(
-                "{here} is back with an empty memory, and asks the others for what it missed before it takes requests",
-                "{here} 恢复，内存是空的：先向其他服务器索取会话，再接收请求"
+                "{here} restarts with no sessions and requests a state transfer from its peers",
+                "{here:#}重启，内存为空：先从其他服务器拉取会话，再接收请求"
             ),
-            false => say!("{here} is back with an empty memory", "{here} 恢复，内存是空的"),
+            false => say!("{here} restarts with no sessions", "{here:#}重启，内存为空"),
         })
     }
 
-    /// Where sessions live in this run.
+    /// Where this run stores sessions.
     fn premise(&self) -> Text {
         match self.settings.keeping {
-            Keeping::Memory => Text::new(
-                "A session lives in the memory of the server that made it, and nowhere else",
+            Storage::Memory => Text::new(
+                "Each session is only in the memory of the server that created it",
                 "会话只保存在创建它的那台服务器的内存里",
             ),
-            Keeping::AllToAll => Text::new(
-                "Every server has a copy of every session, and hears of every change",
-                "每台服务器都有全部会话的副本，每次修改都会同步过来",
+            Storage::AllToAll => Text::new(
+                "Every session is replicated to every server",
+                "每台服务器都有全部会话的副本，每次修改都会同步",
             ),
-            Keeping::Backup => Text::new(
-                "Two servers have a session, a primary and a backup; the others know where it is",
-                "每个会话保存一主一备两份，其他服务器只知道它在哪里",
+            Storage::Backup => Text::new(
+                "Each session has a primary and a backup, and the other servers know its location",
+                "每个会话保存一主一备两份，其他服务器只记录它的位置",
             ),
-            Keeping::Container => Text::new(
-                "Sessions live in Redis; the container loads a whole one for each request and saves the whole one after it",
-                "会话保存在 Redis 里：每个请求开始时，容器读出整个会话，结束时再整个写回",
+            Storage::Container => Text::new(
+                "Sessions are in Redis, and each request loads and saves the whole session",
+                "会话保存在 Redis 里，每个请求都读出整个会话，再整个写回",
             ),
-            Keeping::Above => Text::new(
-                "Sessions live in Redis as hashes, and a request writes only the attributes that it has changed",
+            Storage::Above => Text::new(
+                "Sessions are Redis hashes, and each request writes only the attributes that it changes",
                 "会话以哈希保存在 Redis 里，每个请求只写自己修改过的属性",
             ),
-            Keeping::Token => Text::new(
-                "The session is in the cookie, signed: servers keep nothing",
-                "会话保存在带签名的 Cookie 里，服务器什么也不存",
+            Storage::Token => Text::new(
+                "The session is a signed token in the cookie, so servers store no sessions",
+                "会话是 Cookie 里的签名令牌，服务器不保存会话",
             ),
         }
     }
 
     fn delivered(&self, from: NodeId, message: &Message) -> Option<Text> {
-        let sender = self.moment.name(from);
+        let (here, sender) = (self.here, &self.moment.display_name(from));
         match message {
-            Message::Ask(ask) if self.server().is_some() => self.asked(ask),
-            Message::Ask(ask) => self.dispatched(ask),
-            Message::Answer(answer) if self.settings.place(from).is_some() => Some(self.passed_on(sender, answer)),
-            Message::Answer(answer) => self.answered(answer),
-            Message::Join => {
-                let here = self.here;
-                Some(say!(
-                    "{sender} joins: {here} sends it requests from now on",
-                    "{sender} 加入：此后 {here} 也向它转发请求"
-                ))
+            Message::Ask(ask) if self.server().is_some() => self.request_at_server(ask),
+            Message::Ask(ask) => Some(self.routed(ask)),
+            Message::Answer(answer) if self.settings.place(from).is_some() => Some(match answer.page {
+                Page::Error => say!("{here} forwards {sender}'s error page", "{here:#}转发{sender:#}返回的错误页"),
+                _ => say!("{here} forwards {sender}'s response", "{here:#}转发{sender:#}的响应"),
+            }),
+            Message::Answer(answer) => self.response_at_browser(answer),
+            Message::Join => Some(say!("{here} adds {sender} to the pool", "{here:#}开始向{sender:#}转发请求")),
+            Message::Leave => {
+                Some(say!("{here} stops routing requests to {sender}", "{here:#}不再向{sender:#}转发请求"))
             }
-            Message::Leave => Some(say!(
-                "{sender} leaves in good order: it gets no new requests, and what is in its memory stays there",
-                "{sender} 优雅下线：不再收到新请求，内存里的数据还留在它那里"
-            )),
-            Message::Peer(peer) => self.told(sender, peer),
-            Message::Store(message) => self.of_store(sender, message),
+            Message::Peer(peer) => self.peer_message(sender, peer),
+            Message::Store(message) => self.redis_message(sender, message),
         }
     }
 
-    // -- Browsers ----------------------------------------------------------------------------------------------------
-
-    fn clicked(&self, Click(click): Click) -> Option<Text> {
+    fn user_action(&self) -> Option<Text> {
         let here = self.here;
         let action = self.sent(|_, message| if let Message::Ask(ask) = message { Some(ask.action) } else { None })?;
         let tabs = self.settings.tabs;
         Some(match action {
-            Action::LogIn { .. } => say!("{here} logs in with name and password", "{here} 输入用户名和密码登录"),
-            Action::LogOut => say!("{here} clicks on “log out”", "{here} 点击“登出”"),
+            Action::LogIn { .. } => say!("{here} logs in with a username and password", "{here:#}输入用户名和密码登录"),
+            Action::LogOut => say!("{here} logs out", "{here:#}请求登出"),
             _ if tabs > 1 => say!(
-                "{here} clicks in {tabs} tabs at once: each request carries the same cookie",
-                "{here} 在 {tabs} 个标签页里同时点击，各请求带着同一个 Cookie"
+                "{here} sends requests from {tabs} tabs at once, with the same cookie",
+                "{here:#}从 {tabs} 个标签页并发请求，带着同一个 Cookie"
             ),
             _ => say!(
-                "{here} puts something into its cart (click {click}); only the cookie says who it is",
-                "{here} 往购物车里放一件商品（第 {click} 次点击），凭 Cookie 表明身份"
+                "{here} adds an item to the cart, identified by the cookie",
+                "{here:#}往购物车里加一件商品，凭 Cookie 表明身份"
             ),
         })
     }
 
-    fn answered(&self, answer: &Answer) -> Option<Text> {
-        let (here, number) = (self.here, answer.number);
-        if is_foreign(number) {
-            return Some(self.answered_somebody_else(answer));
+    fn response_at_browser(&self, answer: &Answer) -> Option<Text> {
+        let here = self.here;
+        if is_foreign(answer.number) {
+            return Some(self.response_to_attacker(answer));
         }
         let before = role::<Browser>(self.moment.before, self.node)?;
-        let leaves = matches!(before.standing(), Standing::LoggingOut | Standing::LoggedOut);
+        let is_logging_out = matches!(before.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
         Some(match &answer.page {
             Page::Shows { session, .. } => {
-                let count = session.contents.count();
-                let lacks = before.told().map_or(0, |(_, told)| session.contents.lacks(&told));
+                let (count, shown) = (session.contents.count(), items(session.contents.count()));
+                let missing = before.confirmed().map_or(0, |(_, confirmed)| session.contents.lacks(&confirmed));
                 match &answer.cookie {
                     SetCookie::Set(cookie) if cookie.bytes() > COOKIE_BYTES_MAX => {
                         let bytes = cookie.bytes();
                         say!(
-                            "The new cookie has {bytes} bytes, more than browsers take: {here} drops it, and goes on with the old one",
-                            "新 Cookie 有 {bytes} 字节，超过浏览器的上限：{here} 将其丢弃，继续使用旧的"
+                            "The new {bytes}-byte cookie is too large, so {here}'s browser keeps the old one",
+                            "新 Cookie 有 {bytes} 字节，超过上限：{here:#}的浏览器继续使用旧的"
                         )
                     }
-                    _ if lacks > 0 => say!(
-                        "The page that {here} gets lacks things that it was told were there ({lacks})",
-                        "{here} 看到的页面少了 {lacks} 件已确认放入的商品"
+                    _ if missing > 0 => say!(
+                        "{here}'s page is missing {missing} of the confirmed items",
+                        "{here:#}看到的页面少了 {missing} 件已确认的商品"
                     ),
-                    SetCookie::Set(_) if count == 0 => say!(
-                        "{here} is logged in; from now on the cookie says so at every request",
-                        "{here} 登录成功；此后的请求都凭 Cookie 表明身份"
-                    ),
+                    SetCookie::Set(_) if count == 0 => {
+                        say!("{here} is logged in and receives a cookie", "{here:#}登录成功，收到 Cookie")
+                    }
                     SetCookie::Set(cookie) => {
                         let bytes = cookie.bytes();
                         say!(
-                            "{here} sees what is in its session ({count}), and gets a new cookie of {bytes} bytes",
-                            "{here} 看到会话里有 {count} 件商品，并收到一个 {bytes} 字节的新 Cookie"
+                            "{here} sees {shown} and receives a new {bytes}-byte cookie",
+                            "{here:#}看到{shown:#}，并收到 {bytes} 字节的新 Cookie"
                         )
                     }
-                    _ => say!("{here} sees what is in its session ({count})", "{here} 看到会话里有 {count} 件商品"),
+                    _ => say!("{here} sees {shown} in the session", "{here:#}看到会话里有{shown:#}"),
                 }
             }
-            Page::PleaseLogIn if leaves => say!(
-                "A tab of {here} that was still loading gets the log-in form: its user has just logged out",
-                "{here} 有个标签页还在加载，得到的是登录页：用户刚刚登出"
+            Page::PleaseLogIn if is_logging_out => say!(
+                "{here} has just logged out, so a tab that was still loading gets the login form",
+                "{here:#}刚刚登出，还在加载的标签页得到登录页"
             ),
-            Page::PleaseLogIn => {
-                say!("{here} was logged in, and is asked to log in again", "{here} 登录过，却被要求重新登录")
+            Page::PleaseLogIn => say!("{here} is asked to log in again", "{here:#}被要求重新登录"),
+            Page::Goodbye { .. } => {
+                say!("{here} is logged out, and the browser deletes the cookie", "{here:#}已登出，浏览器删除 Cookie")
             }
-            Page::Goodbye { .. } => say!(
-                "{here} is logged out and has thrown its cookie away; whoever has copied it still has it",
-                "{here} 已登出，并删除了 Cookie；如果有人复制过，那份还在"
-            ),
-            Page::Error => say!("{here} sees an error page", "{here} 看到错误页"),
+            Page::Error => say!("{here} sees an error page", "{here:#}看到错误页"),
         })
     }
 
-    fn answered_somebody_else(&self, answer: &Answer) -> Text {
-        let (here, user) = (self.here, user_of(answer.number));
+    fn response_to_attacker(&self, answer: &Answer) -> Text {
+        let here = self.here;
         match &answer.page {
-            Page::Shows { session, .. } if session.user != user => {
+            Page::Shows { session, .. } if session.user != user_of(answer.number) => {
                 let owner = session.user;
                 say!(
-                    "The made-up cookie is accepted: {here} shows the page of u{owner}",
-                    "伪造的 Cookie 被接受：{here} 上显示了 u{owner} 的页面"
+                    "The forged cookie is accepted: {here} sees User {owner}'s page",
+                    "伪造的 Cookie 被接受：{here:#}看到了用户 {owner} 的页面"
                 )
             }
-            Page::Shows { .. } => say!(
-                "Somebody with a copy of the cookie of {here} reads its page",
-                "有人凭 {here} 的 Cookie 副本，看到了它的页面"
-            ),
-            _ => say!("Somebody with a cookie that is not valid is not let in", "对方的 Cookie 无效，没能进入"),
+            Page::Shows { .. } => {
+                say!(
+                    "The attacker reads {here}'s page with the stolen cookie",
+                    "攻击者凭窃取的 Cookie 看到了{here:#}的页面"
+                )
+            }
+            _ => Text::new("The attacker does not get in", "攻击者没能进入"),
         }
     }
 
-    // -- The balancer ------------------------------------------------------------------------------------------------
-
-    fn dispatched(&self, ask: &Ask) -> Option<Text> {
-        let (here, number) = (self.here, ask.number);
-        let to = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to));
-        let Some(to) = to else {
-            return Some(say!(
-                "{here} has no server that it could send request {number} to: it fails",
-                "{here} 没有可用的服务器：请求 {number} 失败"
-            ));
+    fn routed(&self, ask: &Ask) -> Text {
+        let (here, request) = (self.here, request_name(ask.number));
+        let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
+            return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");
         };
-        let (name, place) = (self.moment.name(to), self.settings.place(to));
-        let route = self.settings.route(ask.cookie.as_ref());
-        Some(match self.settings.routing {
-            Routing::Cookie if route.is_some() && route == place => say!(
-                "The cookie names {name}: {here} sends request {number} there",
-                "Cookie 指定了 {name}：{here} 把请求 {number} 转发给它"
-            ),
+        let (server, route) = (self.moment.display_name(to), self.settings.route(ask.cookie.as_ref()));
+        match self.settings.routing {
+            Routing::Cookie if route.is_some() && route == self.settings.place(to) => {
+                say!(
+                    "{here} routes {request} to {server} by its cookie",
+                    "{here:#}按 Cookie 把{request:#}转发给{server:#}"
+                )
+            }
             Routing::Cookie if route.is_some() => say!(
-                "The server that the cookie names is not there: {here} sends request {number} to {name}, whose turn it is",
-                "Cookie 指定的服务器不可用：{here} 按轮询把请求 {number} 转发给 {name}"
+                "The cookie's server is unavailable, so {here} routes {request} to {server}",
+                "Cookie 指定的服务器不可用，{request:#}被转发给{server:#}"
             ),
-            Routing::IpHash => say!(
-                "By the hash of the client's network {here} sends request {number} to {name}",
-                "{here} 按客户端所在网段的哈希，把请求 {number} 转发给 {name}"
-            ),
+            Routing::IpHash => {
+                say!(
+                    "{here} routes {request} to {server} by IP hash",
+                    "{here:#}按 IP 哈希把{request:#}转发给{server:#}"
+                )
+            }
             _ => say!(
-                "It is the turn of {name}: {here} sends it request {number}",
-                "轮到 {name}：{here} 把请求 {number} 转发给它"
-            ),
-        })
-    }
-
-    fn passed_on(&self, sender: &str, answer: &Answer) -> Text {
-        let (here, number) = (self.here, answer.number);
-        match answer.page {
-            Page::Error => say!(
-                "{here} passes on the error page of {sender} for request {number}",
-                "{here} 转发 {sender} 对请求 {number} 返回的错误页"
-            ),
-            _ => say!(
-                "{here} passes on what {sender} answers to request {number}",
-                "{here} 转发 {sender} 对请求 {number} 的答复"
+                "{here} routes {request} to {server} by round robin",
+                "{here:#}按轮询把{request:#}转发给{server:#}"
             ),
         }
     }
 
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
-        let (here, name) = (self.here, self.moment.name(peer));
+        let (here, peer) = (self.here, self.moment.display_name(peer));
         if role::<Browser>(self.moment.after, self.node).is_some() {
-            return Some(say!("{here} has lost the connection to {name}", "{here} 与 {name} 的连接断开"));
+            return Some(say!("{here} loses the connection to {peer}", "{here:#}与{peer:#}的连接断开"));
         }
-        if self.server().is_some() {
-            return self.lost_a_server(name);
-        }
-        let fails = self.answer().is_some();
-        let goes_elsewhere = self.sent(|_, message| matches!(message, Message::Ask(_)).then_some(())).is_some();
-        Some(match (fails, goes_elsewhere) {
-            (true, _) => say!(
-                "{name} is gone with a request that changes something: {here} does not send that again, and answers with an error page",
-                "{name} 宕机时还有修改数据的请求没有答复：{here} 不会重发，直接返回错误页"
+        let retries = self.sent(|_, message| matches!(message, Message::Ask(_)).then_some(())).is_some();
+        Some(match (self.server(), self.replications()) {
+            (None, _) if self.response().is_some() => say!(
+                "{here} loses {peer} with a write in flight, and returns an error instead of retrying it",
+                "{peer:#}不可用时还有写请求没响应：{here:#}不重试，直接返回错误页"
             ),
-            (_, true) => say!(
-                "{here} learns that {name} is gone, and sends what it has not answered elsewhere",
-                "{here} 发现 {name} 不可用，把它尚未答复的请求转发给别的服务器"
+            (None, _) if retries => say!(
+                "{here} detects that {peer} is unavailable and retries its reads on another server",
+                "{here:#}发现{peer:#}不可用，把未完成的读请求转发给其他服务器"
             ),
-            _ => say!("{here} learns that {name} is gone", "{here} 发现 {name} 不可用"),
+            (Some(_), count @ 1..) => {
+                let sessions = counted(count, "session", "会话");
+                say!(
+                    "{here} detects that {peer} is unavailable and re-replicates {sessions}",
+                    "{here:#}发现{peer:#}不可用，立即重新备份{sessions:#}"
+                )
+            }
+            _ => say!("{here} detects that {peer} is unavailable", "{here:#}发现{peer:#}不可用"),
         })
     }
 
-    /// What a fault, or what the protocol declares besides, means here.
-    fn struck(&self) -> Option<Text> {
+    fn fault(&self) -> Option<Text> {
         let here = self.here;
-        if let Some(asks) = self.asks_as_somebody_else() {
-            return Some(asks);
+        if let Some(attack) = self.attack() {
+            return Some(attack);
         }
         if let Some(before) = role::<Store>(self.moment.before, self.node) {
-            let count = before.keys().all().count();
+            let keys = counted(before.keys().all().count(), "key", "键");
             let is_down = role::<Store>(self.moment.after, self.node).is_none();
-            return is_down
-                .then(|| say!("Redis crashes; keys in its memory: {count}", "Redis 宕机，当时内存里有 {count} 个键"));
+            return is_down.then(|| say!("Redis crashes with {keys} in memory", "Redis 宕机，当时内存里有{keys:#}"));
         }
         let before = role::<Server>(self.moment.before, self.node)?;
         let count = before.sessions().count();
+        let sessions = counted(count, "session", "会话");
         let Some(after) = self.server() else {
             return Some(match count {
-                0 => say!("{here} crashes; there were no sessions in its memory", "{here} 宕机，它的内存里没有会话"),
-                _ => say!(
-                    "{here} crashes, and the sessions in its memory ({count}) are gone",
-                    "{here} 宕机，内存里的 {count} 个会话随之消失"
-                ),
+                0 => say!("{here} crashes with no sessions in memory", "{here:#}宕机，内存里没有会话"),
+                _ => say!("{here} crashes and loses {sessions}", "{here:#}宕机，内存里的{sessions:#}丢失"),
             });
         };
         let (old, new) = (before.signs_with(), after.signs_with());
         if new != old {
             return Some(say!(
-                "{here} signs with key {new} from now on; tokens signed with key {old} are still in use",
-                "{here} 此后用 {new} 号密钥签名；用 {old} 号密钥签名的令牌仍在使用"
+                "{here} now signs with key {new}, while tokens signed with key {old} are still in use",
+                "{here:#}改用密钥 {new} 签名，而密钥 {old} 签名的令牌仍在使用"
             ));
         }
-        match self.sent(|_, message| Some(message.clone()))? {
-            Message::Leave => Some(say!(
-                "{here} leaves: it finishes what it has, and gets no new requests (sessions in its memory: {count})",
-                "{here} 下线，内存里有 {count} 个会话：处理完手头的请求，不再接收新的"
-            )),
-            Message::Join => Some(say!("{here} joins, and is ready at once", "{here} 加入，立即可以接收请求")),
-            _ => Some(say!(
-                "{here} joins, and asks the others for their sessions before it takes requests",
-                "{here} 加入，先向其他服务器索取会话信息，再接收请求"
-            )),
-        }
+        Some(match self.sent(|_, message| Some(message.clone()))? {
+            Message::Leave => {
+                say!("{here} starts draining, with {sessions} in memory", "{here:#}开始摘除流量，内存里有{sessions:#}")
+            }
+            Message::Join => say!("{here} joins and is ready at once", "{here:#}加入，立即可以接收请求"),
+            _ => say!("{here} requests a state transfer before joining", "{here:#}先从其他服务器拉取会话，再加入集群"),
+        })
     }
 
-    /// Somebody has taken a cookie to a browser of their own.
-    fn asks_as_somebody_else(&self) -> Option<Text> {
+    /// A replayed or forged cookie.
+    fn attack(&self) -> Option<Text> {
         let here = self.here;
         let ask = self.sent(|_, message| if let Message::Ask(ask) = message { Some(ask.clone()) } else { None })?;
-        let is_made_up = ask.cookie.is_some_and(|cookie| cookie.id() == SessionId(0));
-        Some(match is_made_up {
-            true => say!(
-                "Somebody at {here} sends a cookie that is made up",
-                "有人在 {here} 上伪造了一个 Cookie 并发出请求"
-            ),
-            false => say!(
-                "Somebody who has copied the last cookie of {here} asks for its page",
-                "有人复制了 {here} 最近的 Cookie，用它请求页面"
-            ),
+        Some(match ask.cookie.is_some_and(|cookie| cookie.id() == SessionId(0)) {
+            true => say!("{here} sends a request with a forged cookie", "{here:#}用伪造的 Cookie 发出请求"),
+            false => say!("An attacker replays {here}'s last cookie", "攻击者重放{here:#}最近的 Cookie"),
         })
     }
 }

@@ -1,26 +1,28 @@
-//! Sessions in the memories of servers: alone, in all of them, or at a primary and a backup.
+//! In-memory sessions: unreplicated, replicated to all servers, or primary-backup.
 //!
-//! *All to all* (Tomcat's `DeltaManager`): every server has every session, and whoever changes one tells all the others
-//! which attribute has which value now. *Primary and backup* (`BackupManager`): whoever serves a session is its primary
-//! and has it copied to one other server before it answers; the rest know only where it is, and fetch it when it is asked for
-//! there, which makes them the primary. If one of the two dies the other chooses a new companion.
+//! *All-to-all* (Tomcat's `DeltaManager`): every server has every session, and broadcasts each attribute that it
+//! changes.
 //!
-//! A server that starts asks all others for what they have, and waits for all of them. Tomcat asks one, for at most 60 s
-//! (`stateTransferTimeout`).
+//! *Primary-backup* (`BackupManager`): the server that handles a session is its primary, and replicates it to one
+//! backup before responding. The others know only its location; one that gets a request fetches the session and becomes
+//! the primary. If either replica's server fails, the survivor picks a new backup.
+//!
+//! A starting server requests a state transfer from all peers and waits for all of them. Tomcat asks only one, for at
+//! most 60 s (`stateTransferTimeout`).
 
 use super::super::message::{Action, Ask, Located, Message, Page, Peer};
 use super::super::session::{Session, SessionId};
-use super::super::settings::{Keeping, Mistake};
-use super::{Server, Stage, Turn, changed, is_over};
+use super::super::settings::{Mistake, Storage};
+use super::{Server, Stage, Turn, changed, is_expired};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// What a server's copy of a session is.
+/// The role of a server's replica of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Part {
-    /// The one that requests work on; and where the backup is, if there is one.
+pub enum ReplicaRole {
+    /// The replica that serves requests, with the location of its backup.
     Primary { backup: Option<NodeId> },
-    /// The one that is kept for that server.
+    /// A backup for that primary.
     Backup { primary: NodeId },
 }
 
@@ -28,16 +30,16 @@ pub enum Part {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Kept {
     pub session: Session,
-    /// When it was last used, by this server's wall clock.
+    /// The last access time, by this server's wall clock.
     pub used: WallTime,
-    pub part: Part,
+    pub part: ReplicaRole,
 }
 
 impl Server {
-    /// The session of that name, if it is here and has not timed out. One that has leaves now.
-    pub(super) fn recall(&mut self, id: SessionId, wall: WallTime) -> Option<Session> {
+    /// Looks up a session in memory, and removes it if it has expired.
+    pub(super) fn lookup(&mut self, id: SessionId, wall: WallTime) -> Option<Session> {
         let kept = self.sessions.get_mut(&id)?;
-        if is_over(wall.since(kept.used), self.settings.time_out) {
+        if is_expired(wall.since(kept.used), self.settings.time_out) {
             self.sessions.remove(&id);
             return None;
         }
@@ -45,9 +47,9 @@ impl Server {
         Some(kept.session)
     }
 
-    /// The same, where another server may have it.
-    pub(super) fn recall_or_fetch(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
-        let here = self.recall(id, turn.wall());
+    /// Looks up a session in memory, or fetches it from the server that holds it.
+    pub(super) fn lookup_or_fetch(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
+        let here = self.lookup(id, turn.wall());
         let located = self.located.get(&id).copied();
         let there = located.and_then(|located| {
             let holders = [located.backup, Some(located.primary)].into_iter().flatten();
@@ -64,58 +66,66 @@ impl Server {
         }
     }
 
-    /// What a request has changed goes into this server's copy: into the one that is there now, since requests that run here
-    /// at the same time share it. Whoever was logged out meanwhile is out.
-    pub(super) fn keep(&mut self, number: u32, id: SessionId, read: Session, ask: &Ask, turn: &mut Turn) {
-        let made = matches!(ask.action, Action::LogIn { .. });
-        let Some(now) = self.sessions.get(&id).map(|kept| kept.session).or(made.then_some(read)) else {
+    /// Applies a request to the live session, which concurrent requests on this server share. If the session was
+    /// invalidated meanwhile, the user stays logged out.
+    pub(super) fn save_in_memory(&mut self, number: u32, id: SessionId, read: Session, ask: &Ask, turn: &mut Turn) {
+        let is_login = matches!(ask.action, Action::LogIn { .. });
+        let Some(now) = self.sessions.get(&id).map(|kept| kept.session).or(is_login.then_some(read)) else {
             self.answer(number, Page::PleaseLogIn, turn);
             return;
         };
         let session = changed(now, ask.action);
         let before = self.sessions.get(&id).map(|kept| kept.part);
         let part = match self.settings.keeping {
-            Keeping::Backup => Part::Primary { backup: self.companion(before) },
-            _ => Part::Primary { backup: None },
+            Storage::Backup => ReplicaRole::Primary { backup: self.pick_backup(before) },
+            _ => ReplicaRole::Primary { backup: None },
         };
         self.sessions.insert(id, Kept { session, used: turn.wall(), part });
         let page = Page::Shows { id, session };
-        // Replication knows of attributes that were set, not of objects that were changed.
+        // Replication sees `setAttribute` calls, not in-place mutations.
         let is_set = self.settings.mistake != Mistake::ChangesInPlace || !matches!(ask.action, Action::Add { .. });
         match (self.settings.keeping, part) {
-            (Keeping::AllToAll, _) => {
+            (Storage::AllToAll, _) => {
                 let attribute = match ask.action {
                     Action::Add { attribute, .. } if is_set => Some((attribute, session.contents.attribute(attribute))),
                     _ => None,
                 };
                 let user = session.user;
-                self.tell_all(&Peer::Delta { number, id, user, attribute }, turn);
+                self.broadcast(&Peer::Delta { number, id, user, attribute }, turn);
                 let wait = if self.settings.synchronous { self.peers.clone() } else { SortedSet::default() };
-                self.confirm(number, wait, page, turn);
+                self.respond_after_acks(number, wait, page, turn);
             }
-            (_, Part::Primary { backup: Some(backup) }) if is_set || before != Some(part) => {
-                self.copy_to(backup, number, id, session, before != Some(part), turn);
-                self.confirm(number, [backup].into_iter().collect(), page, turn);
+            (_, ReplicaRole::Primary { backup: Some(backup) }) if is_set || before != Some(part) => {
+                self.replicate_to(backup, number, id, session, before != Some(part), turn);
+                self.respond_after_acks(number, [backup].into_iter().collect(), page, turn);
             }
             _ => self.answer(number, page, turn),
         }
     }
 
-    /// Who has a session's other copy: whoever had it so far, if that one is there; otherwise the next server after this.
-    fn companion(&self, before: Option<Part>) -> Option<NodeId> {
-        let so_far = match before {
-            Some(Part::Primary { backup }) => backup,
+    /// Keeps the current backup if it is up, and otherwise picks the next server.
+    fn pick_backup(&self, before: Option<ReplicaRole>) -> Option<NodeId> {
+        let current = match before {
+            Some(ReplicaRole::Primary { backup }) => backup,
             _ => None,
         };
         let me = self.settings.server(self.place);
         let after = self.peers.iter().find(|peer| **peer > me);
-        so_far.filter(|backup| self.peers.contains(backup)).or(after.or_else(|| self.peers.first()).copied())
+        current.filter(|backup| self.peers.contains(backup)).or(after.or_else(|| self.peers.first()).copied())
     }
 
-    /// Copies a session to its backup, and tells the rest where it is if they do not know.
-    fn copy_to(&self, backup: NodeId, number: u32, id: SessionId, session: Session, is_news: bool, turn: &mut Turn) {
+    /// Replicates a session to its backup. If its location has changed, tells the other peers.
+    fn replicate_to(
+        &self,
+        backup: NodeId,
+        number: u32,
+        id: SessionId,
+        session: Session,
+        has_moved: bool,
+        turn: &mut Turn,
+    ) {
         turn.send_connected(backup, Message::Peer(Peer::Copy { number, id, session }));
-        if is_news {
+        if has_moved {
             let located = Located { primary: turn.me(), backup: Some(backup) };
             for peer in self.peers.iter().filter(|peer| **peer != backup) {
                 turn.send_connected(*peer, Message::Peer(Peer::Whereabouts { id, located }));
@@ -123,14 +133,14 @@ impl Server {
         }
     }
 
-    fn tell_all(&self, peer: &Peer, turn: &mut Turn) {
+    fn broadcast(&self, peer: &Peer, turn: &mut Turn) {
         for other in self.peers.iter() {
             turn.send_connected(*other, Message::Peer(peer.clone()));
         }
     }
 
-    /// Answers once these have confirmed.
-    fn confirm(&mut self, number: u32, wait: SortedSet<NodeId>, page: Page, turn: &mut Turn) {
+    /// Responds once these peers have acknowledged.
+    fn respond_after_acks(&mut self, number: u32, wait: SortedSet<NodeId>, page: Page, turn: &mut Turn) {
         if wait.is_empty() {
             self.answer(number, page, turn);
         } else if let Some(job) = self.jobs.get_mut(&number) {
@@ -138,8 +148,8 @@ impl Server {
         }
     }
 
-    /// Somebody has confirmed, or will not any more.
-    fn confirmed(&mut self, number: u32, by: NodeId, turn: &mut Turn) {
+    /// Stops waiting for a peer that has acknowledged or failed.
+    fn on_ack(&mut self, number: u32, by: NodeId, turn: &mut Turn) {
         let Some(job) = self.jobs.get_mut(&number) else { return };
         if let Stage::Confirming(wait, page) = &mut job.stage {
             wait.remove(&by);
@@ -150,25 +160,23 @@ impl Server {
         }
     }
 
-    /// A log-out: the session leaves here and everywhere else.
-    pub(super) fn forget(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
+    /// Invalidates a session on this server and on all peers.
+    pub(super) fn invalidate(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
         self.sessions.remove(&id);
         self.located.remove(&id);
         let goodbye = Page::Goodbye { id };
         if self.settings.replicates() {
-            self.tell_all(&Peer::Gone { number, id }, turn);
-            let all = self.settings.keeping == Keeping::Backup || self.settings.synchronous;
+            self.broadcast(&Peer::Gone { number, id }, turn);
+            let all = self.settings.keeping == Storage::Backup || self.settings.synchronous;
             let wait = if all { self.peers.clone() } else { SortedSet::default() };
-            self.confirm(number, wait, goodbye, turn);
+            self.respond_after_acks(number, wait, goodbye, turn);
         } else {
             self.answer(number, goodbye, turn);
         }
     }
 
-    // -- What other servers say --------------------------------------------------------------------------------------
-
-    pub(super) fn told(&mut self, from: NodeId, peer: &Peer, turn: &mut Turn) {
-        // Whoever speaks of sessions is there, also after a partition that had looked like its end.
+    pub(super) fn on_peer_message(&mut self, from: NodeId, peer: &Peer, turn: &mut Turn) {
+        // A session message proves that the peer is up, even if a partition made it look dead.
         if !matches!(peer, Peer::Transfer | Peer::Everything { .. }) {
             self.peers.insert(from);
         }
@@ -178,15 +186,15 @@ impl Server {
                 if let Some((attribute, value)) = attribute {
                     session.contents.set(*attribute, *value);
                 }
-                self.take(*id, session, Part::Primary { backup: None }, turn.wall());
+                self.insert_session(*id, session, ReplicaRole::Primary { backup: None }, turn.wall());
                 self.acknowledge(from, *number, turn);
             }
             Peer::Copy { number, id, session } => {
                 self.located.remove(id);
-                self.take(*id, *session, Part::Backup { primary: from }, turn.wall());
+                self.insert_session(*id, *session, ReplicaRole::Backup { primary: from }, turn.wall());
                 turn.send_connected(from, Message::Peer(Peer::Stored { number: *number }));
             }
-            Peer::Stored { number } => self.confirmed(*number, from, turn),
+            Peer::Stored { number } => self.on_ack(*number, from, turn),
             Peer::Whereabouts { id, located } => {
                 self.sessions.remove(id);
                 self.located.insert(*id, *located);
@@ -197,17 +205,17 @@ impl Server {
                 self.acknowledge(from, *number, turn);
             }
             Peer::Fetch { number, id } => {
-                let session = self.recall(*id, turn.wall());
+                let session = self.lookup(*id, turn.wall());
                 turn.send_connected(from, Message::Peer(Peer::Fetched { number: *number, session }));
             }
             Peer::Fetched { number, session } => self.fetched(*number, from, *session, turn),
-            Peer::Transfer => self.hand_over(from, turn),
+            Peer::Transfer => self.transfer_state(from, turn),
             Peer::Everything { sessions, located, is_member } => {
                 if *is_member {
                     self.peers.insert(from);
                 }
                 for (id, session) in sessions {
-                    self.take(*id, *session, Part::Primary { backup: None }, turn.wall());
+                    self.insert_session(*id, *session, ReplicaRole::Primary { backup: None }, turn.wall());
                 }
                 for (id, located) in located {
                     self.located.insert(*id, *located);
@@ -218,25 +226,25 @@ impl Server {
         }
     }
 
-    fn take(&mut self, id: SessionId, session: Session, part: Part, used: WallTime) {
-        self.sessions.insert(id, Kept { session, used, part });
+    fn insert_session(&mut self, id: SessionId, session: Session, role: ReplicaRole, used: WallTime) {
+        self.sessions.insert(id, Kept { session, used, part: role });
     }
 
-    /// Confirms a change to whoever waits for it.
+    /// Acknowledges a change if its sender is waiting.
     fn acknowledge(&self, to: NodeId, number: u32, turn: &mut Turn) {
-        if self.settings.synchronous || self.settings.keeping == Keeping::Backup {
+        if self.settings.synchronous || self.settings.keeping == Storage::Backup {
             turn.send_connected(to, Message::Peer(Peer::Stored { number }));
         }
     }
 
-    /// Another server's copy has come: this one is the primary now, and the backup stays where it was.
+    /// Becomes the primary of a fetched session. The backup stays where it was.
     fn fetched(&mut self, number: u32, from: NodeId, session: Option<Session>, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number).filter(|job| job.stage == Stage::Fetching(from)) else { return };
         let id = super::session_of(&job.ask);
         if let Some(session) = session {
             let backup = self.located.remove(&id).and_then(|located| located.backup).filter(|backup| *backup == from);
-            self.take(id, session, Part::Primary { backup }, turn.wall());
-            // Who was the primary learns that it is not any more.
+            self.insert_session(id, session, ReplicaRole::Primary { backup }, turn.wall());
+            // This demotes the previous primary.
             let located = Located { primary: turn.me(), backup };
             for peer in self.peers.iter().filter(|peer| Some(**peer) != backup) {
                 turn.send_connected(*peer, Message::Peer(Peer::Whereabouts { id, located }));
@@ -245,16 +253,16 @@ impl Server {
         self.found(number, session, turn);
     }
 
-    /// What this server has goes to one that starts: all sessions, or where they are.
-    fn hand_over(&mut self, to: NodeId, turn: &mut Turn) {
+    /// Sends a starting server all sessions, or their locations.
+    fn transfer_state(&mut self, to: NodeId, turn: &mut Turn) {
         if self.is_member {
             self.peers.insert(to);
         }
-        let is_all = self.settings.keeping == Keeping::AllToAll;
+        let is_all = self.settings.keeping == Storage::AllToAll;
         let sessions = self.sessions.iter().filter(|_| is_all).map(|(id, kept)| (*id, kept.session)).collect();
         let primary = turn.me();
         let located = self.sessions.iter().filter_map(|(id, kept)| match kept.part {
-            Part::Primary { backup } if !is_all => Some((*id, Located { primary, backup })),
+            ReplicaRole::Primary { backup } if !is_all => Some((*id, Located { primary, backup })),
             _ => None,
         });
         let located = located.collect();
@@ -262,21 +270,21 @@ impl Server {
         turn.send_connected(to, Message::Peer(everything));
     }
 
-    /// Another server has gone. Nobody waits for it, and of its sessions and backups there is a new copy soon.
-    pub(super) fn lost(&mut self, peer: NodeId, turn: &mut Turn) {
+    /// Handles a peer's failure: stops waiting for it and re-replicates the sessions that it held.
+    pub(super) fn on_peer_failure(&mut self, peer: NodeId, turn: &mut Turn) {
         self.peers.remove(&peer);
         self.awaits.remove(&peer);
-        if self.settings.keeping == Keeping::Backup {
-            self.copy_anew(peer, turn);
+        if self.settings.keeping == Storage::Backup {
+            self.re_replicate(peer, turn);
         }
         let waiting: Vec<(u32, Stage)> = self.jobs.iter().map(|(number, job)| (*number, job.stage.clone())).collect();
         for (number, stage) in waiting {
             match stage {
-                Stage::Confirming(..) => self.confirmed(number, peer, turn),
+                Stage::Confirming(..) => self.on_ack(number, peer, turn),
                 Stage::Fetching(from) if from == peer => {
                     let id = self.jobs.get(&number).map(|job| super::session_of(&job.ask));
                     if let Some(id) = id {
-                        self.recall_or_fetch(number, id, turn);
+                        self.lookup_or_fetch(number, id, turn);
                     }
                 }
                 _ => {}
@@ -285,19 +293,21 @@ impl Server {
         self.join_if_ready(turn);
     }
 
-    /// Sessions of which one of two copies has gone: whoever has the other is the primary, and chooses a new backup.
-    fn copy_anew(&mut self, gone: NodeId, turn: &mut Turn) {
-        let had = |part: Part| part == Part::Primary { backup: Some(gone) } || part == Part::Backup { primary: gone };
-        let alone: Vec<SessionId> =
+    /// Becomes the primary of each session that lost its other replica, and picks a new backup.
+    fn re_replicate(&mut self, failed: NodeId, turn: &mut Turn) {
+        let had = |part: ReplicaRole| {
+            part == ReplicaRole::Primary { backup: Some(failed) } || part == ReplicaRole::Backup { primary: failed }
+        };
+        let unreplicated: Vec<SessionId> =
             self.sessions.iter().filter(|(_, kept)| had(kept.part)).map(|(id, _)| *id).collect();
-        let backup = self.companion(None);
-        for id in alone {
+        let backup = self.pick_backup(None);
+        for id in unreplicated {
             let Some(kept) = self.sessions.get_mut(&id) else { continue };
-            kept.part = Part::Primary { backup };
+            kept.part = ReplicaRole::Primary { backup };
             let session = kept.session;
             if let Some(backup) = backup {
-                // No request waits for this copy.
-                self.copy_to(backup, 0, id, session, true, turn);
+                // No request waits for this acknowledgement.
+                self.replicate_to(backup, 0, id, session, true, turn);
             }
         }
     }

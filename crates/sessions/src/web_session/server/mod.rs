@@ -1,20 +1,19 @@
-//! An application server: finds the session of a request, works, writes what has changed where sessions are kept, answers.
+//! The application server: looks up a request's session, processes the request, saves the session and responds.
 //!
-//! The sessions that it holds are in memory, and gone after a crash; only the keys that it signs with are in a file. [`memory`]
-//! has the sessions that it holds and what servers tell each other of them, [`store`] the ways through Redis, [`token`] those
-//! of signed cookies.
+//! Only its signing keys are durable. [`memory`] implements in-memory sessions and their replication, [`store`]
+//! sessions in Redis, and [`token`] signed tokens.
 
 mod memory;
 mod store;
 mod token;
 
-pub use memory::{Kept, Part};
+pub use memory::{Kept, ReplicaRole};
 pub use store::{COMMANDS_OF_A_REQUEST, DENIED, key_of};
 pub use token::Keys;
 
 use super::message::{Action, Answer, Ask, Located, Message, Page, Peer, ServerTimer, SetCookie};
 use super::session::{Cookie, Holds, Session, SessionId};
-use super::settings::{Keeping, Mistake, Routing, Settings};
+use super::settings::{Mistake, Routing, Settings, Storage};
 use faultline_components::redis;
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
@@ -23,46 +22,46 @@ use store::Step;
 
 type Turn<'a> = RoleTurn<'a, Server>;
 
-/// What a request waits for.
+/// What a request is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 enum Stage {
     /// The session, from another server.
     Fetching(NodeId),
-    /// An answer of the store.
+    /// A response from Redis.
     Store(Step),
-    /// Its own work.
+    /// The request handler.
     Working,
-    /// Other servers, which are to confirm that they have the change; then that page.
+    /// Acknowledgements from these peers, before it responds with the page.
     Confirming(SortedSet<NodeId>, Page),
 }
 
-/// A request under way.
+/// A request in progress.
 #[derive(Clone, Debug, Serialize)]
 struct Job {
     balancer: NodeId,
     ask: Ask,
     stage: Stage,
-    /// The session as this request has read it, where it works on a copy of its own.
+    /// The request's own snapshot of the session.
     session: Option<Session>,
     /// How many commands it has sent to the store.
     commands: u32,
 }
 
-/// The server's memory.
+/// An application server.
 #[derive(Clone, Serialize)]
 pub struct Server {
     #[serde(skip)]
     settings: Settings,
     place: u8,
     sessions: SortedMap<SessionId, Kept>,
-    /// Where sessions are that others have.
+    /// The locations of sessions that other servers hold.
     located: SortedMap<SessionId, Located>,
-    /// The other servers that are there.
+    /// The peers that it believes to be up.
     peers: SortedSet<NodeId>,
     keys: Keys,
     jobs: SortedMap<u32, Job>,
     is_member: bool,
-    /// Who has not sent what it has yet: until then this server joins nobody.
+    /// Peers whose state transfer is pending. The server joins the pool once there are none.
     awaits: SortedSet<NodeId>,
 }
 
@@ -76,17 +75,17 @@ impl Server {
         self.sessions.get(&id)
     }
 
-    /// What a request under way asks for.
+    /// The action of a request in progress.
     pub fn action(&self, number: u32) -> Option<Action> {
         self.jobs.get(&number).map(|job| job.ask.action)
     }
 
-    /// How many requests are under way.
+    /// The number of requests in progress.
     pub fn jobs(&self) -> usize {
         self.jobs.len()
     }
 
-    /// The number of the key that it signs with.
+    /// The signing key's number.
     pub fn signs_with(&self) -> u32 {
         self.keys.signs
     }
@@ -95,9 +94,7 @@ impl Server {
         self.keys
     }
 
-    // -- A request, from its arrival to its answer -------------------------------------------------------------------
-
-    fn asked(&mut self, balancer: NodeId, ask: &Ask, turn: &mut Turn) {
+    fn on_request(&mut self, balancer: NodeId, ask: &Ask, turn: &mut Turn) {
         let number = ask.number;
         if self.jobs.contains_key(&number) {
             return;
@@ -111,25 +108,25 @@ impl Server {
         }
     }
 
-    /// Looks for the session of a cookie.
+    /// Looks up a cookie's session.
     fn find(&mut self, number: u32, cookie: &Cookie, turn: &mut Turn) {
         let id = cookie.id();
         match (self.settings.keeping, &cookie.holds) {
-            (Keeping::Memory | Keeping::AllToAll, _) => {
-                let session = self.recall(id, turn.wall());
+            (Storage::Memory | Storage::AllToAll, _) => {
+                let session = self.lookup(id, turn.wall());
                 self.found(number, session, turn);
             }
-            (Keeping::Backup, _) => self.recall_or_fetch(number, id, turn),
-            (Keeping::Container | Keeping::Above, _) => self.load(number, id, turn),
-            (Keeping::Token, Holds::Token(token)) => match self.verified(token, turn.wall()) {
-                Some(session) => self.unless_denied(number, id, session, turn),
+            (Storage::Backup, _) => self.lookup_or_fetch(number, id, turn),
+            (Storage::Container | Storage::Above, _) => self.load(number, id, turn),
+            (Storage::Token, Holds::Token(token)) => match self.verify(token, turn.wall()) {
+                Some(session) => self.check_denylist(number, id, session, turn),
                 None => self.found(number, None, turn),
             },
-            (Keeping::Token, Holds::Identifier(_)) => self.found(number, None, turn),
+            (Storage::Token, Holds::Identifier(_)) => self.found(number, None, turn),
         }
     }
 
-    /// The session is found, or there is none.
+    /// Continues a request with the result of the lookup.
     fn found(&mut self, number: u32, session: Option<Session>, turn: &mut Turn) {
         let Some(job) = self.jobs.get_mut(&number) else { return };
         job.session = session;
@@ -141,23 +138,23 @@ impl Server {
         }
     }
 
-    /// The work is done: what it has changed is written to where sessions are kept.
-    fn worked(&mut self, number: u32, turn: &mut Turn) {
+    /// Saves the session after the handler has finished.
+    fn on_processed(&mut self, number: u32, turn: &mut Turn) {
         let Some(Job { ask, session: Some(read), stage: Stage::Working, .. }) = self.jobs.get(&number).cloned() else {
             return;
         };
         let id = session_of(&ask);
         match self.settings.keeping {
-            Keeping::Memory | Keeping::AllToAll | Keeping::Backup => self.keep(number, id, read, &ask, turn),
-            Keeping::Container | Keeping::Above => self.save(number, id, changed(read, ask.action), turn),
-            Keeping::Token => {
+            Storage::Memory | Storage::AllToAll | Storage::Backup => self.save_in_memory(number, id, read, &ask, turn),
+            Storage::Container | Storage::Above => self.save(number, id, changed(read, ask.action), turn),
+            Storage::Token => {
                 let session = changed(read, ask.action);
                 self.answer(number, Page::Shows { id, session }, turn);
             }
         }
     }
 
-    /// Ends the session wherever it is kept.
+    /// Invalidates the session wherever it is stored.
     fn log_out(&mut self, number: u32, turn: &mut Turn) {
         let Some(job) = self.jobs.get(&number) else { return };
         let id = session_of(&job.ask);
@@ -167,10 +164,10 @@ impl Server {
             return;
         }
         match self.settings.keeping {
-            Keeping::Memory | Keeping::AllToAll | Keeping::Backup => self.forget(number, id, turn),
-            Keeping::Container | Keeping::Above => self.delete(number, id, turn),
-            Keeping::Token if self.settings.denylist => self.deny(number, id, turn),
-            Keeping::Token => self.answer(number, goodbye, turn),
+            Storage::Memory | Storage::AllToAll | Storage::Backup => self.invalidate(number, id, turn),
+            Storage::Container | Storage::Above => self.delete(number, id, turn),
+            Storage::Token if self.settings.denylist => self.deny(number, id, turn),
+            Storage::Token => self.answer(number, goodbye, turn),
         }
     }
 
@@ -186,11 +183,11 @@ impl Server {
         turn.send_connected(job.balancer, Message::Answer(Answer { number, page, cookie, keeps }));
     }
 
-    /// A token is signed anew with every page; an identifier is set once, and again if another server takes over.
+    /// A token is reissued with every page. A session ID is set at login, and again if its route changes.
     fn cookie(&self, ask: &Ask, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
         let route = (self.settings.routing == Routing::Cookie).then_some(self.place);
         let holds = match self.settings.keeping {
-            Keeping::Token => Holds::Token(self.signed(id, session, turn.wall())),
+            Storage::Token => Holds::Token(self.sign(id, session, turn.wall())),
             _ => Holds::Identifier(id),
         };
         let cookie = Cookie { holds, route };
@@ -200,10 +197,8 @@ impl Server {
         }
     }
 
-    // -- Coming and going --------------------------------------------------------------------------------------------
-
-    /// Whoever is alone, or keeps nothing that others have, joins at once; the others ask for it first.
-    fn enter(&mut self, turn: &mut Turn) {
+    /// Joins the pool, after a state transfer if sessions are replicated.
+    fn start_joining(&mut self, turn: &mut Turn) {
         let me = turn.me();
         if self.settings.replicates() {
             let all = self.settings.places().map(|place| self.settings.server(place));
@@ -223,7 +218,7 @@ impl Server {
     }
 }
 
-/// The session that a request is about: a log-in makes one, under its own number.
+/// A request's session ID. A login creates one from its own request number.
 fn session_of(ask: &Ask) -> SessionId {
     match (ask.action, &ask.cookie) {
         (Action::LogIn { .. }, _) | (_, None) => SessionId(ask.number),
@@ -245,11 +240,10 @@ impl Role for Server {
     type Durable = Keys;
     type Setup = (Settings, u8);
 
-    /// At the run's start those that the balancer knows are members. Whoever starts later starts after a crash or a
-    /// deployment, and comes back.
+    /// The configured servers start in the pool. A later start is a restart, so the server has to rejoin.
     fn start((settings, place): &(Settings, u8), turn: &mut Turn) -> Self {
-        let starts_again = turn.now() > LocalTime::default();
-        let is_member = !starts_again && *place < settings.servers;
+        let is_restart = turn.now() > LocalTime::default();
+        let is_member = !is_restart && *place < settings.servers;
         let others = (0..settings.servers).filter(|other| other != place && is_member);
         let mut server = Server {
             settings: *settings,
@@ -262,44 +256,45 @@ impl Role for Server {
             is_member,
             awaits: SortedSet::default(),
         };
-        if starts_again {
-            server.enter(turn);
+        if is_restart {
+            server.start_joining(turn);
         }
         server
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         match message {
-            Message::Ask(ask) => self.asked(from, ask, turn),
-            Message::Peer(peer) => self.told(from, peer, turn),
-            Message::Store(redis::message::Message::Answer { number, reply }) => self.replied(*number, reply, turn),
+            Message::Ask(ask) => self.on_request(from, ask, turn),
+            Message::Peer(peer) => self.on_peer_message(from, peer, turn),
+            Message::Store(redis::message::Message::Answer { number, reply }) => {
+                self.on_redis_reply(*number, reply, turn)
+            }
             _ => {}
         }
     }
 
     fn fire(&mut self, timer: &ServerTimer, turn: &mut Turn) {
         match *timer {
-            ServerTimer::Work(number) => self.worked(number, turn),
+            ServerTimer::Work(number) => self.on_processed(number, turn),
             ServerTimer::NoStore(number) => self.answer(number, Page::Error, turn),
         }
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
         if self.settings.place(peer).is_some() {
-            self.lost(peer, turn);
+            self.on_peer_failure(peer, turn);
         }
     }
 
-    /// `join` and `leave`: as before and after a deployment. `publish-key`: it accepts what the next key signs.
-    /// `rotate-key`: it signs with the next key.
+    /// `join` and `leave` bracket a deployment. `publish-key` accepts the next key, and `rotate-key` signs with it.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         match key {
-            "join" if !self.is_member => self.enter(turn),
+            "join" if !self.is_member => self.start_joining(turn),
             "leave" if self.is_member => {
                 self.is_member = false;
                 turn.send_connected(self.settings.balancer(), Message::Leave);
             }
-            "publish-key" | "rotate-key" if self.settings.keeping == Keeping::Token => {
+            "publish-key" | "rotate-key" if self.settings.keeping == Storage::Token => {
                 match key {
                     "publish-key" => self.keys.publish(),
                     _ => self.keys.rotate(self.settings.mistake == Mistake::DropsOldKey),
@@ -324,7 +319,11 @@ impl Role for Server {
     }
 }
 
-/// Whether a time-out is over since a session was last used.
-fn is_over(unused_for: Span, time_out: Span) -> bool {
+/// Whether a session has reached its idle timeout.
+fn is_expired(unused_for: Span, time_out: Span) -> bool {
     unused_for >= time_out
 }
+
+#[deprecated = "renamed to `ReplicaRole`"]
+#[doc(hidden)]
+pub type Part = ReplicaRole;

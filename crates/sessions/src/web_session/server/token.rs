@@ -1,7 +1,7 @@
-//! Tokens: the session travels in the cookie, and a signature says that a server wrote it.
+//! Signed tokens (JWT): the session travels in the cookie.
 //!
-//! A server has keys by number. It signs with one and accepts a range of them, so that a new key can be made known
-//! everywhere before anybody signs with it, and an old one outlive the tokens that it signed.
+//! Keys are numbered. A server signs with one and accepts a range, so that a new key can be published everywhere before
+//! it is used, and an old key can outlive the tokens that it signed.
 
 use super::super::session::{Session, SessionId, Token};
 use super::super::settings::Mistake;
@@ -9,11 +9,10 @@ use super::Server;
 use faultline_protocol::prelude::*;
 use std::ops::RangeInclusive;
 
-/// A server's keys: all of it that survives a restart. Its configuration has them, and a record is the file as it was written
-/// last.
+/// A server's key configuration, its only durable state. Each record replaces the whole configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Keys {
-    /// The one that it signs with.
+    /// The signing key.
     pub signs: u32,
     oldest: u32,
     newest: u32,
@@ -44,7 +43,7 @@ impl Durable for Keys {
 }
 
 impl Keys {
-    /// Accepts what the next key signs.
+    /// Starts accepting the next key.
     pub(super) fn publish(&mut self) {
         self.newest += 1;
     }
@@ -65,13 +64,13 @@ impl Keys {
 }
 
 impl Server {
-    pub(super) fn signed(&self, id: SessionId, session: Session, wall: WallTime) -> Token {
+    pub(super) fn sign(&self, id: SessionId, session: Session, wall: WallTime) -> Token {
         let bytes = Token::bytes(&session, self.settings.item_bytes);
         Token { id, session, key: Some(self.keys.signs), expires: wall.after(self.settings.time_out), bytes }
     }
 
-    /// The session in a token that one of the accepted keys has signed and that has not expired.
-    pub(super) fn verified(&self, token: &Token, wall: WallTime) -> Option<Session> {
+    /// The token's session, if its key is accepted and it has not expired.
+    pub(super) fn verify(&self, token: &Token, wall: WallTime) -> Option<Session> {
         let is_signed = match token.key {
             Some(key) => self.keys.accepted().contains(&key),
             None => self.settings.mistake == Mistake::NoSignature,
