@@ -1,30 +1,29 @@
-//! The small business that all transaction protocols run: an order takes goods and money from different databases.
+//! The workload of all transaction protocols: a shop whose orders update several databases.
 //!
-//! Database 1 is the shelf, database 2 the till; up to six more take part in an order as they would in a shop. What is
-//! conserved: goods never vanish without money for them, so the value of what is on the shelf plus the money in the till
-//! is the same before and after every order. An order that only half happens shows in that sum for ever.
+//! Database 1 is Stock and database 2 is Payments; up to six more can take part. The invariant is that the value of the
+//! stock plus the payments received is constant, so a partially applied order changes the sum permanently.
 //!
-//! Which product an order is for, and how many, is drawn by the order's number without the protocol's name: all
-//! protocols meet the same load.
+//! An order's product and quantity depend on the seed and its number but not on the protocol, so all protocols get the
+//! same load.
 
 use super::database::{Change, Database, RowNumber, Schema, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::show;
 
-/// The most databases that an order can touch.
+/// The maximum number of databases in an order.
 pub const DATABASES_MAX: u8 = 8;
-/// The most products, each a row in every database.
+/// The maximum number of products. Each is one row in every database.
 pub const ROWS_MAX: RowNumber = 64;
-/// What one unit of any product costs, in yuan.
+/// The unit price of every product, in yuan.
 pub const PRICE_YUAN: i64 = 30;
-/// The most units in one order.
+/// The maximum number of units in an order.
 pub const UNITS_MAX: u16 = 3;
-/// What stands on the shelf of each product at first, if no more is needed for every order to succeed.
+/// The minimum initial stock of each product. It is raised so that every order can succeed.
 const STOCK_MIN: i64 = 10;
-/// No limit that any run could reach.
-const PLENTY: i64 = 1_000_000_000;
+/// An upper bound that no run reaches.
+const UNLIMITED: i64 = 1_000_000_000;
 
-/// What the client orders.
+/// An order for one product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Order {
     /// The product: the row that it touches in every database.
@@ -33,7 +32,7 @@ pub struct Order {
 }
 
 impl Order {
-    /// The order of that number: `draw` gives 64 bits for a purpose and a name.
+    /// The random order with this number. `draw` returns 64 random bits for a label and a key.
     pub fn drawn(number: u32, rows: RowNumber, draw: impl Fn(&str, &[u64]) -> u64) -> Order {
         let name = [u64::from(number)];
         Order {
@@ -42,7 +41,7 @@ impl Order {
         }
     }
 
-    /// What it costs, in yuan.
+    /// The total price, in yuan.
     pub fn price_yuan(self) -> i64 {
         i64::from(self.units) * PRICE_YUAN
     }
@@ -51,26 +50,26 @@ impl Order {
 /// How an order changes a database's row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Effect {
-    /// Takes as many as were ordered.
+    /// Subtracts the units ordered.
     TakesUnits,
-    /// Receives the price.
+    /// Adds the price.
     ReceivesPrice,
     /// Adds ten points for each unit.
     AddsPoints,
-    /// Adds one entry.
+    /// Adds one.
     AddsOne,
-    /// Takes one.
+    /// Subtracts one.
     TakesOne,
 }
 
-/// One database of the shop, in words.
+/// The description of one database.
 struct Kind {
     name: Text,
-    /// What its rows hold.
+    /// The name of its value column.
     column: Text,
     unit: Text,
     effect: Effect,
-    /// Why it refuses, when it does.
+    /// The reason that it gives for rejecting an order.
     refusal: Text,
 }
 
@@ -80,7 +79,7 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
         column: Text::new("stock", "库存"),
         unit: Text::new("units", "件"),
         effect: Effect::TakesUnits,
-        refusal: Text::new("the shelf is empty", "库存不足"),
+        refusal: Text::new("the product is out of stock", "库存不足"),
     },
     Kind {
         name: Text::new("Payments", "收款"),
@@ -94,14 +93,14 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
         column: Text::new("orders", "订单数"),
         unit: Text::new("orders", "单"),
         effect: Effect::AddsOne,
-        refusal: Text::new("the order book is closed", "订单库已停止接单"),
+        refusal: Text::new("it is not accepting orders", "已停止接单"),
     },
     Kind {
         name: Text::new("Coupons", "优惠券"),
         column: Text::new("coupons", "优惠券"),
         unit: Text::new("coupons", "张"),
         effect: Effect::TakesOne,
-        refusal: Text::new("no coupon is left", "优惠券已用完"),
+        refusal: Text::new("no coupons are left", "优惠券已用完"),
     },
     Kind {
         name: Text::new("Points", "积分"),
@@ -115,7 +114,7 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
         column: Text::new("parcels", "包裹数"),
         unit: Text::new("parcels", "件包裹"),
         effect: Effect::AddsOne,
-        refusal: Text::new("no van has room left", "运力已满"),
+        refusal: Text::new("there is no delivery capacity", "运力已满"),
     },
     Kind {
         name: Text::new("Invoices", "发票"),
@@ -129,24 +128,24 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
         column: Text::new("boxes", "礼盒"),
         unit: Text::new("boxes", "个"),
         effect: Effect::TakesOne,
-        refusal: Text::new("no gift box is left", "礼盒已用完"),
+        refusal: Text::new("no gift boxes are left", "礼盒已用完"),
     },
 ];
 
-/// The shop with its parameters set.
+/// The shop's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Business {
     /// How many databases an order touches, 1 to [`DATABASES_MAX`].
     pub databases: u8,
-    /// How many products there are, 1 to [`ROWS_MAX`]: fewer products, more waiting for locks.
+    /// How many products there are, 1 to [`ROWS_MAX`]. Fewer products mean more lock contention.
     pub rows: RowNumber,
-    /// How many orders there will be: the shelf is stocked for all of them.
+    /// How many orders the client places. The initial stock covers all of them.
     pub orders: u32,
-    /// The database, from 1, that has nothing to give and refuses every order.
+    /// The database, from 1, that rejects every order.
     pub refuses: Option<u8>,
 }
 
-/// A database as the ledger sees it: its memory (none while its node is down) and its disk.
+/// One database: its volatile state (`None` while its node is down) and its durable state.
 #[derive(Clone, Copy)]
 pub struct Site<'a> {
     pub node: NodeId,
@@ -159,61 +158,61 @@ impl Business {
         &KINDS[usize::from(number.clamp(1, DATABASES_MAX)) - 1]
     }
 
-    /// What the database of that number, from 1, is called.
+    /// The name of database `number`, counted from 1.
     pub fn name(number: u8) -> &'static Text {
         &Self::kind(number).name
     }
 
-    /// What its node is called: in Chinese `kind` follows, 库 for a database and 服务 for a service that has one.
+    /// The title of its node. The Chinese ends in `kind`: 库 for a database, 服务 for a service that owns one.
     pub fn title(number: u8, kind: &str) -> Text {
         let Text { en, zh } = Self::name(number);
         Text { en: en.clone(), zh: format!("{zh}{kind}").into() }
     }
 
-    /// What the numbers of the database of that number count: "units", "yuan".
+    /// The unit of the database's values: "units", "yuan".
     pub fn unit(number: u8) -> &'static Text {
         &Self::kind(number).unit
     }
 
-    /// What the rows of the database of that number hold: "stock", "balance".
+    /// The name of the database's value column: "stock", "balance".
     pub fn column(number: u8) -> &'static Text {
         &Self::kind(number).column
     }
 
-    /// Whether the database of that number counts money.
+    /// Whether the database's values are money.
     pub fn is_money(number: u8) -> bool {
         Self::kind(number).effect == Effect::ReceivesPrice
     }
 
-    /// A value in the database of that number: "19", "¥30".
+    /// A formatted value of the database: "19", "¥30".
     pub fn amount(number: u8, value: i64) -> String {
         let (sign, currency) = (if value < 0 { "-" } else { "" }, if Self::is_money(number) { "¥" } else { "" });
         format!("{sign}{currency}{}", value.unsigned_abs())
     }
 
-    /// Why the database of that number refuses, when it does.
+    /// The reason that the database gives for rejecting an order.
     pub fn refusal(number: u8) -> &'static Text {
         &Self::kind(number).refusal
     }
 
-    /// Whether what an order adds at the database of that number can be spent by somebody else: money, points.
+    /// Whether an order credits the database with something that others can spend: money or points.
     pub fn brings(number: u8) -> bool {
         matches!(Self::kind(number).effect, Effect::ReceivesPrice | Effect::AddsPoints)
     }
 
-    /// What the database of that number, from 1, starts with.
+    /// The database's initial values and constraints.
     pub fn schema(&self, number: u8) -> Schema {
         let refuses = self.refuses == Some(number);
         let stock = STOCK_MIN.max(i64::from(self.orders) * i64::from(UNITS_MAX));
         let (initially, at_most) = match (Self::kind(number).effect, refuses) {
-            (Effect::TakesUnits | Effect::TakesOne, false) => (stock, PLENTY),
-            (Effect::ReceivesPrice | Effect::AddsPoints | Effect::AddsOne, false) => (0, PLENTY),
+            (Effect::TakesUnits | Effect::TakesOne, false) => (stock, UNLIMITED),
+            (Effect::ReceivesPrice | Effect::AddsPoints | Effect::AddsOne, false) => (0, UNLIMITED),
             (_, true) => (0, 0),
         };
         Schema { rows: self.rows.clamp(1, ROWS_MAX), initially, at_least: 0, at_most }
     }
 
-    /// What an order does at the database of that number, from 1.
+    /// An order's changes to the database.
     pub fn changes(number: u8, order: Order) -> [Change; 1] {
         let by = match Self::kind(number).effect {
             Effect::TakesUnits => -i64::from(order.units),
@@ -225,19 +224,18 @@ impl Business {
         [Change { row: order.row, by }]
     }
 
-    /// By how many yuan the value on the shelf plus the money in the till differs from what it was at first, by what is
-    /// committed; zero whenever no order is half done.
-    pub fn imbalance_yuan(shelf: &Stored, till: &Stored) -> i64 {
-        shelf.net_change() * PRICE_YUAN + till.net_change()
+    /// How far the committed value of stock plus payments is from its initial value, in yuan. Zero unless an order is
+    /// partially applied.
+    pub fn imbalance_yuan(stock: &Stored, payments: &Stored) -> i64 {
+        stock.net_change() * PRICE_YUAN + payments.net_change()
     }
 
-    /// The sum that must be conserved, as it is now; none for a shop that has no till. `sites` are the databases in
-    /// order, from 1.
+    /// The current value of the conserved sum. `None` without a Payments database. `sites` are the databases in order.
     pub fn conserved_sum(&self, sites: &[Site]) -> Option<ConservedSum> {
-        let [shelf, till, ..] = sites else { return None };
+        let [stock, payments, ..] = sites else { return None };
         let rows = i64::from(self.schema(1).rows);
         let expected = rows * (self.schema(1).initially * PRICE_YUAN + self.schema(2).initially);
-        let now = expected + Self::imbalance_yuan(shelf.stored, till.stored);
+        let now = expected + Self::imbalance_yuan(stock.stored, payments.stored);
         Some(ConservedSum {
             name: Text::new("Total value (¥)", "总价值（元）"),
             expected,
@@ -264,13 +262,13 @@ impl Business {
         })
     }
 
-    /// The databases' rows, for all to see. `sites` are the databases in order, from 1.
+    /// The panel that shows the databases' rows. `sites` are the databases in order.
     pub fn ledger(&self, sites: &[Site]) -> Panel {
-        let databases = sites.iter().zip(1u8..).map(|(site, number)| self.book(site, number)).collect();
+        let databases = sites.iter().zip(1u8..).map(|(site, number)| self.table(site, number)).collect();
         Panel::Ledger(Ledger { title: Text::new("Databases", "数据库"), databases, sum: self.conserved_sum(sites) })
     }
 
-    fn book(&self, site: &Site, number: u8) -> show::Database {
+    fn table(&self, site: &Site, number: u8) -> show::Database {
         let schema = self.schema(number);
         let rows = (0..schema.rows)
             .map(|row| show::Row {
@@ -293,14 +291,11 @@ impl Business {
         show::Database { node: site.node, name, unit, rows, journals: Vec::new() }
     }
 
-    /// What an order is, in words: "2 units for 60 yuan".
+    /// A description of the order: "2 units for ¥60".
     pub fn describe(order: Order) -> Text {
         let (units, price) = (order.units, order.price_yuan());
         let plural = if units == 1 { "unit" } else { "units" };
-        Text {
-            en: format!("{units} {plural} for {price} yuan").into(),
-            zh: format!("{units} 件，共 {price} 元").into(),
-        }
+        say!("{units} {plural} for ¥{price}", "{units} 件，共 {price} 元")
     }
 }
 
@@ -315,7 +310,7 @@ mod tests {
         faultline_sim::fingerprint::mix(purpose.len() as u64 * 1_000 + name[0])
     }
 
-    fn carry_out(number: u8, stored: &mut Stored, order: Order) -> Writing {
+    fn commit(number: u8, stored: &mut Stored, order: Order) -> Writing {
         let mut database = Database::default();
         let transaction = Transaction(1);
         let writing = database.write(stored, &SHOP.schema(number), transaction, &Business::changes(number, order));
@@ -330,26 +325,26 @@ mod tests {
     }
 
     #[test]
-    fn whole_orders_conserve_the_sum_and_half_an_order_does_not() {
+    fn complete_orders_conserve_the_sum_and_a_partial_order_does_not() {
         let mut stored = vec![Stored::default(); 8];
-        let before = SHOP.conserved_sum(&sites(&stored)).expect("there is a till");
+        let before = SHOP.conserved_sum(&sites(&stored)).expect("there is a Payments database");
         assert_eq!(before.now, before.expected);
         for number in 1..=20 {
             let order = Order::drawn(number, SHOP.rows, draw);
             for (database, stored) in (1u8..).zip(&mut stored) {
-                assert_eq!(carry_out(database, stored, order), Writing::Granted, "the shop is stocked for all orders");
+                assert_eq!(commit(database, stored, order), Writing::Granted, "the shop is stocked for all orders");
             }
         }
-        let after = SHOP.conserved_sum(&sites(&stored)).expect("there is a till");
+        let after = SHOP.conserved_sum(&sites(&stored)).expect("there is a Payments database");
         assert_eq!(after.now, after.expected);
-        carry_out(1, &mut stored[0], Order { row: 0, units: 2 });
-        let half = SHOP.conserved_sum(&sites(&stored)).expect("there is a till");
-        assert_eq!(half.now, half.expected - 60, "two units left the shelf and nobody paid");
+        commit(1, &mut stored[0], Order { row: 0, units: 2 });
+        let half = SHOP.conserved_sum(&sites(&stored)).expect("there is a Payments database");
+        assert_eq!(half.now, half.expected - 60, "two units were deducted without payment");
         assert!(!half.under_way);
     }
 
     #[test]
-    fn every_database_can_refuse() {
+    fn every_database_can_reject_an_order() {
         for number in 1..=DATABASES_MAX {
             let shop = Business { refuses: Some(number), ..SHOP };
             let order = Order { row: 0, units: 1 };
@@ -360,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shop_without_a_till_has_no_sum() {
+    fn there_is_no_conserved_sum_without_payments() {
         assert_eq!(SHOP.conserved_sum(&sites(&[Stored::default()])), None);
     }
 }

@@ -1,19 +1,19 @@
-//! The parts of state cards and message labels that all transaction protocols share: amounts, orders, the client and
-//! the coordinator.
+//! State cards and message labels that all transaction protocols share: amounts, orders, the client and the
+//! coordinator.
 
 use super::business::{Business, Order};
 use super::database::Transaction;
 use super::orders::Tally;
 use faultline_protocol::prelude::*;
 
-/// With more orders than this, a band for each order could not be read.
+/// With more orders than this, per-order bands are unreadable.
 const BANDED_ORDERS_MAX: u32 = 4;
-/// How far a card counts, so that drawing it takes constant time.
+/// Cards stop counting here, so that drawing one takes constant time.
 const COUNTED_MAX: usize = 99;
 
 /// "head: tail"
 pub fn joined(head: &Text, tail: &Text) -> Text {
-    say!("{head}: {tail}", "{}：{}", head.zh, tail.zh)
+    say!("{head}: {tail}", "{head:#}：{tail:#}")
 }
 
 pub fn order_name(Transaction(number): Transaction) -> Text {
@@ -70,24 +70,24 @@ pub fn without_effect(moment: &Moment) -> Option<Text> {
     is_skipped.then_some(Text::new("no effect", "未执行"))
 }
 
-/// Raises an alert, and says on the lifeline what is wrong.
+/// Raises an alert on the card, and shows `detail` on the lifeline.
 pub fn flagged(card: Card, alert: Text, detail: Text) -> Card {
     card.band(Some(Band::new(BandKind::Wrong, detail, alert.clone()))).alert(Some(alert))
 }
 
-/// Where a coordinator stands in its oldest unfinished order, or else in its last one.
+/// A coordinator's progress in its oldest unfinished order, or else in its last one.
 #[derive(Default)]
 pub struct Progress {
     pub transaction: Option<Transaction>,
-    /// The decision, once it counts.
+    /// The decision, once it takes effect.
     pub decision: Option<Text>,
-    /// What it is doing before that.
+    /// The current phase, shown until then.
     pub phase: Option<Text>,
     pub awaited: Option<Text>,
 }
 
 impl Business {
-    /// The initial sum of all rows in the database of that number. Cards show this sum, not single products.
+    /// The initial sum of all rows in database `number`. Cards show this sum, not single products.
     pub fn initial_total(&self, number: u8) -> i64 {
         let schema = self.schema(number);
         i64::from(schema.rows) * schema.initially
@@ -103,7 +103,7 @@ impl Business {
         say!("{column} {values}", "{} {values}", column.zh)
     }
 
-    /// What an order asks of the database of that number: "stock -1".
+    /// An order's change to database `number`: "stock -1".
     pub fn request(number: u8, order: Order) -> Text {
         let [change] = Business::changes(number, order);
         let (column, amount) = (Business::column(number), Business::amount(number, change.by));
@@ -134,29 +134,29 @@ impl Business {
         MessageLabel::new(joined(&name, &content), name)
     }
 
-    /// The client's card. It has no tally while it is down or after it has lost its memory.
+    /// The client's card. There is no tally while it is down or after a restart.
     pub fn client_card(&self, tally: Option<Tally>) -> Card {
         let card = Card::new(Icon::Client);
         let Tally { committed, aborted, pending } = tally.unwrap_or_default();
-        let (card, told) = if self.orders > 1 {
+        let (card, result) = if self.orders > 1 {
             let count = |count: u32| tally.map(|_| literal(count));
             let card = card
                 .optional(applied(Outcome::Commit), count(committed))
                 .optional(applied(Outcome::Abort), count(aborted))
                 .optional(Text::new("pending", "等待中"), count(pending));
-            let told = say!("{committed} committed, {aborted} aborted", "{committed} 单提交，{aborted} 单回滚");
-            (card, tally.map(|_| told))
+            let result = say!("{committed} committed, {aborted} aborted", "{committed} 单提交，{aborted} 单回滚");
+            (card, tally.map(|_| result))
         } else {
             let outcome =
                 (committed + aborted > 0).then_some(if aborted > 0 { Outcome::Abort } else { Outcome::Commit });
             (card.optional(Text::new("result", "结果"), outcome.map(applied)), outcome.map(applied))
         };
-        card.band(match told {
+        card.band(match result {
             _ if pending > 0 => {
                 let label = Text::new("waiting for the result", "等待结果");
                 Some(Band::new(BandKind::Waiting, label, Text::new("waiting", "等待")))
             }
-            Some(told) => Some(Band::new(BandKind::Value, joined(&Text::new("result", "结果"), &told), told)),
+            Some(result) => Some(Band::new(BandKind::Value, joined(&Text::new("result", "结果"), &result), result)),
             None => None,
         })
     }
@@ -164,7 +164,7 @@ impl Business {
     pub fn coordinator_card(&self, Progress { transaction, decision, phase, awaited }: Progress) -> Card {
         let band = match (&decision, phase) {
             (Some(word), _) => {
-                let label = say!("decision = {word}", "决定：{}", word.zh);
+                let label = say!("decision = {word}", "决定：{word:#}");
                 self.band(BandKind::Value, transaction, label, word.clone())
             }
             (None, Some(phase)) => self.band(BandKind::Waiting, transaction, phase, Text::new("undecided", "未决定")),

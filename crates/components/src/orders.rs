@@ -1,13 +1,13 @@
-//! What a client of the shop knows of its orders: which is next, and which are without an answer.
+//! A client's order tracking: the next order to place, and the orders that await a result.
 //!
-//! Each protocol's client keeps this, and says itself what it sends to whom.
+//! Each protocol's client embeds [`Orders`] and sends its own messages.
 
 use super::business::{Business, Order};
 use super::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The orders of a client that remembers `T` of each that is without an answer.
+/// A client's orders, with a `T` for each pending one.
 #[derive(Clone, Debug, Serialize)]
 pub struct Orders<T> {
     #[serde(skip)]
@@ -17,14 +17,14 @@ pub struct Orders<T> {
     /// The next order's number.
     next: u32,
     pub waiting: SortedMap<Transaction, T>,
-    /// The client has come back from a crash and knows nothing of its orders.
+    /// The client has restarted and lost track of its orders.
     lost_its_memory: bool,
     /// For its card only.
     #[serde(skip)]
     tally: Tally,
 }
 
-/// How many of a client's orders have which result.
+/// The number of orders in each state.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Tally {
     pub committed: u32,
@@ -33,14 +33,15 @@ pub struct Tally {
 }
 
 impl<T> Orders<T> {
-    /// What a client knows that starts now. One that starts later than the run has crashed: its orders are lost to it, and
-    /// their numbers are taken.
+    /// The state of a client that starts at `now`. A start after time zero is a restart: the client has lost its
+    /// orders, and places no more because their numbers may be in use.
     pub fn known_at(now: LocalTime, business: Business, at_once: u32) -> Orders<T> {
         let lost_its_memory = now > LocalTime::default();
         Orders { business, at_once, next: 1, waiting: SortedMap::new(), lost_its_memory, tally: Tally::default() }
     }
 
-    /// The next order, if it is time to place one; `remembered` is what is kept of it until it is answered.
+    /// Places the next order, if the concurrency limit allows. `remembered` gives the value to keep while it is
+    /// pending.
     pub fn place<R: Role>(
         &mut self,
         turn: &mut Turn<R>,
@@ -57,7 +58,7 @@ impl<T> Orders<T> {
         Some((transaction, order))
     }
 
-    /// Records an order's result. Says whether the client was still waiting for it.
+    /// Records an order's result, and returns whether the order was still pending.
     pub fn answer(&mut self, transaction: Transaction, outcome: Outcome) -> bool {
         let was_waiting = self.waiting.remove(&transaction).is_some();
         match outcome {
@@ -67,17 +68,17 @@ impl<T> Orders<T> {
         was_waiting
     }
 
-    /// None after a crash.
+    /// `None` after a restart.
     pub fn tally(&self) -> Option<Tally> {
         (!self.lost_its_memory).then(|| Tally { pending: self.waiting.len() as u32, ..self.tally })
     }
 
-    /// The client has the answers to every order below this one.
+    /// The client has the result of every order below this one.
     pub fn answered_below(&self) -> Transaction {
         self.waiting.first().map_or(Transaction(self.next), |(first, _)| *first)
     }
 
-    /// The first order without an answer, placed or not. After a crash the client does not know.
+    /// The first order without a result, placed or not. The outer `None` is for a restarted client.
     pub fn unanswered(&self) -> Option<Option<Transaction>> {
         let to_place = (self.next <= self.business.orders).then_some(Transaction(self.next));
         (!self.lost_its_memory).then(|| self.waiting.first().map(|(first, _)| *first).or(to_place))

@@ -1,11 +1,14 @@
-//! The state card of a database that takes part in an atomic commit.
+//! State cards for the nodes of an atomic commit.
 
+use super::{CLIENT, participants};
 use crate::business::{Business, Site};
 use crate::database::{Database, Standing, Stored, Transaction};
+use crate::messaging::show::Look;
 use crate::order_cards::{applied, flagged, joined, listed, order_name};
+use crate::orders::Orders;
 use faultline_protocol::prelude::*;
 
-/// How many of a database's outcomes are compared with the others'. The oldest are those that someone still waits for.
+/// How many of a database's outcomes are compared with the others'. The oldest may still be unresolved elsewhere.
 const COMPARED_MAX: usize = 16;
 
 /// A transaction that a database has voted for and not yet decided.
@@ -17,7 +20,34 @@ pub struct Vote {
     pub is_blocked: bool,
 }
 
-/// The card of the database of that number, from 1. `decision` is the coordinator's durable decision.
+/// The participants' databases, in order. `database` and `stored` find them in the role's volatile and durable state.
+pub fn sites<'a, Participant: Role>(
+    world: &'a World,
+    business: &Business,
+    database: fn(&Participant) -> &Database,
+    stored: fn(&Participant::Durable) -> &Stored,
+) -> Vec<Site<'a>> {
+    let site = |node| {
+        let (participant, disk) = world.node::<Participant>(node)?;
+        Some(Site { node, database: participant.map(database), stored: stored(disk) })
+    };
+    participants(business.databases).filter_map(site).collect()
+}
+
+/// The cards of all nodes, in node order: the client's, built from its `orders`, then the coordinator's and the
+/// databases'.
+pub fn node_cards<Client: Role>(
+    world: &World,
+    business: &Business,
+    orders: fn(&Client) -> &Orders<()>,
+    coordinator: Card,
+    databases: impl Iterator<Item = Card>,
+) -> Vec<Card> {
+    let tally = world.node::<Client>(CLIENT).and_then(|(client, _)| orders(client?).tally());
+    [business.client_card(tally), coordinator].into_iter().chain(databases).collect()
+}
+
+/// The card of database `number`, counted from 1. `decision` is the coordinator's durable decision.
 pub fn database_card(
     business: &Business,
     sites: &[Site],
@@ -26,7 +56,7 @@ pub fn database_card(
     decision: &dyn Fn(Transaction) -> Option<Outcome>,
 ) -> Card {
     let Some(site) = sites.get(usize::from(number).wrapping_sub(1)) else { return Card::new(Icon::Database) };
-    // While it is down, it shows what it will recover.
+    // While the database is down, show the state that it will recover.
     let recovered = if site.database.is_none() { Database::recovered(site.stored) } else { Database::default() };
     let (database, stored) = (site.database.unwrap_or(&recovered), site.stored);
     let initial = business.initial_total(number);
@@ -44,8 +74,8 @@ pub fn database_card(
     let is_blocked = vote.as_ref().is_some_and(|vote| vote.is_blocked);
     let band = match (vote, holders.zip(waiters)) {
         (_, Some((holders, waiters))) if !is_blocked => {
-            let label = say!("locked by {holders}; {waiters} waiting", "{} 持锁，{} 等锁", holders.zh, waiters.zh);
-            business.band(BandKind::Held, None, label, say!("{waiters} waiting", "{} 等锁", waiters.zh))
+            let label = say!("locked by {holders}; {waiters} waiting", "{holders:#}持锁，{waiters:#}等锁");
+            business.band(BandKind::Held, None, label, say!("{waiters} waiting", "{waiters:#}等锁"))
         }
         (Some(vote), _) => vote_band(business, database, stored, vote),
         (None, _) => database.latest_decided(stored).and_then(|(last, outcome)| {
@@ -68,7 +98,7 @@ pub fn database_card(
         flagged(
             card,
             Text::new("Unlocked", "提前解锁"),
-            Text::new("unlocked before the decision", "还没决定就释放了锁"),
+            Text::new("unlocked before the decision", "决定之前就释放了锁"),
         )
     } else if business.orders == 1 && total != initial && is_aborted(Transaction(1)) {
         flagged(card, Text::new("Reversed", "决定被推翻"), Text::new("aborted after committing", "提交之后又回滚"))
@@ -93,7 +123,7 @@ fn vote_band(business: &Business, database: &Database, stored: &Stored, vote: Vo
         (false, false) => (BandKind::Waiting, Text::new("voted yes", "已投赞成票")),
     };
     if is_blocked {
-        // Shown under load too: it lasts.
+        // Blocking lasts, so it is shown under load too.
         let subject = if business.orders > 1 { order_name(transaction) } else { state };
         return Some(Band::new(kind, joined(&subject, &detail), Text::new("in doubt", "结果未知")));
     }

@@ -1,13 +1,14 @@
-//! What every atomic-commit protocol must do, said once: the cast, what a protocol lets the monitors see, the properties.
+//! Atomic commitment: the nodes, monitors and properties that 2PC and 3PC share.
 //!
-//! The properties are those of Bernstein, Hadzilacos, Goodman 1987, ch. 7, numbered here as AC1 agreement, AC2 commit only if all
-//! voted yes, AC3 abort only for a reason, AC4 decisions are irrevocable, AC5 everybody decides in the end; and what an
-//! engineer wants besides: locks held exactly as long as needed, nothing forgotten too early, money and goods conserved.
+//! Five properties are the conditions of Bernstein, Hadzilacos, Goodman 1987, §7.3: agreement (AC1), irrevocability
+//! (AC2), validity (AC3), non-triviality (AC4) and termination (AC5). The others cover strict two-phase locking, log
+//! truncation, the client's result and the balance of stock and payments.
 //!
 //! A protocol implements [`Probe`] and calls [`properties`].
 
 pub mod cards;
 pub mod monitors;
+pub mod narration;
 mod observer;
 pub mod parameters;
 
@@ -16,21 +17,21 @@ use super::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use monitors::*;
 
-/// The names of the cast, by node: the client, the coordinator, the participants.
+/// The node IDs that links use: the client, the coordinator, then the participants.
 pub const NAMES: [&str; 10] = ["cl", "c", "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"];
-/// The client.
+/// The client's node.
 pub const CLIENT: NodeId = NodeId(0);
-/// The coordinator: the node that decides.
+/// The coordinator's node.
 pub const COORDINATOR: NodeId = NodeId(1);
-/// The most participants.
+/// The maximum number of participants.
 pub const PARTICIPANTS_MAX: u8 = 8;
 
-/// The participant of that number, from 1.
+/// The node of a participant. Participants are numbered from 1.
 pub const fn participant(number: u8) -> NodeId {
     NodeId(COORDINATOR.0 + number)
 }
 
-/// The number, from 1, of a participant; none for the client and the coordinator.
+/// The inverse of [`participant`]. `None` for the client and the coordinator.
 pub fn participant_number(node: NodeId) -> Option<u8> {
     node.0.checked_sub(COORDINATOR.0).filter(|number| *number > 0)
 }
@@ -40,7 +41,7 @@ pub fn participants(count: u8) -> impl Iterator<Item = NodeId> + Clone {
     (1..=count).map(participant)
 }
 
-/// The nodes of a protocol with one client, one coordinator and so many participants.
+/// The nodes of a protocol with one client, one coordinator and `databases` participants.
 pub fn nodes<Client, Coordinator, Participant>(setup: &Client::Setup, databases: u8, fsync: Span) -> Vec<NodeSpec>
 where
     Client: Role,
@@ -66,109 +67,112 @@ pub fn title(node: NodeId) -> Text {
     }
 }
 
-/// The node's name.
+/// The node's ID, as links write it.
 pub fn name(node: NodeId) -> &'static str {
     NAMES.get(node.index()).copied().unwrap_or("?")
 }
 
-/// What a protocol lets the monitors see. All functions look at one step and the world that it led to.
+/// The monitors' view of a protocol. Each function inspects one step and the state after it.
 pub trait Probe: 'static {
-    /// A participant's database: its memory (none while it is down) and its disk; none for other nodes.
+    /// A participant's volatile state (`None` while it is down) and durable state. `None` for other nodes.
     fn site<'a>(view: &View<'a>, node: NodeId) -> Option<(Option<&'a Database>, &'a Stored)>;
-    /// The vote that leaves a participant in this step.
+    /// The vote that a participant sends in this step.
     fn vote(view: &View) -> Option<(Transaction, bool)>;
-    /// The decision that the coordinator, or whoever decides in its stead, reveals in this step.
+    /// The decision that the coordinator, or a participant that replaces it, sends in this step.
     fn decision(view: &View) -> Option<(Transaction, Outcome)>;
-    /// The transaction that the coordinator forgets in this step, taking it to be done everywhere.
+    /// The transaction that the coordinator forgets in this step.
     fn forgets(view: &View) -> Option<Transaction>;
-    /// The transaction that this step gives a reason to abort other than a vote: by its time-out, say.
+    /// The transaction that may abort because of this step without a no vote, for example after a timeout.
     fn timeout(view: &View) -> Option<Transaction>;
-    /// A transaction about which a running participant may not decide alone, or is simply not decided after its promise;
-    /// by default one that is prepared.
+    /// A transaction that a running participant has voted for and not decided. By default, a prepared one.
     fn in_doubt(view: &View, node: NodeId) -> Option<Transaction> {
         let (database, stored) = Self::site(view, node)?;
         let database = database?;
         database.open().map(|(transaction, _)| transaction).find(|transaction| database.in_doubt(stored, *transaction))
     }
-    /// For the client: its first order without an answer, if there is one; none for other nodes.
+    /// The client's first order without a result, if any. The outer `None` is for other nodes.
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>>;
 }
 
-/// The identifiers of the properties, as links and catalogue entries name them.
+/// The properties' IDs and texts.
 pub mod claim {
     use faultline_check::{Claim, always, eventually};
     use faultline_protocol::prelude::Claims;
 
     pub const AGREEMENT: Claim =
-        always("agreement", "No two nodes ever decide differently", "任何两个节点的决定都不会相反")
+        always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
             .so_far("All decisions agree so far", "目前决定都一致")
-            .broken("One committed, another aborted", "有的提交了，有的却中止了")
+            .broken("One committed, another aborted", "有的提交了，有的却回滚了")
             .held("All decisions agree", "决定都一致")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ALL_VOTED_YES: Claim = always(
         "commit-needs-every-yes",
-        "Nobody commits unless every database voted yes",
-        "只有所有数据库都投了赞成票，才会提交",
+        "Validity: a commit requires a yes vote from every database",
+        "有效性：所有数据库都投赞成票才能提交",
     )
-    .so_far("Every commit so far had every yes", "目前的提交都是全票赞成")
-    .broken("It committed without every yes", "没有全票赞成就提交了")
-    .held("Every commit had every yes", "提交都是全票赞成")
+    .so_far("Every commit so far was unanimous", "目前的提交都是全票赞成")
+    .broken("A commit lacked a yes vote", "没有全票赞成就提交了")
+    .held("Every commit was unanimous", "提交都是全票赞成")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ABORT_HAS_A_REASON: Claim = always(
         "abort-has-a-reason",
-        "Nobody aborts without a no vote, a time-out or a fault",
-        "没有反对票、超时或故障，就不会中止",
+        "Non-triviality: an abort requires a no vote, a timeout or a fault",
+        "非平凡性：没有反对票、超时或故障就不会回滚",
     )
-    .so_far("Every abort so far had a reason", "目前的中止都有原因")
-    .broken("It aborted for no reason", "无缘无故中止了")
-    .held("Every abort had a reason", "中止都有原因")
+    .so_far("Every abort so far had a reason", "目前的回滚都有原因")
+    .broken("An order aborted for no reason", "订单被无故回滚")
+    .held("Every abort had a reason", "回滚都有原因")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
-    pub const IRREVOCABLE: Claim = always("irrevocable", "A decision is never taken back", "决定一旦作出就不会更改")
-        .so_far("Every decision stands so far", "作出的决定目前都算数")
-        .broken("A decision was taken back", "决定被推翻了")
-        .held("Every decision stood", "作出的决定都算数")
-        .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
+    pub const IRREVOCABLE: Claim =
+        always("irrevocable", "Irrevocability: a decision is never reversed", "不可撤销：决定一旦作出就不再更改")
+            .so_far("No decision has been reversed so far", "目前没有决定被推翻")
+            .broken("A decision was reversed", "决定被推翻了")
+            .held("No decision was reversed", "没有决定被推翻")
+            .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const LOCKS: Claim = always(
         "locks-until-decision",
-        "Locks are held from the first write to the decision, no shorter and no longer",
-        "锁从第一次写入起持有，到决定落盘为止，不早放也不晚放",
+        "Strict 2PL: locks are held from the first write until the decision is durable",
+        "严格两阶段锁：从首次写入起持锁，决定落盘后释放",
     )
-    .so_far("Locks are held just as needed so far", "目前该锁的锁着，该放的放了")
-    .broken("A lock went too early or too late", "锁放得太早或太晚")
-    .held("Locks were held just as needed", "该锁的锁着，该放的放了")
+    .so_far("Locks are held correctly so far", "目前加锁和释放都正确")
+    .broken("A lock was released too early or late", "锁释放得过早或过晚")
+    .held("Locks were held until the decision", "锁都持有到了决定落盘")
     .source("strict two-phase locking");
     pub const FORGETTING: Claim = always(
         "forgets-only-what-is-done",
-        "The coordinator forgets a commit only when every database has decided it durably",
-        "每个数据库都把决定落盘之后，协调者才会忘掉一次提交",
+        "The coordinator forgets a commit only after it is durable at every database",
+        "所有数据库都落盘后，协调者才能清除提交记录",
     )
-    .so_far("No commit is forgotten too early yet", "还没有提交被过早忘掉")
-    .broken("A commit was forgotten too early", "提交还没做完就被忘掉了")
-    .held("No commit was forgotten too early", "没有提交被过早忘掉")
+    .so_far("No commit forgotten too early so far", "目前没有过早清除提交记录")
+    .broken("A commit was forgotten too early", "提交记录被过早清除")
+    .held("No commit was forgotten too early", "没有过早清除提交记录")
     .source("Mohan, Lindsay, Obermarck 1986, §2");
-    pub const NOBODY_IN_DOUBT: Claim =
-        eventually("nobody-stays-in-doubt", "No running database stays in doubt", "在线的数据库最终都能得知结果")
-            .so_far("A database waits for the decision", "有数据库在等决定")
-            .broken("A database still waits for the decision", "还有数据库等不到决定")
-            .held("No database waits for a decision", "没有数据库在等决定")
-            .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
+    pub const NOBODY_IN_DOUBT: Claim = eventually(
+        "nobody-stays-in-doubt",
+        "Termination: no running database stays in doubt",
+        "可终止性：在线的数据库最终都能得知结果",
+    )
+    .so_far("A database is in doubt", "有数据库在等决定")
+    .broken("A database is blocked, still in doubt", "有数据库阻塞，等不到决定")
+    .held("No database is in doubt", "没有数据库在等决定")
+    .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ANSWERED: Claim =
-        eventually("every-order-is-answered", "Every order gets its answer", "每个订单最终都得到答复")
-            .so_far("An order has no answer yet", "还有订单没得到答复")
-            .broken("An order is still without an answer", "有订单一直没有答复")
-            .held("Every order has its answer", "订单都有答复")
-            .source("the same, as the client sees it");
+        eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
+            .so_far("An order has no result yet", "还有订单未返回结果")
+            .broken("An order still has no result", "有订单一直未返回结果")
+            .held("Every order has a result", "订单都已返回结果")
+            .source("termination, as the client sees it");
     pub const CONSERVED: Claim =
-        eventually("goods-and-money-agree", "Goods and money agree", "货款相符：货架上的价值与收款之和不变")
-            .so_far("Goods and money differ for now", "货款暂时对不上")
-            .broken("Goods and money do not match", "货款对不上")
-            .held("Goods and money match", "货款对得上")
-            .source("what atomicity is for: no order is half done for ever");
-    /// What everybody waits for.
+        eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与收款最终对得上")
+            .so_far("Stock and payments differ for now", "库存与收款暂时对不上")
+            .broken("Stock and payments do not match", "库存与收款对不上")
+            .held("Stock and payments match", "库存与收款对得上")
+            .source("atomicity: no order stays partially applied");
+    /// The liveness properties.
     pub const ENDS_WELL: Claims = Claims(NOBODY_IN_DOUBT, &[ANSWERED, CONSERVED]);
 }
 
-/// How many properties there are.
+/// The number of properties.
 pub const PROPERTIES: usize = 9;
 
 /// The properties of an atomic-commit protocol.

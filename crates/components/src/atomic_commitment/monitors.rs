@@ -1,15 +1,15 @@
-//! The monitors behind the properties: each a small memory and one function from what happened to a judgement.
+//! Monitors for the atomic commitment properties.
 
-use super::observer::{Happening, Observer, What};
+use super::observer::{Observation, Observed, Observer};
 use super::{COORDINATOR, Probe, title};
 use crate::business::Business;
 use crate::database::{Database, Standing, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a monitor knows besides what the observer tells it, and how it judges.
+/// The state and the check of one property, fed by the observer.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
-    fn judge(&mut self, view: &View, happenings: &[Happening]) -> Judgement;
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement;
 }
 
 #[derive(Clone, Default, Serialize)]
@@ -18,12 +18,12 @@ struct Memory<W> {
     watch: W,
 }
 
-/// The monitor of a protocol that judges by this watch.
+/// The monitor that checks `W` on the protocol `P`.
 pub fn monitor<P: Probe, W: Watch<P>>() -> Box<dyn Monitor> {
     watching(Memory::<W>::default(), |Memory { observer, watch }, view| watch.judge(view, &observer.observe::<P>(view)))
 }
 
-/// A set of nodes: one bit each.
+/// A bit set of nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 struct Nodes(u16);
 
@@ -37,7 +37,7 @@ impl Nodes {
     fn has(self, node: NodeId) -> bool {
         self.0 & (1 << node.0) != 0
     }
-    /// The first of them; participants before the coordinator, because a database's decision says more.
+    /// The first node. Participants come before the coordinator, because a database's decision is better evidence.
     fn first(self) -> Option<NodeId> {
         let databases = self.0 & !(1 << COORDINATOR.0);
         let of = if databases == 0 { self.0 } else { databases };
@@ -45,7 +45,7 @@ impl Nodes {
     }
 }
 
-/// Who ever committed and who ever aborted a transaction: latched.
+/// The nodes that have ever committed or aborted a transaction.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 struct Decisions {
     committed: Nodes,
@@ -53,76 +53,70 @@ struct Decisions {
 }
 
 impl Decisions {
-    /// Notes what happened; says whether it changed anything.
-    fn note(&mut self, happening: &Happening) -> bool {
+    /// Records an observation, and returns whether anything changed.
+    fn record(&mut self, observation: &Observation) -> bool {
         let before = (self.committed, self.aborted);
-        match happening.what {
-            What::Decided(Outcome::Commit) => self.committed.add(happening.node),
-            What::Decided(Outcome::Abort) | What::LostItsPromise => self.aborted.add(happening.node),
-            What::Forgot => self.aborted.remove(happening.node),
-            What::Voted { .. } | What::Reopened => {}
+        match observation.kind {
+            Observed::Decided(Outcome::Commit) => self.committed.add(observation.node),
+            Observed::Decided(Outcome::Abort) | Observed::LostPreparedRecord => self.aborted.add(observation.node),
+            Observed::AbortForgotten => self.aborted.remove(observation.node),
+            Observed::Voted { .. } | Observed::Reopened => {}
         }
         before != (self.committed, self.aborted)
     }
 }
 
-type Ledger = SortedMap<Transaction, Decisions>;
+type DecisionLog = SortedMap<Transaction, Decisions>;
 
 #[derive(Clone, Default, Serialize)]
-pub struct Agreement(Ledger);
+pub struct Agreement(DecisionLog);
 
 impl<P: Probe> Watch<P> for Agreement {
-    fn judge(&mut self, _view: &View, happenings: &[Happening]) -> Judgement {
-        for happening in happenings {
-            let decisions = self.0.entry(happening.transaction).or_default();
-            if decisions.note(happening)
+    fn judge(&mut self, _view: &View, observations: &[Observation]) -> Judgement {
+        for observation in observations {
+            let decisions = self.0.entry(observation.transaction).or_default();
+            if decisions.record(observation)
                 && let (Some(committed), Some(aborted)) = (decisions.committed.first(), decisions.aborted.first())
             {
-                return Judgement::Broken(disagreement(happening, committed, aborted));
+                return Judgement::Broken(disagreement(observation, committed, aborted));
             }
         }
         Judgement::Unchanged
     }
 }
 
-fn disagreement(happening: &Happening, committed: NodeId, aborted: NodeId) -> Text {
-    let (transaction, here) = (happening.transaction, title(happening.node));
+fn disagreement(observation: &Observation, committed: NodeId, aborted: NodeId) -> Text {
+    let (transaction, here) = (observation.transaction, title(observation.node));
     let (committed, aborted) = (title(committed), title(aborted));
-    match happening.what {
-        What::LostItsPromise => say!(
-            "{committed} committed order {transaction:#}, but {here} lost its prepare record and rolled back",
-            "{}已提交订单 {transaction:#}，{}却丢了 prepare 记录，已经回滚",
-            committed.zh,
-            here.zh
+    match observation.kind {
+        Observed::LostPreparedRecord => say!(
+            "{committed} committed order {transaction:#}, but {here} lost its prepared record and rolled back",
+            "{committed:#}已提交订单 {transaction:#}，{here:#}却丢失了 prepared 记录，已经回滚"
         ),
         _ => say!(
             "{committed} committed order {transaction:#}, but {aborted} aborted it",
-            "{}提交了订单 {transaction:#}，{}却回滚了它",
-            committed.zh,
-            aborted.zh
+            "{committed:#}提交了订单 {transaction:#}，{aborted:#}却回滚了它"
         ),
     }
 }
 
-/// Who has voted yes.
+/// The nodes that have voted yes, by transaction.
 #[derive(Clone, Default, Serialize)]
 pub struct AllVotedYes(SortedMap<Transaction, Nodes>);
 
 impl<P: Probe> Watch<P> for AllVotedYes {
-    fn judge(&mut self, view: &View, happenings: &[Happening]) -> Judgement {
-        for Happening { node, transaction, what } in happenings {
-            match what {
-                What::Voted { yes: true } => self.0.entry(*transaction).or_default().add(*node),
-                What::Decided(Outcome::Commit) => {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
+        for Observation { node, transaction, kind } in observations {
+            match kind {
+                Observed::Voted { yes: true } => self.0.entry(*transaction).or_default().add(*node),
+                Observed::Decided(Outcome::Commit) => {
                     let voted = self.0.get(transaction).copied().unwrap_or_default();
-                    let silent = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
-                    if let Some(silent) = silent {
-                        let (here, silent) = (title(*node), title(silent));
+                    let unvoted = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
+                    if let Some(unvoted) = unvoted {
+                        let (here, unvoted) = (title(*node), title(unvoted));
                         return Judgement::Broken(say!(
-                            "{here} commits order {transaction:#}, although {silent} never voted yes",
-                            "{}从未投赞成票，{}却提交了订单 {transaction:#}",
-                            silent.zh,
-                            here.zh
+                            "{here} committed order {transaction:#}, but {unvoted} never voted yes",
+                            "{unvoted:#}从未投赞成票，{here:#}却提交了订单 {transaction:#}"
                         ));
                     }
                 }
@@ -133,8 +127,8 @@ impl<P: Probe> Watch<P> for AllVotedYes {
     }
 }
 
-/// What allows an abort: any fault, or a no vote or time-out of that transaction. A participant that has promised
-/// nothing may always abort by itself: that is its no.
+/// The valid causes of an abort: any fault, or a no vote or timeout in that transaction. A participant that has not
+/// voted yes may always abort unilaterally.
 #[derive(Clone, Default, Serialize)]
 pub struct AbortHasAReason {
     fault: bool,
@@ -143,27 +137,26 @@ pub struct AbortHasAReason {
 }
 
 impl<P: Probe> Watch<P> for AbortHasAReason {
-    fn judge(&mut self, view: &View, happenings: &[Happening]) -> Judgement {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
         self.fault |= matches!(view.step.kind, StepKind::Strike(_) | StepKind::Lose(..));
         if self.fault {
             return Judgement::Unchanged;
         }
         self.reasons.extend(P::timeout(view));
-        for Happening { node, transaction, what } in happenings {
-            match what {
-                What::Voted { yes: true } => self.promised.entry(*transaction).or_default().add(*node),
-                What::Voted { yes: false } => {
+        for Observation { node, transaction, kind } in observations {
+            match kind {
+                Observed::Voted { yes: true } => self.promised.entry(*transaction).or_default().add(*node),
+                Observed::Voted { yes: false } => {
                     self.reasons.insert(*transaction);
                 }
-                What::Decided(Outcome::Abort) => {
+                Observed::Decided(Outcome::Abort) => {
                     let promised = self.promised.get(transaction).is_some_and(|nodes| nodes.has(*node));
                     let may_refuse = P::site(view, *node).is_some() && !promised;
                     if !may_refuse && !self.reasons.contains(transaction) {
                         let here = title(*node);
                         return Judgement::Broken(say!(
-                            "{here} aborts order {transaction:#}, although nobody voted no and nothing failed",
-                            "没有反对票，也没有任何故障，{}却回滚了订单 {transaction:#}",
-                            here.zh
+                            "{here} aborted order {transaction:#} without a no vote, a timeout or a fault",
+                            "没有反对票、超时或故障，{here:#}却回滚了订单 {transaction:#}"
                         ));
                     }
                 }
@@ -175,26 +168,24 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
 }
 
 #[derive(Clone, Default, Serialize)]
-pub struct Irrevocable(Ledger);
+pub struct Irrevocable(DecisionLog);
 
 impl<P: Probe> Watch<P> for Irrevocable {
-    fn judge(&mut self, _view: &View, happenings: &[Happening]) -> Judgement {
-        for happening in happenings {
-            let Happening { node, transaction, what } = *happening;
+    fn judge(&mut self, _view: &View, observations: &[Observation]) -> Judgement {
+        for observation in observations {
+            let Observation { node, transaction, kind } = *observation;
             let here = title(node);
             let decisions = self.0.entry(transaction).or_default();
-            if what == What::Reopened {
+            if kind == Observed::Reopened {
                 return Judgement::Broken(say!(
-                    "{here} reopens order {transaction:#}, which it had already decided",
-                    "{}已经决定过订单 {transaction:#}，却又重新打开它",
-                    here.zh
+                    "{here} reopened order {transaction:#} after deciding it",
+                    "{here:#}已对订单 {transaction:#} 作出决定，却又重新打开它"
                 ));
             }
-            if decisions.note(happening) && decisions.committed.has(node) && decisions.aborted.has(node) {
+            if decisions.record(observation) && decisions.committed.has(node) && decisions.aborted.has(node) {
                 return Judgement::Broken(say!(
                     "{here} has both committed and aborted order {transaction:#}",
-                    "{}对订单 {transaction:#} 既提交过又回滚过",
-                    here.zh
+                    "{here:#}对订单 {transaction:#} 既提交过又回滚过"
                 ));
             }
         }
@@ -202,7 +193,7 @@ impl<P: Probe> Watch<P> for Irrevocable {
     }
 }
 
-/// How far each database's changes were seen; by itself no part of what is remembered.
+/// Each database's change count at the last check. A cursor, so not part of the state.
 #[derive(Clone, Default, Serialize)]
 pub struct Locks {
     #[serde(skip)]
@@ -210,7 +201,7 @@ pub struct Locks {
 }
 
 impl<P: Probe> Watch<P> for Locks {
-    fn judge(&mut self, view: &View, _happenings: &[Happening]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
         let node = view.step.node;
         if !view.step.kind.is_event() {
             return Judgement::Unchanged;
@@ -218,43 +209,41 @@ impl<P: Probe> Watch<P> for Locks {
         let Some((Some(database), _)) = P::site(view, node) else { return Judgement::Unchanged };
         let seen = self.seen.insert(node, database.touches()).unwrap_or(0);
         let touched = if view.step.kind == StepKind::Start { None } else { database.touched_since(seen) };
-        let wrong = match touched {
-            Some(mut touched) => touched.find_map(|transaction| wrong_lock(database, transaction, node)),
-            None => database.open().find_map(|(transaction, _)| wrong_lock(database, transaction, node)),
+        let violation = match touched {
+            Some(mut touched) => touched.find_map(|transaction| lock_violation(database, transaction, node)),
+            None => database.open().find_map(|(transaction, _)| lock_violation(database, transaction, node)),
         };
-        wrong.map_or(Judgement::Unchanged, Judgement::Broken)
+        violation.map_or(Judgement::Unchanged, Judgement::Broken)
     }
 }
 
-/// What is wrong with the locks of a transaction, if anything is.
-fn wrong_lock(database: &Database, transaction: Transaction, node: NodeId) -> Option<Text> {
+/// The lock violation of a transaction, if there is one.
+fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -> Option<Text> {
     let here = title(node);
     if let Some(row) = database.stray_lock(transaction) {
         let row = row + 1;
         return Some(say!(
-            "{here} still locks row {row} for order {transaction:#}, which is decided",
-            "订单 {transaction:#} 已有决定，{}仍锁着第 {row} 行",
-            here.zh
+            "{here} still locks row {row} for order {transaction:#}, which is already decided",
+            "订单 {transaction:#} 已有决定，{here:#}仍锁着第 {row} 行"
         ));
     }
     let undecided = matches!(database.standing(transaction)?, Standing::Prepared | Standing::Deciding(_));
     (undecided && !database.holds_all_it_wrote(transaction)).then(|| {
         say!(
             "{here} released its locks before order {transaction:#} was decided",
-            "订单 {transaction:#} 还没有决定，{}就释放了行锁",
-            here.zh
+            "订单 {transaction:#} 还没有决定，{here:#}就释放了行锁"
         )
     })
 }
 
-/// Who has committed, because only commits must not be forgotten too early.
+/// The decisions so far. Only commits are checked: forgetting an abort is safe.
 #[derive(Clone, Default, Serialize)]
-pub struct Forgetting(Ledger);
+pub struct Forgetting(DecisionLog);
 
 impl<P: Probe> Watch<P> for Forgetting {
-    fn judge(&mut self, view: &View, happenings: &[Happening]) -> Judgement {
-        for happening in happenings {
-            self.0.entry(happening.transaction).or_default().note(happening);
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> Judgement {
+        for observation in observations {
+            self.0.entry(observation.transaction).or_default().record(observation);
         }
         let Some(transaction) = P::forgets(view) else { return Judgement::Unchanged };
         let committed = self.0.get(&transaction).is_some_and(|decisions| decisions.committed.has(view.step.node));
@@ -266,10 +255,8 @@ impl<P: Probe> Watch<P> for Forgetting {
             Some(node) if committed => {
                 let (here, there) = (title(view.step.node), title(node));
                 Judgement::Broken(say!(
-                    "{here} forgets order {transaction:#}, although {there} has not committed it",
-                    "{}还没有提交订单 {transaction:#}，{}就忘掉了它",
-                    there.zh,
-                    here.zh
+                    "{here} forgot order {transaction:#} before {there} had committed it",
+                    "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了它的记录"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -277,7 +264,7 @@ impl<P: Probe> Watch<P> for Forgetting {
     }
 }
 
-/// For each node that is up, the first transaction that it is in doubt about.
+/// The first in-doubt transaction of each running node.
 #[derive(Clone, Default, Serialize)]
 pub struct NobodyInDoubt {
     begun: bool,
@@ -285,7 +272,7 @@ pub struct NobodyInDoubt {
 }
 
 impl<P: Probe> Watch<P> for NobodyInDoubt {
-    fn judge(&mut self, view: &View, _happenings: &[Happening]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
         let node = view.step.node;
         let first = !std::mem::replace(&mut self.begun, true);
         if P::site(view, node).is_none() || !view.step.kind.is_event() {
@@ -304,29 +291,26 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
         Judgement::Pending(match others {
             0 => say!(
                 "{here} voted yes on order {transaction:#} and cannot decide alone",
-                "{}对订单 {transaction:#} 投过赞成票，不能自行决定",
-                here.zh
+                "{here:#}对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
             1 => say!(
                 "{here} and one other database voted yes on order {transaction:#} and cannot decide alone",
-                "{}与另外一个数据库对订单 {transaction:#} 投过赞成票，不能自行决定",
-                here.zh
+                "{here:#}与另外一个数据库对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
             _ => say!(
                 "{here} and {others} other databases voted yes on order {transaction:#} and cannot decide alone",
-                "{}与另外 {others} 个数据库对订单 {transaction:#} 投过赞成票，不能自行决定",
-                here.zh
+                "{here:#}与另外 {others} 个数据库对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
         })
     }
 }
 
-/// The client's first order without an answer.
+/// The client's first order without a result.
 #[derive(Clone, Default, Serialize)]
 pub struct Answered(Outstanding<Transaction>);
 
 impl<P: Probe> Watch<P> for Answered {
-    fn judge(&mut self, view: &View, _happenings: &[Happening]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return Judgement::Unchanged };
         self.0.judge(waiting, |transaction| {
@@ -335,27 +319,27 @@ impl<P: Probe> Watch<P> for Answered {
     }
 }
 
-/// By how many yuan goods and money disagree.
+/// The difference between stock sold and payments received, in yuan.
 #[derive(Clone, Default, Serialize)]
 pub struct Conserved(Outstanding<i64>);
 
 impl<P: Probe> Watch<P> for Conserved {
-    fn judge(&mut self, view: &View, _happenings: &[Happening]) -> Judgement {
+    fn judge(&mut self, view: &View, _observations: &[Observation]) -> Judgement {
         if self.0.has_begun() && !view.step.kind.is_event() {
             return Judgement::Unchanged;
         }
         let mut sites = view.nodes().filter_map(|node| P::site(view, node));
         let both = sites.next().zip(sites.next());
-        let imbalance_yuan = both.map(|((_, shelf), (_, till))| Business::imbalance_yuan(shelf, till));
+        let imbalance_yuan = both.map(|((_, stock), (_, payments))| Business::imbalance_yuan(stock, payments));
         self.0.judge(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {
             let yuan = imbalance_yuan.unsigned_abs();
             match imbalance_yuan {
                 ..0 => say!(
-                    "goods worth {yuan} yuan left the shelf and nobody paid for them",
-                    "价值 {yuan} 元的货物已经出库，却没有收到钱"
+                    "stock worth ¥{yuan} was deducted, but no payment was recorded",
+                    "已扣减价值 {yuan} 元的库存，却没有收款"
                 ),
                 _ => {
-                    say!("{yuan} yuan were paid for goods that never left the shelf", "收了 {yuan} 元，货物却没有出库")
+                    say!("¥{yuan} was paid, but no stock was deducted", "已收款 {yuan} 元，却没有扣减库存")
                 }
             }
         })

@@ -1,78 +1,77 @@
-//! What happened, in the words of atomic commitment: derived from a step and the world it led to, the same way for every
-//! protocol, by comparing each database with what it was before.
+//! The observer, which turns simulation steps into protocol-independent observations (votes and decisions) by comparing
+//! each database with its previous state.
 
 use super::Probe;
 use crate::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// One thing that happened to a transaction at a node.
+/// An event in one transaction at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Happening {
+pub struct Observation {
     pub node: NodeId,
     pub transaction: Transaction,
-    pub what: What,
+    pub kind: Observed,
 }
 
-/// What happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
-    /// A vote left the node.
+pub enum Observed {
+    /// The node sent a vote.
     Voted { yes: bool },
-    /// The node decided: durably, or by acting on it.
+    /// The node logged a decision durably, or acted on one.
     Decided(Outcome),
-    /// The node had voted yes, and after a restart its disk knows nothing of it: it is rolled back.
-    LostItsPromise,
+    /// The node voted yes, but restarted without its prepared record, which rolls the transaction back.
+    LostPreparedRecord,
     /// A transaction that was decided at the node is open again.
     Reopened,
-    /// The node aborted by itself, was never asked to make that durable, and forgot it in a crash: as if it never was.
-    Forgot,
+    /// A crash erased a unilateral abort that never had to be durable, so the abort no longer counts.
+    AbortForgotten,
 }
 
-/// What is remembered of one participant.
+/// The observed state of one participant.
 #[derive(Clone, Debug, Default, Serialize)]
 struct Site {
-    /// Its open transactions, and whether a yes left the node for them.
+    /// The open transactions, and whether the node has sent a yes vote for each.
     open: SortedMap<Transaction, bool>,
     /// Transactions aborted by records that are not durable yet.
     soft_aborts: SortedSet<Transaction>,
-    /// How far it has seen the database's changes; by itself no part of what is remembered.
+    /// The database's change count at the last comparison. A cursor, so not part of the state.
     #[serde(skip)]
     seen: u32,
 }
 
-/// Watches every participant's database. The memory of a monitor, and so a part of the world's identity.
+/// Tracks every participant's database. As monitor state, it is part of the world's fingerprint.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Observer {
     sites: SortedMap<NodeId, Site>,
 }
 
 impl Observer {
-    /// What this step made happen.
-    pub fn observe<P: Probe>(&mut self, view: &View) -> Vec<Happening> {
+    /// The observations of this step.
+    pub fn observe<P: Probe>(&mut self, view: &View) -> Vec<Observation> {
         let node = view.step.node;
-        let mut happenings = Vec::new();
-        let mut say = |transaction, what| happenings.push(Happening { node, transaction, what });
+        let mut observations = Vec::new();
+        let mut report = |transaction, kind| observations.push(Observation { node, transaction, kind });
         if !view.step.kind.is_event() {
             if let Some((transaction, yes)) = P::vote(view) {
-                if let Some(promised) = self.sites.get_mut(&node).and_then(|site| site.open.get_mut(&transaction)) {
-                    *promised |= yes;
+                if let Some(voted_yes) = self.sites.get_mut(&node).and_then(|site| site.open.get_mut(&transaction)) {
+                    *voted_yes |= yes;
                 }
-                say(transaction, What::Voted { yes });
+                report(transaction, Observed::Voted { yes });
             }
             if let Some((transaction, outcome)) = P::decision(view) {
-                say(transaction, What::Decided(outcome));
+                report(transaction, Observed::Decided(outcome));
             }
         } else if let Some((Some(database), stored)) = P::site(view, node) {
             let site = self.sites.entry(node).or_default();
             let subject = subject_of(view).map(|subject| Transaction(subject.0));
-            site.compare(database, stored, subject, view.step.kind == StepKind::Start, say);
+            site.compare(database, stored, subject, view.step.kind == StepKind::Start, report);
         }
-        happenings
+        observations
     }
 }
 
-/// What the event is about.
+/// The subject of the step's message, timer or record.
 fn subject_of(view: &View) -> Option<Subject> {
     match view.step.kind {
         StepKind::Fire(local) | StepKind::Durable(local) => Some(view.trace.local(local).name.subject),
@@ -81,23 +80,25 @@ fn subject_of(view: &View) -> Option<Subject> {
 }
 
 impl Site {
-    /// Says what changed at this database since the last event here.
+    /// Reports what has changed in this database since its last event.
     fn compare(
         &mut self,
         database: &Database,
         stored: &Stored,
         subject: Option<Transaction>,
         restarted: bool,
-        mut say: impl FnMut(Transaction, What),
+        mut report: impl FnMut(Transaction, Observed),
     ) {
         if !self.soft_aborts.is_empty() {
             self.soft_aborts
                 .retain(|transaction| stored.outcome(*transaction).is_none() && !stored.has_forgotten(*transaction));
         }
         if restarted {
-            std::mem::take(&mut self.soft_aborts).into_iter().for_each(|transaction| say(transaction, What::Forgot));
+            std::mem::take(&mut self.soft_aborts)
+                .into_iter()
+                .for_each(|transaction| report(transaction, Observed::AbortForgotten));
         }
-        // Most events touch one transaction; only after a start are all of them compared.
+        // Most events touch one transaction. All are compared only after a restart.
         let touched = if restarted { None } else { database.touched_since(self.seen) };
         let touched: Vec<Transaction> = match touched {
             Some(touched) => touched.collect(),
@@ -105,50 +106,52 @@ impl Site {
         };
         self.seen = database.touches();
         for transaction in &touched {
-            self.close(database, stored, *transaction, &mut say);
+            self.close(database, stored, *transaction, &mut report);
         }
         if let Some(transaction) = subject
             && let Some(outcome) = database.outcome(stored, transaction)
             && !self.open.contains_key(&transaction)
         {
-            self.decided(stored, transaction, outcome, &mut say);
+            self.decided(stored, transaction, outcome, &mut report);
         }
         for transaction in touched {
-            self.open(database, stored, transaction, &mut say);
+            self.open(database, stored, transaction, &mut report);
         }
     }
 
-    /// Says what became of a transaction that is open no more.
+    /// Reports the outcome of a transaction that is no longer open.
     fn close(
         &mut self,
         database: &Database,
         stored: &Stored,
         transaction: Transaction,
-        say: &mut impl FnMut(Transaction, What),
+        report: &mut impl FnMut(Transaction, Observed),
     ) {
         if database.standing(transaction).is_some() {
             return;
         }
-        let Some(promised) = self.open.remove(&transaction) else { return };
+        let Some(voted_yes) = self.open.remove(&transaction) else { return };
         match database.outcome(stored, transaction) {
-            Some(outcome) => self.decided(stored, transaction, outcome, say),
-            None if promised && !stored.has_forgotten(transaction) => say(transaction, What::LostItsPromise),
+            Some(outcome) => self.decided(stored, transaction, outcome, report),
+            None if voted_yes && !stored.has_forgotten(transaction) => {
+                report(transaction, Observed::LostPreparedRecord)
+            }
             None => {}
         }
     }
 
-    /// Remembers a transaction that is open now.
+    /// Starts tracking a newly opened transaction.
     fn open(
         &mut self,
         database: &Database,
         stored: &Stored,
         transaction: Transaction,
-        say: &mut impl FnMut(Transaction, What),
+        report: &mut impl FnMut(Transaction, Observed),
     ) {
         if database.standing(transaction).is_some() && !self.open.contains_key(&transaction) {
             self.open.insert(transaction, false);
             if database.outcome(stored, transaction).is_some() {
-                say(transaction, What::Reopened);
+                report(transaction, Observed::Reopened);
             }
         }
     }
@@ -158,11 +161,11 @@ impl Site {
         stored: &Stored,
         transaction: Transaction,
         outcome: Outcome,
-        say: &mut impl FnMut(Transaction, What),
+        report: &mut impl FnMut(Transaction, Observed),
     ) {
         if stored.outcome(transaction).is_none() {
             self.soft_aborts.insert(transaction);
         }
-        say(transaction, What::Decided(outcome));
+        report(transaction, Observed::Decided(outcome));
     }
 }

@@ -1,5 +1,4 @@
-//! The parameters that every atomic-commit protocol here has, said once, so that the protocols meet the same load and the
-//! same network.
+//! Parameters that the transaction protocols share, so that all of them run under the same load and network.
 
 use super::PARTICIPANTS_MAX;
 use crate::business::{Business, ROWS_MAX};
@@ -7,77 +6,74 @@ use faultline_protocol::prelude::*;
 
 pub use crate::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 
-/// How many databases take part.
+/// The number of participants.
 pub const PARTICIPANTS: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as u32, 3)
     .named("Databases", "数据库数量")
     .help("How many databases every order touches.", "每个订单涉及多少个数据库。")
-    .source("the smallest number with a majority that is not everybody", "多数派不等于全体的最小数量");
+    .source("the smallest size at which a majority is not all nodes", "多数派不等于全部节点的最小规模");
 
-/// How many orders there are.
+/// The number of orders.
 pub const ORDERS: Setting<u32> = number("orders", 1..=20_000, 1)
     .named("Orders", "订单数")
     .help("How many orders the client places, one transaction each.", "客户端共下多少单，每单一个事务。")
-    .source("one is enough to see it", "一个就足以看清");
+    .source("one order shows the protocol", "一个订单就能演示协议");
 
-/// How many of them are under way at once.
+/// The number of concurrent orders.
 pub const AT_ONCE: Setting<u32> = number("at-once", 1..=64, 1)
-    .named("Orders at once", "并发订单数")
-    .help("How many orders are under way at the same time.", "同时进行的订单数。")
-    .source("one is enough to see it", "一个就足以看清");
+    .named("Concurrent orders", "并发订单数")
+    .help("How many orders are in flight at the same time.", "同时进行的订单数。")
+    .source("one order shows the protocol", "一个订单就能演示协议");
 
-/// How many rows they compete for.
+/// The number of rows that the orders contend for.
 pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
     .named("Products", "商品种类")
     .help(
-        "How many products there are, each a row in every database: fewer products, more waiting for locks.",
-        "商品种类数，每种在各数据库中占一行：种类越少，等锁越多。",
+        "Each product is one row in every database. Fewer products mean more lock contention.",
+        "每种商品在各数据库中占一行。种类越少，锁竞争越激烈。",
     )
-    .source(
-        "two: an order for one product does not wait for an order for the other",
-        "两种：一种商品的订单不必等另一种",
-    );
+    .source("with two, orders for different products do not block each other", "两种：不同商品的订单互不阻塞");
 
-/// How long the client waits for an answer. Each protocol names the source of its default.
+/// The client's timeout. Each protocol gives the source of its default.
 pub const ANSWER_TIMEOUT: Setting<Span> =
     time("answer-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
-        .named("Answer time-out", "答复超时")
+        .named("Client timeout", "客户端超时")
         .help(
-            "How long the client waits for an answer before it asks what became of its order.",
-            "客户端等多久没有答复就去询问订单结果。",
+            "How long the client waits for a response before it queries the order's result.",
+            "客户端等待响应的时间，超时后主动查询订单结果。",
         );
 
-/// Who refuses: a database with nothing to give.
+/// The database that rejects every order.
 pub const REFUSE: Setting<Refuser> = choice("refuse")
-    .named("Refuses", "拒绝者")
+    .named("Rejected by", "拒绝方")
     .help(
-        "A database with nothing to give: an empty shelf, a card over its limit.",
-        "没有资源可给的数据库：货架空了，或银行卡超限。",
+        "The database that rejects every order: out of stock, or the card is over its limit.",
+        "拒绝所有订单的数据库：库存不足，或银行卡超出限额。",
     )
-    .source("a refusal by the business, no failure", "业务上的拒绝，不是故障");
+    .source("a business rejection, not a fault", "业务上的拒绝，不是故障");
 
-/// What an operator points at who does something to a transaction.
+/// The argument of an intervention that targets one transaction.
 pub const TRANSACTION: &[Argument] = &[Argument::subject("transaction", "transaction", "事务", 1..=20_000)];
 
-/// Whether the node takes part with a database of its own.
+/// Whether the node is a participant with its own database.
 pub fn is_participant(node: NodeId, topology: &Topology) -> bool {
     matches!(topology.nodes[node.index()].position, Position::Service(_))
 }
 
-/// The number, from 1, of the participant that refuses, if one does.
+/// The number, from 1, of the participant that rejects every order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Refuser(pub Option<u8>);
 
 impl Choices for Refuser {
     const ALL: &'static [Choice] = &[
-        word("none", "nobody", "无"),
-        word("p1", "p1", "p1"),
-        word("p2", "p2", "p2"),
-        word("p3", "p3", "p3"),
-        word("p4", "p4", "p4"),
-        word("p5", "p5", "p5"),
-        word("p6", "p6", "p6"),
-        word("p7", "p7", "p7"),
-        word("p8", "p8", "p8"),
+        word("none", "none", "无"),
+        word("p1", "Stock", "库存"),
+        word("p2", "Payments", "收款"),
+        word("p3", "Orders", "订单"),
+        word("p4", "Coupons", "优惠券"),
+        word("p5", "Points", "积分"),
+        word("p6", "Shipping", "配送"),
+        word("p7", "Invoices", "发票"),
+        word("p8", "Gift boxes", "礼盒"),
     ];
 
     fn of(key: &str) -> Refuser {
@@ -85,7 +81,7 @@ impl Choices for Refuser {
     }
 }
 
-/// Why so many databases are too few, if the one that refuses is none of them.
+/// An error if the rejecting database does not exist.
 pub fn too_few(Business { refuses, databases, .. }: Business) -> Option<Text> {
     let refuses = refuses.filter(|refuses| *refuses > databases)?;
     Some(say!(

@@ -1,20 +1,20 @@
-//! The memory of a database: locks, waiters, open transactions. A crash takes it.
+//! A database's volatile state: locks, waiters and open transactions.
 
 use super::{Change, Image, Record, RowNumber, Schema, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
-/// Where an open transaction stands.
+/// The state of an open transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Standing {
-    /// Waits until the row's holder is decided here.
+    /// Queued for the row's lock.
     Waiting(RowNumber),
-    /// Has written all its rows and holds their locks; has promised nothing.
+    /// Has written all its rows and holds their locks, but is not prepared.
     Working,
-    /// Its `prepared` record is written; whether it is durable, the disk knows.
+    /// Its `prepared` record is written. [`Stored`] knows whether it is durable.
     Prepared,
-    /// Its decision's record is written and not yet durable.
+    /// Its decision is logged but not yet durable.
     Deciding(Outcome),
 }
 
@@ -22,9 +22,9 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     standing: Standing,
-    /// What it still has to write, in order.
+    /// The remaining writes, in order.
     to_write: VecDeque<Change>,
-    /// What it has written.
+    /// The before and after images of its writes.
     images: Vec<Image>,
 }
 
@@ -35,44 +35,44 @@ struct Lock {
     waiters: VecDeque<Transaction>,
 }
 
-/// What became of a transaction's writes.
+/// The result of a transaction's writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Writing {
     /// It has written everything and holds every lock.
     Granted,
-    /// It stands in the row's queue; `holder` has the lock.
+    /// It is queued for the row, which `holder` has locked.
     Waits { row: RowNumber, holder: Transaction },
-    /// The row does not allow it: nothing left, a limit reached. It still holds what it locked: abort it.
+    /// The write violates the row's range. The transaction keeps its locks until the caller aborts it.
     Refused { row: RowNumber },
 }
 
-/// A waiter whose turn came when another transaction let go, and what became of its writes.
+/// A waiter that was granted a released lock, and the result of its remaining writes.
 pub type Resumed = (Transaction, Writing);
 
-/// The memory: locks, waiters, open transactions.
+/// The volatile state: locks, waiters and open transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Database {
     open: SortedMap<Transaction, Open>,
     locks: SortedMap<RowNumber, Lock>,
-    /// Aborted here, by records that are not known to be durable.
+    /// Aborted transactions whose records are not known to be durable.
     aborted: SortedSet<Transaction>,
     #[serde(skip)]
     touched: Touched,
 }
 
-/// Which transactions changed lately, so that who watches a database of many need not compare them all. A note for
-/// watchers and no part of the state: two databases are equal whatever was touched last.
+/// A ring buffer of recently changed transactions, so that monitors need not scan all of them. It is not part of the
+/// state, and equality ignores it.
 #[derive(Clone, Debug, Default)]
 struct Touched {
     count: u32,
-    last: [u32; Touched::KEPT],
+    last: [u32; Touched::CAPACITY],
 }
 
 impl Touched {
-    const KEPT: usize = 16;
+    const CAPACITY: usize = 16;
 
-    fn note(&mut self, transaction: Transaction) {
-        self.last[self.count as usize % Self::KEPT] = transaction.0;
+    fn push(&mut self, transaction: Transaction) {
+        self.last[self.count as usize % Self::CAPACITY] = transaction.0;
         self.count += 1;
     }
 }
@@ -86,19 +86,22 @@ impl PartialEq for Touched {
 impl Eq for Touched {}
 
 impl Database {
-    /// How many changes to transactions there were since the start.
+    /// The number of changes to transactions since the node started.
     pub fn touches(&self) -> u32 {
         self.touched.count
     }
 
-    /// The transactions touched since there were `seen` changes; none if that is too long ago to tell.
+    /// The transactions changed since [`touches`](Database::touches) was `seen`. `None` if the buffer no longer has
+    /// them all.
     pub fn touched_since(&self, seen: u32) -> Option<impl Iterator<Item = Transaction> + Clone + '_> {
         let new = self.touched.count.checked_sub(seen)?;
-        let known = new as usize <= Touched::KEPT;
-        known.then(|| (seen..self.touched.count).map(|at| Transaction(self.touched.last[at as usize % Touched::KEPT])))
+        let known = new as usize <= Touched::CAPACITY;
+        known.then(|| {
+            (seen..self.touched.count).map(|at| Transaction(self.touched.last[at as usize % Touched::CAPACITY]))
+        })
     }
 
-    /// What memory holds after a start: prepared transactions hold their locks again, everything else is gone.
+    /// The state after recovery: only prepared transactions remain, and they hold their locks again.
     pub fn recovered(stored: &Stored) -> Database {
         let mut database = Database::default();
         for (transaction, images) in &stored.prepared {
@@ -112,23 +115,23 @@ impl Database {
         database
     }
 
-    /// Where the transaction stands, if it is open here.
+    /// The transaction's state, if it is open here.
     pub fn standing(&self, transaction: Transaction) -> Option<Standing> {
         self.open.get(&transaction).map(|open| open.standing)
     }
 
-    /// Every open transaction, and where it stands.
+    /// Every open transaction, with its state.
     pub fn open(&self) -> impl Iterator<Item = (Transaction, Standing)> + '_ {
         self.open.iter().map(|(transaction, open)| (*transaction, open.standing))
     }
 
-    /// What was decided here, durable or not, unless it is forgotten.
+    /// The local outcome, durable or not, unless it is forgotten.
     pub fn outcome(&self, stored: &Stored, transaction: Transaction) -> Option<Outcome> {
         let aborted = || self.aborted.contains(&transaction).then_some(Outcome::Abort);
         stored.outcome(transaction).or_else(aborted)
     }
 
-    /// What was decided here for the highest-numbered transaction that is not forgotten.
+    /// The outcome of the highest-numbered transaction that is not forgotten.
     #[deprecated(note = "use `last_decided`")]
     pub fn last_outcome(&self, stored: &Stored) -> Option<Outcome> {
         self.last_decided(stored).map(|(_, outcome)| outcome)
@@ -147,7 +150,7 @@ impl Database {
         latest.or_else(|| self.last_decided(stored))
     }
 
-    /// Whether the transaction has promised durably and is not decided.
+    /// Whether the transaction is durably prepared and undecided.
     pub fn in_doubt(&self, stored: &Stored, transaction: Transaction) -> bool {
         self.standing(transaction) == Some(Standing::Prepared) && stored.is_prepared(transaction)
     }
@@ -166,7 +169,7 @@ impl Database {
             .is_some_and(|open| open.images.iter().all(|image| self.holder(image.row) == Some(transaction)))
     }
 
-    /// A row that the transaction holds although it is not open, if there is one: there must not be.
+    /// A row that is still locked by a closed transaction, which would be a bug.
     pub fn stray_lock(&self, transaction: Transaction) -> Option<RowNumber> {
         if self.open.contains_key(&transaction) {
             return None;
@@ -174,7 +177,7 @@ impl Database {
         self.locks.iter().find(|(_, lock)| lock.holder == transaction).map(|(row, _)| *row)
     }
 
-    /// Opens a transaction and writes, as far as locks and rows allow.
+    /// Opens a transaction and applies its writes, until one blocks or is rejected.
     pub fn write(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction, changes: &[Change]) -> Writing {
         let open = Open {
             standing: Standing::Working,
@@ -182,12 +185,12 @@ impl Database {
             images: Vec::with_capacity(changes.len()),
         };
         self.open.insert(transaction, open);
-        self.touched.note(transaction);
-        self.go_on(stored, schema, transaction)
+        self.touched.push(transaction);
+        self.apply_writes(stored, schema, transaction)
     }
 
-    /// Writes what is left to write until a lock or a row stops it.
-    fn go_on(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Writing {
+    /// Applies the remaining writes, until one blocks or is rejected.
+    fn apply_writes(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Writing {
         let Some(open) = self.open.get_mut(&transaction) else { return Writing::Granted };
         while let Some(change) = open.to_write.front().copied() {
             let fresh = || Lock { holder: transaction, waiters: VecDeque::new() };
@@ -215,27 +218,26 @@ impl Database {
         Writing::Granted
     }
 
-    /// The undo and redo of an open transaction, to be logged before anything is promised; it is prepared once that is
-    /// durable.
+    /// Returns the `prepared` record of an open transaction. It must be durable before the database votes yes.
     pub fn prepare(&mut self, transaction: Transaction, ended_below: Transaction) -> Option<Record> {
         let open = self.open.get_mut(&transaction)?;
         open.standing = Standing::Prepared;
-        self.touched.note(transaction);
+        self.touched.push(transaction);
         Some(Record::Prepared { transaction, images: open.images.clone(), ended_below })
     }
 
-    /// A mistake on purpose: lets go of a transaction's locks while it stays open, and says who goes on.
+    /// A deliberate mistake: releases the locks of a transaction that stays open. Returns the resumed waiters.
     pub fn unlock_early(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Vec<Resumed> {
         let Some(open) = self.open.get(&transaction) else { return Vec::new() };
         let rows: Vec<RowNumber> = open.images.iter().map(|image| image.row).collect();
-        self.touched.note(transaction);
-        self.pass_on(stored, schema, transaction, &rows)
+        self.touched.push(transaction);
+        self.release_locks(stored, schema, transaction, &rows)
     }
 
-    /// The record of a decision, to be logged; locks stay until [`settle`](Database::settle) finds it durable.
+    /// Returns the decision's record. Locks are held until [`settle`](Database::settle) finds it durable.
     pub fn decide(&mut self, transaction: Transaction, outcome: Outcome) -> Record {
         self.leave_queue(transaction);
-        self.touched.note(transaction);
+        self.touched.push(transaction);
         if let Some(open) = self.open.get_mut(&transaction) {
             open.standing = Standing::Deciding(outcome);
         } else if outcome == Outcome::Abort {
@@ -244,24 +246,24 @@ impl Database {
         Record::of(transaction, outcome)
     }
 
-    /// Rolls back at once and lets go, with a record that need not be durable.
+    /// Rolls back and releases the locks immediately. The returned record need not be durable.
     pub fn abort_at_once(
         &mut self,
         stored: &Stored,
         schema: &Schema,
         transaction: Transaction,
     ) -> (Record, Vec<Resumed>) {
-        let resumed = self.let_go(stored, schema, transaction);
+        let resumed = self.close(stored, schema, transaction);
         self.aborted.insert(transaction);
         (Record::Aborted { transaction }, resumed)
     }
 
-    /// Undoes what a transaction has written, lets go of its locks and leaves it undecided, as if it had not written.
+    /// Undoes a transaction's writes and releases its locks, without deciding it.
     pub fn withdraw(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Vec<Resumed> {
-        self.let_go(stored, schema, transaction)
+        self.close(stored, schema, transaction)
     }
 
-    /// After an fsync: lets go of every transaction whose decision became durable, and says who goes on.
+    /// Closes every transaction whose decision is now durable, and returns the resumed waiters. Call it after an fsync.
     pub fn settle(&mut self, stored: &Stored, schema: &Schema) -> Vec<Resumed> {
         self.aborted
             .retain(|transaction| stored.outcome(*transaction).is_none() && !stored.has_forgotten(*transaction));
@@ -276,19 +278,18 @@ impl Database {
             })
             .map(|(transaction, _)| *transaction)
             .collect();
-        durable.into_iter().flat_map(|transaction| self.let_go(stored, schema, transaction)).collect()
+        durable.into_iter().flat_map(|transaction| self.close(stored, schema, transaction)).collect()
     }
 
-    /// Closes a transaction: its locks pass to the first in each queue, who write on.
-    fn let_go(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Vec<Resumed> {
+    /// Closes a transaction and releases its locks.
+    fn close(&mut self, stored: &Stored, schema: &Schema, transaction: Transaction) -> Vec<Resumed> {
         self.leave_queue(transaction);
-        self.touched.note(transaction);
+        self.touched.push(transaction);
         let Some(open) = self.open.remove(&transaction) else { return Vec::new() };
         let rows: Vec<RowNumber> = open.images.iter().map(|image| image.row).collect();
-        self.pass_on(stored, schema, transaction, &rows)
+        self.release_locks(stored, schema, transaction, &rows)
     }
 
-    /// A waiter waits no longer.
     fn leave_queue(&mut self, transaction: Transaction) {
         if let Some(Standing::Waiting(row)) = self.standing(transaction)
             && let Some(lock) = self.locks.get_mut(&row)
@@ -297,8 +298,8 @@ impl Database {
         }
     }
 
-    /// The locks of those rows that the transaction holds pass to the first in each queue, who write on.
-    fn pass_on(
+    /// Passes each of these locks to the head of its queue, and resumes that transaction.
+    fn release_locks(
         &mut self,
         stored: &Stored,
         schema: &Schema,
@@ -321,20 +322,20 @@ impl Database {
                 }
             }
         }
-        next.into_iter().map(|waiter| (waiter, self.go_on(stored, schema, waiter))).collect()
+        next.into_iter().map(|waiter| (waiter, self.apply_writes(stored, schema, waiter))).collect()
     }
 
-    /// Who holds the row.
+    /// The holder of the row's lock.
     pub fn holder(&self, row: RowNumber) -> Option<Transaction> {
         self.locks.get(&row).map(|lock| lock.holder)
     }
 
-    /// Who waits for the row, first come first.
+    /// The row's waiters, in FIFO order.
     pub fn waiters(&self, row: RowNumber) -> impl Iterator<Item = Transaction> + '_ {
         self.locks.get(&row).into_iter().flat_map(|lock| lock.waiters.iter().copied())
     }
 
-    /// What an undecided transaction has written over the row's committed value.
+    /// The uncommitted value that the lock's holder has written to the row.
     pub fn uncommitted(&self, row: RowNumber) -> Option<i64> {
         let holder = self.open.get(&self.holder(row)?)?;
         holder.images.iter().find(|image| image.row == row).map(|image| image.after)

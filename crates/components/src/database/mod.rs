@@ -1,15 +1,15 @@
-//! A database that takes part in a distributed transaction: rows, exclusive row locks, a redo/undo log.
+//! A participant database: rows, exclusive row locks and an undo/redo log.
 //!
-//! A transaction locks each row that it writes, from the first write to its decision there; who comes later waits, first
-//! come first served. Before it may promise anything it logs, for every row, the value before (undo) and after (redo):
-//! that is its `prepared` record. The committed rows change only when a `committed` record is durable.
+//! Locking is strict two-phase: a transaction locks each row that it writes until its decision, and waiters queue in
+//! FIFO order. Before it votes yes, it logs each row's before image (undo) and after image (redo) in a `prepared`
+//! record. Committed values change only when a `committed` record is durable.
 //!
-//! Two types keep what a crash takes from what it leaves. [`Database`] is memory: locks, waiters, working transactions.
-//! [`Stored`] is the disk: what its records, read in order, make of an empty one. After a crash
-//! [`Database::recovered`] re-takes the locks of prepared transactions; working ones are gone, as if they never began.
+//! [`Database`] is the volatile state: locks, waiters and open transactions. [`Stored`] is the durable state, the
+//! result of replaying the log. After a crash, [`Database::recovered`] reacquires the locks of prepared transactions;
+//! all others are rolled back.
 //!
-//! Methods change the state and return what happened. Nothing here sends, waits or reads a clock: that is the
-//! protocol's, as is the time-out of a wait for a lock.
+//! Methods update the state and return the result. Messages and timers, including the lock wait timeout, belong to the
+//! protocol.
 
 mod memory;
 mod stored;
@@ -27,7 +27,7 @@ use std::fmt;
 pub struct Transaction(pub u32);
 
 impl Transaction {
-    /// The one that a message, record or timer is about.
+    /// The transaction that a message, record or timer belongs to.
     pub fn of(named: &impl Named) -> Transaction {
         Transaction(named.subject().0)
     }
@@ -50,7 +50,7 @@ impl fmt::Display for Transaction {
 /// A row's number in its database, from 0.
 pub type RowNumber = u16;
 
-/// One thing that a transaction does at a database: add `by` to a row.
+/// One write of a transaction: add `by` to a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Change {
     pub row: RowNumber,
@@ -65,32 +65,32 @@ pub struct Image {
     pub after: i64,
 }
 
-/// What a database is told once and for ever: what every row starts with, and between what values it must stay.
+/// A database's fixed configuration: the initial value and the valid range of its rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Schema {
     /// How many rows there are, at least 1.
     pub rows: RowNumber,
-    /// What every row holds at first.
+    /// The initial value of every row.
     pub initially: i64,
-    /// A row below this is refused: nothing left on the shelf.
+    /// A write that goes below this is rejected: out of stock.
     pub at_least: i64,
-    /// A row above this is refused: the card's limit is reached.
+    /// A write that goes above this is rejected: the card is over its limit.
     pub at_most: i64,
 }
 
-/// What the database logs.
+/// A record of the database's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
-    /// A log record: undo and redo. Once it is on disk the database may promise.
+    /// Log record with undo and redo. It must be durable before the database votes yes.
     ///
-    /// Transactions below `ended_below` are over everywhere: their outcomes need no longer be remembered.
+    /// Transactions below `ended_below` have ended at every node, so their outcomes can be forgotten.
     #[word("prepared", "已准备（prepared）", "日志记录：undo 与 redo。落盘之后才能投赞成票。")]
     Prepared { transaction: Transaction, images: Vec<Image>, ended_below: Transaction },
-    /// A log record: finished here.
+    /// Log record of a local commit.
     #[commit("committed", "已提交（committed）", "日志记录：本库已提交。")]
     Committed { transaction: Transaction },
-    /// A log record: undone here.
-    #[abort("aborted", "已中止（aborted）", "日志记录：本库已回滚。")]
+    /// Log record of a local rollback.
+    #[abort("aborted", "已回滚（aborted）", "日志记录：本库已回滚。")]
     Aborted { transaction: Transaction },
 }
 

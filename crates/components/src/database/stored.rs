@@ -1,20 +1,20 @@
-//! The disk of a database: what its records, read in order, make of an empty one.
+//! A database's durable state, built by replaying its log.
 
 use super::{Change, Image, Record, RowNumber, Schema, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The disk: committed rows, what is prepared, what was decided.
+/// The durable state: committed rows, prepared transactions and outcomes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Stored {
-    /// Rows that differ from what they started with, or once did.
+    /// The rows that have been written. All others have their initial value.
     rows: SortedMap<RowNumber, i64>,
-    /// The sum of all committed changes, kept so that a conserved sum needs no reading of every row.
+    /// The sum of all committed changes, cached so that the conserved sum needs no scan.
     net_change: i64,
     pub(super) prepared: SortedMap<Transaction, Vec<Image>>,
-    /// Outcomes that somebody may still ask about or repeat.
+    /// Outcomes that may still be queried or resent.
     pub(super) decided: SortedMap<Transaction, Outcome>,
-    /// Every transaction below this one is over everywhere, and forgotten here.
+    /// Every transaction below this one has ended at every node, and is forgotten here.
     ended_below: Transaction,
 }
 
@@ -51,7 +51,7 @@ impl Stored {
         self.prepared.keys().copied()
     }
 
-    /// What was decided here, if that is durable and not forgotten.
+    /// The durable local outcome, unless it is forgotten.
     pub fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
         self.decided.get(&transaction).copied()
     }
@@ -61,12 +61,12 @@ impl Stored {
         self.decided.iter().map(|(transaction, outcome)| (*transaction, *outcome))
     }
 
-    /// Whether the transaction is over everywhere and no longer remembered.
+    /// Whether the transaction has ended at every node and its outcome is forgotten.
     pub fn has_forgotten(&self, transaction: Transaction) -> bool {
         transaction < self.ended_below
     }
 
-    /// Reads one more record.
+    /// Applies one log record.
     pub fn read(&mut self, record: &Record) {
         match record {
             Record::Prepared { transaction, images, ended_below } => {
@@ -87,7 +87,7 @@ impl Stored {
         }
     }
 
-    /// Transactions below `ended_below` are over everywhere: nobody will ask about them again.
+    /// Forgets the outcomes below `ended_below`. Those transactions have ended at every node.
     pub fn forget_below(&mut self, ended_below: Transaction) {
         if ended_below > self.ended_below {
             self.ended_below = ended_below;
@@ -95,7 +95,7 @@ impl Stored {
         }
     }
 
-    /// Whether the changes would go through by what is committed now: a look, that locks nothing and promises nothing.
+    /// Whether the changes are valid against the committed values. It takes no locks, so the answer can go stale.
     pub fn allows(&self, schema: &Schema, changes: &[Change]) -> bool {
         let mut after: SortedMap<RowNumber, i64> = SortedMap::new();
         changes.iter().all(|change| {
@@ -111,7 +111,7 @@ impl Stored {
         }
     }
 
-    /// A fault of the disk: the transaction's `prepared` record is gone. Says whether there was one.
+    /// A disk fault: drops the transaction's `prepared` record, and returns whether there was one.
     pub fn lose_prepared(&mut self, transaction: Transaction) -> bool {
         self.prepared.remove(&transaction).is_some()
     }
@@ -124,7 +124,7 @@ impl Durable for Stored {
         self.read(record);
     }
 
-    /// `lose`, with a transaction's number: its `prepared` record is gone.
+    /// `lose` takes a transaction's number and drops its `prepared` record.
     fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
         match (key, arguments) {
             ("lose", [transaction]) => self.lose_prepared(Transaction(*transaction)),

@@ -1,4 +1,4 @@
-//! What the database promises, method by method.
+//! Tests of locking, logging and recovery.
 
 use super::*;
 use faultline_sim::role::Durable;
@@ -19,7 +19,7 @@ fn a_lock_is_held_until_the_decision_is_durable_and_passes_to_the_first_waiter()
     assert_eq!(database.write(&stored, &SCHEMA, T2, &take(0, 1)), Writing::Waits { row: 0, holder: T1 });
     assert_eq!(database.write(&stored, &SCHEMA, T3, &take(0, 1)), Writing::Waits { row: 0, holder: T1 });
     let prepared = database.prepare(T1, T1).expect("t1 is open");
-    assert!(!database.in_doubt(&stored, T1), "nothing is promised before the record is durable");
+    assert!(!database.in_doubt(&stored, T1), "it is not in doubt before the record is durable");
     stored.read(&prepared);
     assert!(database.in_doubt(&stored, T1));
     let committed = database.decide(T1, Outcome::Commit);
@@ -33,7 +33,7 @@ fn a_lock_is_held_until_the_decision_is_durable_and_passes_to_the_first_waiter()
 }
 
 #[test]
-fn what_the_shelf_does_not_hold_is_refused_and_undone() {
+fn a_write_beyond_the_stock_is_rejected_and_undone() {
     let (mut database, stored) = (Database::default(), Stored::default());
     assert_eq!(database.write(&stored, &SCHEMA, T1, &take(1, 6)), Writing::Refused { row: 1 });
     let (record, resumed) = database.abort_at_once(&stored, &SCHEMA, T1);
@@ -43,7 +43,7 @@ fn what_the_shelf_does_not_hold_is_refused_and_undone() {
 }
 
 #[test]
-fn a_look_locks_nothing_and_a_withdrawn_write_leaves_no_trace() {
+fn a_check_takes_no_locks_and_a_withdrawn_write_leaves_no_trace() {
     let (mut database, stored) = (Database::default(), Stored::default());
     assert!(stored.allows(&SCHEMA, &take(0, 5)) && !stored.allows(&SCHEMA, &take(0, 6)));
     assert!(!stored.allows(&SCHEMA, &[Change { row: 0, by: -3 }, Change { row: 0, by: -3 }]), "both together");
@@ -55,7 +55,7 @@ fn a_look_locks_nothing_and_a_withdrawn_write_leaves_no_trace() {
 }
 
 #[test]
-fn a_waiter_that_gives_up_leaves_the_queue() {
+fn an_aborted_waiter_leaves_the_queue() {
     let (mut database, stored) = (Database::default(), Stored::default());
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
@@ -65,19 +65,19 @@ fn a_waiter_that_gives_up_leaves_the_queue() {
 }
 
 #[test]
-fn a_waiter_that_gives_up_slowly_is_not_given_the_lock() {
+fn a_waiter_with_a_pending_abort_is_not_granted_the_lock() {
     let (mut database, mut stored) = (Database::default(), Stored::default());
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(0, 1));
     let aborted = database.decide(T2, Outcome::Abort);
-    assert_eq!(database.abort_at_once(&stored, &SCHEMA, T1).1, [], "t2 is on its way out");
+    assert_eq!(database.abort_at_once(&stored, &SCHEMA, T1).1, [], "t2 is aborting");
     stored.read(&aborted);
     assert_eq!(database.settle(&stored, &SCHEMA), []);
     assert_eq!(database.stray_lock(T2), None);
 }
 
 #[test]
-fn a_waiter_for_two_rows_goes_on_to_the_second() {
+fn a_resumed_waiter_queues_for_its_next_row() {
     let (mut database, stored) = (Database::default(), Stored::default());
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     database.write(&stored, &SCHEMA, T2, &take(1, 1));
@@ -104,7 +104,7 @@ fn after_a_crash_only_prepared_transactions_are_left_and_they_hold_their_locks()
 }
 
 #[test]
-fn what_ended_everywhere_is_forgotten_and_the_disk_stays_small() {
+fn ended_transactions_are_forgotten() {
     let (mut database, mut stored) = (Database::default(), Stored::default());
     for number in 1..=1_000 {
         let transaction = Transaction(number);
@@ -119,7 +119,7 @@ fn what_ended_everywhere_is_forgotten_and_the_disk_stays_small() {
 }
 
 #[test]
-fn watchers_learn_what_was_touched_unless_it_is_too_long_ago() {
+fn recent_changes_are_reported_until_the_buffer_overflows() {
     let (mut database, stored) = (Database::default(), Stored::default());
     let seen = database.touches();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
