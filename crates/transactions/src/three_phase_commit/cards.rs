@@ -6,53 +6,44 @@ use super::disk::CoordinatorDisk;
 use super::message::{Body, Message};
 use super::participant::Participant;
 use super::settings::Settings;
-use faultline_components::atomic_commitment::cards::{Vote, database_card};
-use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number, participants};
+use faultline_components::atomic_commitment::cards::{self as shared, Vote, database_card};
+use faultline_components::atomic_commitment::{COORDINATOR, participant_number};
 use faultline_components::business::{Business, Site};
 use faultline_components::database::Transaction;
 use faultline_components::messaging::show::Look;
 use faultline_components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
 
-/// The databases, in order.
-pub(super) fn sites<'a>(world: &'a World, settings: &Settings) -> Vec<Site<'a>> {
-    let site = |node| {
-        let (participant, disk) = world.node::<Participant>(node)?;
-        Some(Site { node, database: participant.map(|participant| &participant.database), stored: &disk.stored })
-    };
-    participants(settings.participants).filter_map(site).collect()
+pub(super) fn sites<'a>(world: &'a World, business: &Business) -> Vec<Site<'a>> {
+    shared::sites::<Participant>(world, business, |participant| &participant.database, |disk| &disk.stored)
 }
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
-    let business = settings.business();
-    let (client, _) = world.node::<Client>(CLIENT)?;
-    let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
-    let sites = sites(world, settings);
+    let (business, (coordinator, log)) = (&settings.business(), world.node::<Coordinator>(COORDINATOR)?);
+    let sites = sites(world, business);
+    let mut card = business.coordinator_card(progress(business, coordinator, log));
+    let ended = |vote: Vote| coordinator?.ended.outcome(vote.transaction);
+    if sites.iter().any(|site| vote(world, site).and_then(ended) == Some(Outcome::Commit)) {
+        let detail = Text::new("forgot an unfinished commit", "提交未完成就清除了记录");
+        card = flagged(card, Text::new("Forgot", "过早清除"), detail);
+    }
     let decided =
         |transaction| log.runs.get(&transaction).and_then(|run| run.outcome).or(log.ended.outcome(transaction));
-    let (mut databases, mut has_forgotten) = (Vec::new(), false);
-    for (site, number) in sites.iter().zip(1..) {
-        let (participant, disk) = world.node::<Participant>(site.node)?;
-        let vote = disk.undecided().next().map(|(transaction, _)| {
-            let ended = coordinator.and_then(|coordinator| coordinator.ended.outcome(transaction));
-            has_forgotten |= ended == Some(Outcome::Commit);
-            let open = participant.and_then(|participant| participant.sites.get(&transaction));
-            Vote {
-                transaction,
-                state: disk.state(transaction).name(),
-                is_blocked: open.is_some_and(|open| open.is_blocked),
-            }
-        });
-        databases.push(database_card(&business, &sites, number, vote, &decided));
-    }
-    let mut card = business.coordinator_card(progress(&business, coordinator, log));
-    if has_forgotten {
-        let detail = Text::new("forgot an unfinished commit", "提交还没完成就忘掉了");
-        card = flagged(card, Text::new("Forgot", "过早遗忘"), detail);
-    }
-    let mut cards = vec![business.client_card(client.and_then(|client| client.orders.tally())), card];
-    cards.append(&mut databases);
-    Some(cards)
+    let database = |(site, number)| database_card(business, &sites, number, vote(world, site), &decided);
+    let databases = sites.iter().zip(1..).map(database);
+    Some(shared::node_cards::<Client>(world, business, |client| &client.orders, card, databases))
+}
+
+/// The first transaction that the database has voted yes on and not decided.
+fn vote(world: &World, site: &Site) -> Option<Vote> {
+    let (participant, disk) = world.node::<Participant>(site.node)?;
+    let (transaction, _) = disk.undecided().next()?;
+    let open = participant.and_then(|participant| participant.sites.get(&transaction));
+    Some(Vote {
+        transaction,
+        state: disk.state(transaction).name(),
+        is_blocked: open.is_some_and(|open| open.is_blocked),
+    })
 }
 
 fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &CoordinatorDisk) -> Progress {

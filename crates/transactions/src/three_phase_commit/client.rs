@@ -1,4 +1,4 @@
-//! The client: places orders, a few at once, and waits to be told what became of each.
+//! The 3PC client: places orders and waits for their results.
 
 use super::message::{Body, Message, Timer, TimerKind};
 use super::settings::Settings;
@@ -6,7 +6,7 @@ use faultline_components::atomic_commitment::COORDINATOR;
 use faultline_components::orders::Orders;
 use faultline_protocol::prelude::*;
 
-/// The client's memory.
+/// The client's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Client {
     #[serde(skip)]

@@ -1,54 +1,54 @@
-//! The coordinator: three phases, a time-out in each of the first two, and a decision said until everybody has it.
+//! The 3PC coordinator: runs the three phases, and resends the decision until every participant acknowledges it.
 
 use super::disk::{CoordinatorDisk, Ended};
 use super::message::{Body, CoordinatorRecord, Message, Timer, TimerKind};
 use super::settings::{Mistake, Settings};
 use super::state::{Attempt, LocalState, Report};
-use super::termination::{Course, Termination};
+use super::termination::{NextStep, Termination};
 use faultline_components::atomic_commitment::{CLIENT, participants};
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// The coordinator's memory.
+/// The coordinator's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Coordinator {
     #[serde(skip)]
     pub(super) settings: Settings,
     pub runs: SortedMap<Transaction, Run>,
     pub(super) ended: Ended,
-    /// How the last one ended, for its face.
+    /// The latest outcome, for display.
     pub(super) last: Option<Outcome>,
 }
 
-/// One transaction under way.
+/// The coordinator's state for one open transaction.
 #[derive(Clone, Debug, Serialize)]
 pub struct Run {
     pub phase: Phase,
-    /// Whether the coordinator has been down since it began.
+    /// Whether the coordinator has restarted since the transaction began.
     pub(super) restarted: bool,
-    /// The highest attempt that a participant has named.
+    /// The highest attempt that a participant has reported.
     pub(super) highest: Attempt,
 }
 
-/// How far it has come.
+/// A transaction's phase at the coordinator.
 #[derive(Clone, Debug, Serialize)]
 pub enum Phase {
-    /// 1: who has said yes.
+    /// Phase 1: the participants that have voted yes.
     Voting { yes: SortedSet<NodeId> },
-    /// 2: who is in PRECOMMIT.
+    /// Phase 2: the participants that are in PRECOMMIT.
     PreCommitting { acknowledged: SortedSet<NodeId> },
-    /// 2 has failed, and some may be in PRECOMMIT: leads them to an abort, if that is still possible.
+    /// Phase 2 has failed. Some participants may be in PRECOMMIT, so the termination protocol tries to abort.
     Ending { termination: Termination },
-    /// The others may have ended it without the coordinator, or will: asks.
+    /// The participants may decide without the coordinator, so it only queries their states.
     Unsure { asking: Option<Termination> },
-    /// 3: who has not acknowledged.
+    /// Phase 3: the participants that have not acknowledged the decision.
     Decided { outcome: Outcome, missing: SortedSet<NodeId> },
 }
 
 impl Run {
-    pub(super) fn fresh(phase: Phase, restarted: bool) -> Run {
+    pub(super) fn new(phase: Phase, restarted: bool) -> Run {
         Run { phase, restarted, highest: Attempt::FIRST }
     }
 }
@@ -58,13 +58,13 @@ impl Coordinator {
         participants(self.settings.participants)
     }
 
-    /// How many must say yes, and then acknowledge.
+    /// The number of yes votes, and then of acks, that a commit needs.
     fn needed(&self) -> usize {
         let all = usize::from(self.settings.participants);
         if self.settings.mistake == Mistake::CommitOnMajority { all / 2 + 1 } else { all }
     }
 
-    fn tell_all(&self, transaction: Transaction, body: Body, turn: &mut Turn<Self>) {
+    fn broadcast(&self, transaction: Transaction, body: Body, turn: &mut Turn<Self>) {
         for participant in self.participants() {
             turn.send(participant, body.about(transaction));
         }
@@ -84,13 +84,13 @@ impl Coordinator {
             }
             return;
         }
-        self.runs.insert(transaction, Run::fresh(Phase::Voting { yes: SortedSet::new() }, false));
+        self.runs.insert(transaction, Run::new(Phase::Voting { yes: SortedSet::new() }, false));
         turn.write(CoordinatorRecord::Started { transaction, answered_below });
         turn.set(TimerKind::Votes.of(transaction), self.settings.phase_timeout);
-        self.tell_all(transaction, Body::CanCommit { order, ended_below: self.ended.below() }, turn);
+        self.broadcast(transaction, Body::CanCommit { order, ended_below: self.ended.below() }, turn);
     }
 
-    fn voted_yes(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn handle_yes(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         let needed = self.needed();
         let Some(Run { phase: Phase::Voting { yes }, .. }) = self.runs.get_mut(&transaction) else { return };
         yes.insert(from);
@@ -100,17 +100,17 @@ impl Coordinator {
         }
     }
 
-    /// Phase 2. From here on somebody may be in PRECOMMIT, so the log says so before anybody is told.
+    /// Starts phase 2. It is logged first, because recovery must know that a participant may be in PRECOMMIT.
     fn pre_commit(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(run) = self.runs.get_mut(&transaction) else { return };
         run.phase = Phase::PreCommitting { acknowledged: SortedSet::new() };
         turn.set(TimerKind::Acks.of(transaction), self.settings.phase_timeout);
         turn.write(CoordinatorRecord::PreCommitting { transaction });
         turn.fsync();
-        self.tell_all(transaction, Body::PreCommit { attempt: Attempt::FIRST }, turn);
+        self.broadcast(transaction, Body::PreCommit { attempt: Attempt::FIRST }, turn);
     }
 
-    fn acknowledged(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn handle_ack(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         let needed = self.needed();
         let Some(Run { phase: Phase::PreCommitting { acknowledged }, .. }) = self.runs.get_mut(&transaction) else {
             return;
@@ -121,8 +121,8 @@ impl Coordinator {
         }
     }
 
-    /// Somebody refused to execute, or did not say in time that it had. By the time-out rules that is an abort. Where
-    /// others may end the transaction by themselves, those in PRECOMMIT have to be brought back first.
+    /// Handles a rejected preCommit or an ack timeout. The timeout rules abort at once. With a termination protocol,
+    /// the participants must first leave PRECOMMIT.
     fn phase_two_failed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         if !self.settings.terminates() {
             self.decide(transaction, Outcome::Abort, turn);
@@ -140,10 +140,10 @@ impl Coordinator {
         }
     }
 
-    pub(super) fn follow(&mut self, transaction: Transaction, course: Course, turn: &mut Turn<Self>) {
-        match course {
-            Course::Decide(outcome) => self.decide(transaction, outcome, turn),
-            Course::Move(target, sites) => {
+    pub(super) fn take_step(&mut self, transaction: Transaction, next_step: NextStep, turn: &mut Turn<Self>) {
+        match next_step {
+            NextStep::Decide(outcome) => self.decide(transaction, outcome, turn),
+            NextStep::Move(target, sites) => {
                 let Some(Run { phase: Phase::Ending { termination }, .. }) = self.runs.get(&transaction) else {
                     return;
                 };
@@ -154,12 +154,12 @@ impl Coordinator {
                     turn.send(site, body.about(transaction));
                 }
             }
-            Course::Wait => self.become_unsure(transaction, turn),
+            NextStep::Wait => self.schedule_query(transaction, turn),
         }
     }
 
-    /// A participant's state, an acknowledgement or a refusal.
-    fn heard(
+    /// Handles a participant's state report, ack or rejection.
+    fn handle_report(
         &mut self,
         from: NodeId,
         transaction: Transaction,
@@ -180,25 +180,25 @@ impl Coordinator {
             }
             return;
         }
-        let course = match &mut run.phase {
+        let next_step = match &mut run.phase {
             Phase::PreCommitting { .. } if attempt.is_first() && promised.is_first() && !report.restarted => {
                 match report.state {
-                    LocalState::PreCommitted => return self.acknowledged(from, transaction, turn),
+                    LocalState::PreCommitted => return self.handle_ack(from, transaction, turn),
                     _ if report.refuses => return self.phase_two_failed(transaction, turn),
                     _ => None,
                 }
             }
-            Phase::PreCommitting { .. } if !promised.is_first() => Some(Course::Wait),
-            Phase::Ending { termination } if promised > termination.attempt => Some(Course::Wait),
+            Phase::PreCommitting { .. } if !promised.is_first() => Some(NextStep::Wait),
+            Phase::Ending { termination } if promised > termination.attempt => Some(NextStep::Wait),
             Phase::Ending { termination } | Phase::Unsure { asking: Some(termination) }
                 if attempt == termination.attempt =>
             {
-                termination.hear(from, report, &self.settings)
+                termination.record(from, report, &self.settings)
             }
             _ => None,
         };
-        if let Some(course) = course {
-            self.follow(transaction, course, turn);
+        if let Some(next_step) = next_step {
+            self.take_step(transaction, next_step, turn);
         }
     }
 
@@ -215,7 +215,7 @@ impl Coordinator {
     }
 
     fn announce(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        self.tell_all(transaction, Body::of(outcome), turn);
+        self.broadcast(transaction, Body::of(outcome), turn);
         turn.send_connected(CLIENT, Body::Result { outcome }.about(transaction));
         if self.settings.mistake == Mistake::ForgetsEarly {
             return self.end(transaction, outcome, turn);
@@ -223,7 +223,7 @@ impl Coordinator {
         turn.set(TimerKind::Retry.of(transaction), self.settings.decision_retry);
     }
 
-    fn done(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn handle_done(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Run { phase: Phase::Decided { outcome, missing }, .. }) = self.runs.get_mut(&transaction) else {
             return;
         };
@@ -234,7 +234,7 @@ impl Coordinator {
         }
     }
 
-    /// It is over everywhere, and need not be remembered.
+    /// Forgets a transaction that has ended at every node.
     fn end(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         self.last = Some(outcome);
         self.runs.remove(&transaction);
@@ -251,8 +251,8 @@ impl Coordinator {
         turn.set(TimerKind::Retry.of(transaction), self.settings.decision_retry);
     }
 
-    /// A participant has led the others to a decision.
-    pub(super) fn learned(&mut self, transaction: Transaction, body: Body, turn: &mut Turn<Self>) {
+    /// Adopts the decision of a backup coordinator.
+    pub(super) fn adopt_decision(&mut self, transaction: Transaction, body: Body, turn: &mut Turn<Self>) {
         let undecided = self.runs.get(&transaction).is_some_and(|run| !matches!(run.phase, Phase::Decided { .. }));
         if undecided {
             let outcome = if body == Body::Commit { Outcome::Commit } else { Outcome::Abort };
@@ -267,25 +267,25 @@ impl Role for Coordinator {
     type Durable = CoordinatorDisk;
     type Setup = Settings;
 
-    /// After a crash: a decision is said again; without one, and without a sign that phase 2 began, abort is safe;
-    /// otherwise somebody may be in PRECOMMIT. With time-outs alone the coordinator then runs phase 2 again, the others ask.
+    /// Recovery: resends a logged decision, and aborts a transaction that never reached phase 2. Otherwise a
+    /// participant may be in PRECOMMIT, so it reruns phase 2 or, with a termination protocol, queries the participants.
     fn start(setup: &Settings, turn: &mut Turn<Self>) -> Self {
         let disk = turn.disk().clone();
         let mut coordinator = Coordinator { settings: *setup, runs: SortedMap::new(), ended: disk.ended, last: None };
         for (transaction, logged) in disk.runs {
             let voting = Phase::Voting { yes: SortedSet::new() };
-            coordinator.runs.insert(transaction, Run::fresh(voting, true));
+            coordinator.runs.insert(transaction, Run::new(voting, true));
             match logged.outcome {
                 Some(outcome) => {
                     let missing = coordinator.participants().collect();
-                    coordinator.runs.insert(transaction, Run::fresh(Phase::Decided { outcome, missing }, true));
+                    coordinator.runs.insert(transaction, Run::new(Phase::Decided { outcome, missing }, true));
                     coordinator.announce(transaction, outcome, turn);
                 }
                 None if !logged.pre_committing => coordinator.decide(transaction, Outcome::Abort, turn),
                 None if !coordinator.settings.terminates() => coordinator.pre_commit(transaction, turn),
                 None => {
-                    coordinator.runs.insert(transaction, Run::fresh(Phase::Unsure { asking: None }, true));
-                    coordinator.ask(transaction, turn);
+                    coordinator.runs.insert(transaction, Run::new(Phase::Unsure { asking: None }, true));
+                    coordinator.query(transaction, turn);
                 }
             }
         }
@@ -296,7 +296,7 @@ impl Role for Coordinator {
         let transaction = message.transaction;
         match message.body {
             Body::Order { order, answered_below } => self.begin(transaction, order, answered_below, turn),
-            Body::Yes => self.voted_yes(from, transaction, turn),
+            Body::Yes => self.handle_yes(from, transaction, turn),
             Body::No => {
                 if let Some(Run { phase: Phase::Voting { .. }, .. }) = self.runs.get(&transaction)
                     && self.settings.mistake != Mistake::CommitOnMajority
@@ -306,19 +306,19 @@ impl Role for Coordinator {
             }
             Body::Ack { attempt, state } => {
                 let report = Report { state, restarted: false, refuses: false };
-                self.heard(from, transaction, attempt, report, attempt, turn);
+                self.handle_report(from, transaction, attempt, report, attempt, turn);
             }
             Body::Refuse { attempt } => {
                 let report = Report { state: LocalState::Ready, restarted: false, refuses: true };
-                self.heard(from, transaction, attempt, report, attempt, turn);
+                self.handle_report(from, transaction, attempt, report, attempt, turn);
             }
             Body::State { attempt, report, promised } => {
-                self.heard(from, transaction, attempt, report, promised, turn);
+                self.handle_report(from, transaction, attempt, report, promised, turn);
             }
-            Body::Inquire => self.inquired(transaction, turn),
-            Body::StateRequest { attempt } => self.asked(from, transaction, attempt, turn),
-            Body::Commit | Body::Abort => self.learned(transaction, message.body, turn),
-            Body::Done { .. } => self.done(from, transaction, turn),
+            Body::Inquire => self.handle_inquiry(transaction, turn),
+            Body::StateRequest { attempt } => self.handle_state_request(from, transaction, attempt, turn),
+            Body::Commit | Body::Abort => self.adopt_decision(transaction, message.body, turn),
+            Body::Done { .. } => self.handle_done(from, transaction, turn),
             Body::Result { .. } | Body::CanCommit { .. } | Body::PreCommit { .. } | Body::PreAbort { .. } => {}
         }
     }
@@ -330,10 +330,10 @@ impl Role for Coordinator {
             (TimerKind::Votes, Phase::Voting { .. }) => self.decide(transaction, Outcome::Abort, turn),
             (TimerKind::Acks, Phase::PreCommitting { .. }) => self.phase_two_failed(transaction, turn),
             (TimerKind::Answers, Phase::Ending { termination } | Phase::Unsure { asking: Some(termination) }) => {
-                let course = termination.time_out(&self.settings);
-                self.follow(transaction, course, turn);
+                let next_step = termination.time_out(&self.settings);
+                self.take_step(transaction, next_step, turn);
             }
-            (TimerKind::Again, Phase::Unsure { .. }) => self.ask(transaction, turn),
+            (TimerKind::Again, Phase::Unsure { .. }) => self.query(transaction, turn),
             (TimerKind::Retry, Phase::Decided { .. }) => self.resend(transaction, turn),
             _ => {}
         }

@@ -1,4 +1,4 @@
-//! What survives a crash, at a participant and at the coordinator.
+//! The durable state of the participants and the coordinator.
 
 use super::message::{CoordinatorRecord, ParticipantRecord};
 use super::state::LocalState;
@@ -7,18 +7,18 @@ use faultline_components::database::{Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// A participant's disk: its database, and the transactions that it has voted yes for.
+/// A participant's durable state: its database, and the transactions that it has voted yes on.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct ParticipantDisk {
     pub stored: Stored,
-    /// Voted yes, not decided.
+    /// Voted yes and undecided.
     ready: SortedMap<Transaction, Order>,
-    /// Of these: barred from committing.
+    /// The subset of `ready` that is in PREABORT.
     pre_aborted: SortedSet<Transaction>,
 }
 
 impl ParticipantDisk {
-    /// Where the site durably stands.
+    /// The participant's durable state in the transaction.
     pub fn state(&self, transaction: Transaction) -> LocalState {
         if let Some(outcome) = self.stored.outcome(transaction) {
             LocalState::Decided(outcome)
@@ -33,7 +33,7 @@ impl ParticipantDisk {
         }
     }
 
-    /// The transactions that it has promised something for and that are not decided here, with their orders.
+    /// The undecided transactions that it has voted yes on, with their orders.
     pub fn undecided(&self) -> impl Iterator<Item = (Transaction, Order)> + '_ {
         self.ready.iter().map(|(transaction, order)| (*transaction, *order))
     }
@@ -68,14 +68,14 @@ impl Durable for ParticipantDisk {
     }
 }
 
-/// What the coordinator knows of a transaction that is not over everywhere.
+/// The coordinator's log entries for one open transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Logged {
     pub pre_committing: bool,
     pub outcome: Option<Outcome>,
 }
 
-/// The coordinator's disk.
+/// The coordinator's durable state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct CoordinatorDisk {
     pub runs: SortedMap<Transaction, Logged>,
@@ -106,12 +106,12 @@ impl Durable for CoordinatorDisk {
     }
 }
 
-/// The transactions that are over everywhere: all below a number, and some beyond it. Small, however many they are.
+/// The transactions that have ended at every node, stored compactly as a watermark and the exceptions above it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Ended {
     below: Transaction,
     beyond: SortedSet<Transaction>,
-    /// How those ended whose answer the client may not have.
+    /// The outcomes that the client may not have received.
     outcomes: SortedMap<Transaction, Outcome>,
 }
 
@@ -134,7 +134,7 @@ impl Ended {
         self.outcomes.get(&transaction).copied()
     }
 
-    /// The client has the answers to every order below this one.
+    /// Forgets the outcomes below `transaction`, which the client has received.
     pub fn answered_below(&mut self, transaction: Transaction) {
         self.outcomes.retain(|other, _| *other >= transaction);
     }

@@ -1,4 +1,4 @@
-//! What a participant does to its database: executes, refuses, decides.
+//! A participant's database operations: execute, reject and decide.
 
 use super::message::{Body, ParticipantRecord, TimerKind};
 use super::participant::Participant;
@@ -10,10 +10,10 @@ use faultline_components::database::{self, Resumed, Schema, Standing, Transactio
 use faultline_protocol::prelude::*;
 
 impl Participant {
-    /// Executes in order to stand in PRECOMMIT, for whoever asked (none: for its own attempt to lead).
+    /// Executes the order to enter PRECOMMIT. `requester` is `None` in the participant's own attempt.
     pub(super) fn execute(
         &mut self,
-        asker: Option<(NodeId, Attempt)>,
+        requester: Option<(NodeId, Attempt)>,
         transaction: Transaction,
         turn: &mut Turn<Self>,
     ) {
@@ -22,26 +22,26 @@ impl Participant {
         let schema = self.schema();
         let writing = match self.database.standing(transaction) {
             Some(Standing::Prepared) => Writing::Granted,
-            Some(Standing::Waiting(_)) if asker.is_some_and(|(_, attempt)| attempt.is_first()) => return,
+            Some(Standing::Waiting(_)) if requester.is_some_and(|(_, attempt)| attempt.is_first()) => return,
             Some(_) => Writing::Refused { row: site.order.row },
             None => self.database.write(&turn.disk().stored, &schema, transaction, &changes),
         };
-        // The coordinator's own phase 2 waits for a lock; the termination protocol waits for nobody.
-        match (writing, asker) {
-            (Writing::Granted, _) => self.executed(asker, transaction, turn),
+        // Only the coordinator's phase 2 waits for a lock. The termination protocol does not.
+        match (writing, requester) {
+            (Writing::Granted, _) => self.enter_pre_commit(requester, transaction, turn),
             (Writing::Waits { .. }, Some((from, attempt))) if attempt.is_first() => {
                 if let Some(site) = self.sites.get_mut(&transaction) {
                     site.waits_for_row = Some((from, attempt));
                 }
             }
-            (Writing::Waits { .. } | Writing::Refused { .. }, _) => self.refuse(asker, transaction, turn),
+            (Writing::Waits { .. } | Writing::Refused { .. }, _) => self.refuse(requester, transaction, turn),
         }
     }
 
-    /// Has executed: p, with undo and redo, is forced before anybody is told.
-    pub(super) fn executed(
+    /// Enters PRECOMMIT: undo and redo are fsynced before the ack.
+    pub(super) fn enter_pre_commit(
         &mut self,
-        asker: Option<(NodeId, Attempt)>,
+        requester: Option<(NodeId, Attempt)>,
         transaction: Transaction,
         turn: &mut Turn<Self>,
     ) {
@@ -51,7 +51,7 @@ impl Participant {
             site.state = LocalState::PreCommitted;
             site.refuses = false;
         }
-        match asker {
+        match requester {
             Some((from, attempt)) => self.acknowledge(from, transaction, attempt, turn),
             None => turn.fsync(),
         }
@@ -61,17 +61,22 @@ impl Participant {
         }
     }
 
-    /// Cannot execute. By the time-out rules it aborts; where others may end the transaction, it says so and stays in
-    /// READY: somebody in PRECOMMIT might have to commit without it.
-    pub(super) fn refuse(&mut self, asker: Option<(NodeId, Attempt)>, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Rejects preCommit. The timeout rules abort at once. With a termination protocol it stays in READY, because a
+    /// participant in PRECOMMIT may still commit.
+    pub(super) fn refuse(
+        &mut self,
+        requester: Option<(NodeId, Attempt)>,
+        transaction: Transaction,
+        turn: &mut Turn<Self>,
+    ) {
         if self.settings.terminates() {
             let resumed = self.database.withdraw(&turn.disk().stored, &self.schema(), transaction);
             if let Some(site) = self.sites.get_mut(&transaction) {
                 site.refuses = true;
             }
-            match asker {
+            match requester {
                 Some((from, attempt)) => turn.send(from, Body::Refuse { attempt }.about(transaction)),
-                None => self.hear_itself(transaction, turn),
+                None => self.record_own_state(transaction, turn),
             }
             self.resume(resumed, turn);
         } else {
@@ -79,14 +84,14 @@ impl Participant {
                 site.refuses = true;
             }
             self.decide(transaction, Outcome::Abort, turn);
-            if let Some((from, attempt)) = asker {
+            if let Some((from, attempt)) = requester {
                 turn.send(from, Body::Refuse { attempt }.about(transaction));
             }
         }
     }
 
-    /// Enters PREABORT. What it has executed stays locked: the transaction may still commit where quorums do not rule.
-    pub(super) fn bar_commit(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Enters PREABORT. Executed writes stay locked, because without quorums the transaction can still commit.
+    pub(super) fn enter_pre_abort(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(site) = self.sites.get_mut(&transaction) {
             site.state = LocalState::PreAborted;
             site.waits_for_row = None;
@@ -98,8 +103,14 @@ impl Participant {
         }
     }
 
-    /// Phase 3, or the word of whoever led.
-    pub(super) fn learn(&mut self, from: NodeId, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    /// Handles a decision from the coordinator or a backup coordinator.
+    pub(super) fn handle_decision(
+        &mut self,
+        from: NodeId,
+        transaction: Transaction,
+        outcome: Outcome,
+        turn: &mut Turn<Self>,
+    ) {
         let forgotten = turn.disk().stored.has_forgotten(transaction);
         let mut forces = false;
         if self.settings.mistake == Mistake::TakesBack
@@ -115,7 +126,7 @@ impl Participant {
                 self.decide(transaction, outcome, turn);
                 forces = true;
             } else {
-                self.abort_alone(transaction, turn);
+                self.abort_unilaterally(transaction, turn);
             }
         }
         if from != COORDINATOR {
@@ -129,12 +140,11 @@ impl Participant {
                 turn.send(COORDINATOR, Body::Done { outcome }.about(transaction));
             }
             None if forgotten => turn.send(COORDINATOR, Body::Done { outcome }.about(transaction)),
-            None => {} // Waits for a row; the coordinator will say it again.
+            None => {} // Waiting for a row lock. The coordinator will resend.
         }
     }
 
-    /// Decides, and forces the decision. A commit that reaches READY finds nothing executed: it executes now, and can
-    /// refuse no more.
+    /// Logs and fsyncs the decision. A commit in READY first executes the order, which can no longer be rejected.
     pub(super) fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         let executed = self.database.standing(transaction) == Some(Standing::Prepared);
         let schema = self.schema();
@@ -168,7 +178,7 @@ impl Participant {
         self.resume(resumed, turn);
     }
 
-    /// Executes what it may not refuse any more; none while it has to wait for the row.
+    /// Executes without checking the row's constraints. `None` while it waits for the row lock.
     pub(super) fn execute_regardless(
         &mut self,
         transaction: Transaction,
@@ -191,7 +201,7 @@ impl Participant {
         self.database.prepare(transaction, Transaction(1))
     }
 
-    /// Others have let go of rows: those who waited for them go on.
+    /// Continues the transactions that were granted a released lock.
     pub(super) fn resume(&mut self, resumed: Vec<Resumed>, turn: &mut Turn<Self>) {
         for (transaction, writing) in resumed {
             let Some(site) = self.sites.get_mut(&transaction) else { continue };
@@ -203,13 +213,13 @@ impl Participant {
             }
             match (writing, site.waits_for_row) {
                 (Writing::Waits { .. }, _) | (_, None) => {}
-                (Writing::Granted, Some(asker)) => {
+                (Writing::Granted, Some(requester)) => {
                     site.waits_for_row = None;
-                    self.executed(Some(asker), transaction, turn);
+                    self.enter_pre_commit(Some(requester), transaction, turn);
                 }
-                (Writing::Refused { .. }, Some(asker)) => {
+                (Writing::Refused { .. }, Some(requester)) => {
                     site.waits_for_row = None;
-                    self.refuse(Some(asker), transaction, turn);
+                    self.refuse(Some(requester), transaction, turn);
                 }
             }
         }

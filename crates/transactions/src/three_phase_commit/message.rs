@@ -1,11 +1,11 @@
-//! What the nodes send each other, write to their logs and set for themselves.
+//! The messages, log records and timers of 3PC.
 
 use super::state::{Attempt, LocalState, Report};
 use faultline_components::business::Order;
 use faultline_components::database::{self, Transaction};
 use faultline_protocol::prelude::*;
 
-/// Every message is about one transaction.
+/// A message about one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 #[named_by(body)]
 pub struct Message {
@@ -13,65 +13,63 @@ pub struct Message {
     pub body: Body,
 }
 
-/// What a message says.
+/// A message's type and payload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
 pub enum Body {
-    /// The client wants this done at every database, or at none.
+    /// The client's request to apply an order at every database or at none.
     ///
-    /// It has the answers to every order below `answered_below`.
-    #[request("order", "下单（order）", "客户端要求：所有数据库都做，或者都不做。")]
+    /// The client has the result of every order below `answered_below`.
+    #[request("order", "下单（order）", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
     Order { order: Order, answered_below: Transaction },
-    /// What became of the order?
-    #[request("inquire", "询问（inquire）", "订单结果如何？")]
+    /// The client's query for the order's result.
+    #[request("inquire", "询问（inquire）", "客户端查询订单结果。")]
     Inquire,
-    /// What became of the order.
-    #[word("result", "结果（result）", "订单的结果。")]
+    /// The order's result: committed or aborted.
+    #[word("result", "结果（result）", "订单的结果：已提交或已回滚。")]
     Result { outcome: Outcome },
-    /// Would it go through? Nothing is executed or locked yet.
+    /// Phase 1: check the order and vote. Nothing is executed or locked yet.
     ///
-    /// Phase 1. Transactions below `ended_below` are over everywhere and may be forgotten.
-    #[request("can-commit" = "canCommit", "询问能否提交（canCommit）", "能提交吗？此时既不执行也不加锁。")]
+    /// Transactions below `ended_below` have ended at every node and may be forgotten.
+    #[request("can-commit" = "canCommit", "询问能否提交（canCommit）", "阶段 1：检查并投票，不执行也不加锁。")]
     CanCommit { order: Order, ended_below: Transaction },
-    /// It would go through. Its sender is now in READY; with time-outs alone it aborts by itself when it hears nothing.
-    #[word("yes", "赞成（yes）", "可以提交。发出者进入 READY；只靠超时的变体里，收不到消息就自行中止。")]
+    /// A vote to commit. The sender is in READY; without a termination protocol it aborts on timeout.
+    #[word("yes", "赞成（yes）", "同意提交。发送方进入 READY；没有终止协议时，超时就回滚。")]
     Yes,
-    /// It cannot be done here, and nothing has to be undone.
-    #[word("no", "反对（no）", "这里做不了，也没有什么要撤销。")]
+    /// A vote to abort. There is nothing to roll back.
+    #[word("no", "反对（no）", "不能提交，也没有需要回滚的写入。")]
     No,
-    /// All said yes: execute, lock, write undo and redo, and be ready to commit.
+    /// Phase 2: all voted yes, so execute, lock the row, and log undo and redo.
     ///
-    /// Phase 2, and the same step of the termination protocol under a higher attempt.
-    #[request("pre-commit" = "preCommit", "预提交（preCommit）", "全体同意：执行、加锁、写下 undo 与 redo，准备提交。")]
+    /// The termination protocol sends it too, with a higher attempt.
+    #[request("pre-commit" = "preCommit", "预提交（preCommit）", "阶段 2：全票赞成，执行、加锁并记录 undo 与 redo。")]
     PreCommit { attempt: Attempt },
-    /// Be ready to abort; with quorums, never join a commit again.
-    #[request("pre-abort" = "preAbort", "预中止（preAbort）", "准备中止；用法定人数时，从此不得再参与提交。")]
+    /// Move to PREABORT. With quorums, the receiver can no longer join a commit quorum.
+    #[request("pre-abort" = "preAbort", "预回滚（preAbort）", "进入 PREABORT；Quorum 模式下，此后不能再计入提交 Quorum。")]
     PreAbort { attempt: Attempt },
-    /// Its sender stands where it was asked to, on disk.
-    #[word("ack", "应答（ack）", "发出者已按要求进入该状态，并已落盘。")]
+    /// The sender has durably entered the requested state.
+    #[word("ack", "确认（ack）", "发送方已进入要求的状态并落盘。")]
     Ack { attempt: Attempt, state: LocalState },
-    /// It could not be executed after all.
-    #[word("refuse", "拒绝执行（refuse）", "真正执行时才发现做不了。")]
+    /// The sender voted yes but cannot execute the order.
+    #[word("refuse", "拒绝执行（refuse）", "投过赞成票，执行时却失败了。")]
     Refuse { attempt: Attempt },
-    /// The decision: finish it.
-    ///
-    /// Phase 3.
-    #[commit("commit" = "doCommit", "提交（doCommit）", "决定：完成它。")]
+    /// Phase 3: the decision is to commit.
+    #[commit("commit" = "doCommit", "提交（doCommit）", "阶段 3：决定提交。")]
     Commit,
-    /// The decision: undo it.
-    #[abort("abort", "中止（abort）", "决定：撤销它。")]
+    /// The decision is to roll back.
+    #[abort("abort", "回滚（abort）", "决定回滚。")]
     Abort,
-    /// The decision is on disk here: it need not be repeated.
-    #[word("done", "完成（done）", "决定已在此落盘，不必再重发。")]
+    /// The decision is durable at the sender and need not be resent.
+    #[word("done", "完成（done）", "决定已在本库落盘，不必再重发。")]
     Done { outcome: Outcome },
-    /// How do you stand? From whoever leads, it also means: follow no lower attempt.
+    /// A request for the receiver's state. From a backup coordinator, it also supersedes lower attempts.
     ///
-    /// Under attempt 0 a site asks without wishing to lead.
-    #[request("state-request" = "state?", "询问状态（state?）", "你处于什么状态？若来自接任的协调者，还意味着：不要再跟随编号更小的尝试。")]
+    /// With attempt 0 it is only a query.
+    #[request("state-request" = "state?", "询问状态（state?）", "查询接收方的状态。若来自新协调者，编号更小的尝试随之作废。")]
     StateRequest { attempt: Attempt },
-    /// INIT, READY, PRECOMMIT, PREABORT, COMMIT or ABORT.
+    /// The sender's state: INIT, READY, PRECOMMIT, PREABORT, COMMIT or ABORT.
     ///
-    /// `promised` is the highest attempt that the site has heard of: above the asker's, it follows somebody else.
+    /// `promised` is the highest attempt that the sender has seen. If it exceeds `attempt`, the request was superseded.
     #[word("state", "状态（state）", "INIT、READY、PRECOMMIT、PREABORT、COMMIT 或 ABORT 之一。")]
     State { attempt: Attempt, report: Report, promised: Attempt },
 }
@@ -98,14 +96,14 @@ impl Body {
     }
 }
 
-/// What a participant logs.
+/// A record of a participant's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum ParticipantRecord {
-    /// w, forced before the yes.
+    /// READY, fsynced before the yes vote.
     Ready { transaction: Transaction, order: Order, ended_below: Transaction },
-    /// p with undo and redo, forced before the ack; c and a, forced before anybody is told.
+    /// PRECOMMIT with undo and redo, COMMIT or ABORT, each fsynced before it is reported.
     Database(database::Record),
-    /// Forced before its ack: from here on the site joins no commit quorum.
+    /// PREABORT, fsynced before its ack. The participant can no longer join a commit quorum.
     PreAborted { transaction: Transaction },
 }
 
@@ -136,35 +134,35 @@ impl Named for ParticipantRecord {
     }
 }
 
-/// What the coordinator logs.
+/// A record of the coordinator's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum CoordinatorRecord {
-    /// The coordinator's log record that it has begun.
+    /// The coordinator's start record.
     ///
-    /// Not forced: a coordinator that finds nothing answers "abort", and no site can be in PRECOMMIT.
+    /// It is not fsynced: without a record, no participant can be in PRECOMMIT, so recovery aborts.
     #[word("start", "开始（start）", "协调者的日志记录：事务已开始。")]
     Started { transaction: Transaction, answered_below: Transaction },
-    /// The coordinator's log record, before the first preCommit: from here on somebody may be in PRECOMMIT.
+    /// The coordinator's record of phase 2. From now on, a participant may be in PRECOMMIT.
     ///
-    /// Forced before the first preCommit leaves: without it, no site can be in PRECOMMIT.
+    /// It is fsynced before the first preCommit is sent.
     #[word("pre-committing" = "precommit", "进入阶段 2（precommit）", "协调者的日志记录，先于第一条 preCommit：从此可能有参与者处于 PRECOMMIT。")]
     PreCommitting { transaction: Transaction },
-    /// The coordinator's log record of a commit.
+    /// The coordinator's commit record.
     ///
-    /// The coordinator's log record of an abort.
+    /// The coordinator's abort record.
     ///
-    /// Forced before the first commit or abort leaves.
+    /// Either is fsynced before the decision is sent.
     #[commit("decided-commit", "决定提交（decided-commit）", "协调者决定提交的日志记录。")]
-    #[abort("decided-abort", "决定中止（decided-abort）", "协调者决定中止的日志记录。")]
+    #[abort("decided-abort", "决定回滚（decided-abort）", "协调者决定回滚的日志记录。")]
     Decided { transaction: Transaction, outcome: Outcome },
-    /// The coordinator's log record that everybody has it.
+    /// The coordinator's end record: all participants have acknowledged the decision.
     ///
-    /// Everybody has acknowledged the decision; not forced.
+    /// It is not fsynced.
     #[word("end", "结束（end）", "协调者的日志记录：所有参与者都已执行决定。")]
     Ended { transaction: Transaction },
 }
 
-/// A timer is about one transaction.
+/// A timer for one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[named_by(kind)]
 pub struct Timer {
@@ -172,31 +170,29 @@ pub struct Timer {
     pub kind: TimerKind,
 }
 
-/// What a node waits for, no longer than so.
+/// The purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum TimerKind {
-    /// The coordinator has waited long enough for votes.
-    #[word("votes" = "vote timeout", "投票超时", "协调者等待投票超时。")]
+    /// The coordinator stops waiting for votes and aborts.
+    #[word("votes" = "vote timeout", "投票超时", "协调者不再等待投票，决定回滚。")]
     Votes,
-    /// The coordinator has waited long enough for acknowledgements of preCommit.
-    #[word("acks" = "ack timeout", "应答超时", "协调者等待 preCommit 的应答超时。")]
+    /// The coordinator stops waiting for the acks of preCommit.
+    #[word("acks" = "ack timeout", "确认超时", "协调者不再等待 preCommit 的 ack。")]
     Acks,
-    /// The coordinator repeats its decision to whoever has not acknowledged it.
-    #[word("retry", "重发", "协调者向尚未应答者重发决定。")]
+    /// The coordinator resends its decision to participants that have not acknowledged it.
+    #[word("retry", "重发", "协调者向尚未确认的参与者重发决定。")]
     Retry,
-    /// A participant has heard nothing for too long.
-    ///
-    /// Neither from the coordinator nor from whoever leads.
-    #[word("patience" = "participant timeout", "参与者超时", "参与者太久没有收到消息。")]
+    /// A participant stops waiting for the coordinator.
+    #[word("patience" = "participant timeout", "参与者超时", "参与者不再等待协调者。")]
     Patience,
-    /// Whoever leads or asks has waited long enough for answers.
-    #[word("answers" = "response timeout", "收集超时", "接任的协调者或询问者等待答复超时。")]
+    /// A node stops waiting for responses in the termination protocol.
+    #[word("answers" = "response timeout", "响应超时", "终止协议中，节点不再等待其他节点的响应。")]
     Answers,
-    /// What could not be settled is tried once more.
-    #[word("again" = "next attempt", "再试", "上次未能了结，再试一次。")]
+    /// A node retries the termination protocol.
+    #[word("again" = "next attempt", "重试", "重新执行终止协议。")]
     Again,
-    /// The client asks what became of its order.
-    #[word("answer" = "answer time-out", "答复超时", "客户端询问订单结果。")]
+    /// The client stops waiting and queries the order's result.
+    #[word("answer" = "client timeout", "客户端超时", "客户端不再等待，查询订单结果。")]
     Answer,
 }
 

@@ -1,37 +1,35 @@
-//! Three-phase commit: two-phase commit with one more round, so that nobody has to wait for a dead coordinator.
+//! Three-phase commit (3PC): two-phase commit with an extra round, so that a coordinator crash need not block.
 //!
-//! **The problem.** In two-phase commit a database that has voted yes can tell neither "all voted yes" from "somebody
-//! voted no", nor "committed" from "aborted". If the coordinator dies in that window, everybody waits, locks held.
+//! **Problem.** In 2PC, a participant that has voted yes cannot tell whether the transaction has committed or aborted.
+//! If the coordinator crashes then, the participant blocks with its locks held.
 //!
-//! **The idea** (Skeen 1981). No state may be next to both a commit and an abort. So a round is put in between:
-//! canCommit asks; preCommit tells everybody that all said yes, and only when everybody knows that, doCommit commits.
-//! A database in READY then knows that nobody has committed; one in PRECOMMIT knows that nobody has refused.
+//! **Idea** (Skeen 1981). No state may be adjacent to both commit and abort. So canCommit collects votes, preCommit
+//! announces that all voted yes, and doCommit follows once every participant has acknowledged that. A participant in
+//! READY then knows that none has committed, and one in PRECOMMIT knows that none voted no.
 //!
-//! **The time-out rules** add time-outs to both sides. canCommit only looks: nothing is executed or locked before
-//! preCommit, which a database may still refuse. The coordinator aborts when phase 1 or 2 takes too long. A
-//! participant that hears nothing aborts in INIT and READY and **commits in PRECOMMIT**.
+//! **Timeout rules.** canCommit only checks: nothing is executed or locked before preCommit, which a participant may
+//! still reject. The coordinator aborts on a timeout in phase 1 or 2. On a timeout, a participant aborts in INIT and
+//! READY and **commits in PRECOMMIT**.
 //!
-//! **What goes wrong.** "Knows that nobody has committed" is true only as long as everybody moves on together. A message
-//! goes to one recipient at a time: if the coordinator dies after its first preCommit, one database sits in PRECOMMIT
-//! and the others in READY, and their time-outs send them opposite ways. No partition and no loss is needed. The
-//! textbook picture hides this by drawing a broadcast as one step.
+//! **Failures.** A broadcast is not atomic. If the coordinator crashes after its first preCommit, one participant is in
+//! PRECOMMIT and the others are in READY, and their timeouts lead to opposite decisions. This needs no partition and no
+//! message loss.
 //!
-//! **What mends it.** Skeen's protocol has a second half that this variant leaves out: when the coordinator is silent,
-//! nobody decides alone; one of them collects all states and brings everybody to one decision (`termination = on`, see
-//! `termination.rs`). It assumes that silence means death. A partition makes that false; then only quorums help
-//! (`termination = quorum`), and the price is what three phases were meant to abolish: a minority waits.
+//! **Termination protocol.** Skeen's protocol does not let a participant decide alone. A backup coordinator collects
+//! all states and leads the participants to one decision (`termination=on`). It assumes that an unresponsive node has
+//! crashed, which is false in a partition. Quorums (`termination=quorum`) are safe under partitions, but the minority
+//! blocks.
 //!
-//! **Two liberties**, both because nothing is executed before preCommit. Where others may end a transaction, a database
-//! that refuses preCommit stays in READY and says so, and the coordinator brings back those in PRECOMMIT before anybody
-//! aborts: "p here, a there" must never exist. And a commit that reaches a database in READY (it was down, or on the
-//! minority's side) is executed then, whatever the row holds: its yes was a promise.
+//! **Two deviations from the papers** follow from executing nothing before preCommit. With a termination protocol, a
+//! participant that rejects preCommit stays in READY, and the coordinator moves the others out of PRECOMMIT before it
+//! aborts: PRECOMMIT and ABORT must never coexist. And a participant that receives a commit in READY (it was down, or
+//! in the minority) executes it regardless of the row's constraints, because its yes vote is binding.
 //!
-//! **Where to read.** `coordinator.rs` and `participant.rs` for the three phases, `silence.rs` for what a participant
-//! does when nobody speaks to it, `termination.rs` for the rule by which the others end it, `settings.rs` and
-//! `parameters.rs` for what can be varied, `entries/` for what goes wrong and what mends it.
+//! **Code.** `coordinator.rs` and `participant.rs` have the three phases, `timeouts.rs` a participant's timeouts and
+//! recovery, `termination.rs` the termination rules, and `settings.rs` the parameters.
 //!
-//! Sources: D. Skeen, "Nonblocking commit protocols", SIGMOD 1981; "A quorum-based commit protocol", 1982;
-//! P. Bernstein, V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, ch. 7.
+//! Sources: D. Skeen, "Nonblocking commit protocols", SIGMOD 1981; "A quorum-based commit protocol", 1982; P.
+//! Bernstein, V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, ch. 7.
 
 mod cards;
 mod client;
@@ -44,9 +42,9 @@ mod narration;
 mod participant;
 mod properties;
 mod settings;
-mod silence;
 mod state;
 mod termination;
+mod timeouts;
 mod words;
 
 #[cfg(test)]
@@ -60,7 +58,7 @@ use faultline_sim::trace;
 use participant::Participant;
 use settings::Settings;
 
-/// See the module's own words.
+/// The three-phase commit protocol.
 pub struct ThreePhaseCommit;
 
 faultline_protocol::scenarios!(ThreePhaseCommit, "three_phase_commit");
@@ -110,6 +108,7 @@ impl Definition for ThreePhaseCommit {
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![settings.business().ledger(&cards::sites(world, settings))]
+        let business = settings.business();
+        vec![business.ledger(&cards::sites(world, &business))]
     }
 }

@@ -1,5 +1,5 @@
-//! A participant: a database that votes, moves to PRECOMMIT and decides. What it does to its rows is in `execution.rs`,
-//! what it does when nobody speaks to it in `silence.rs`.
+//! The 3PC participant: a database that votes, moves to PRECOMMIT and decides. Its writes are in `execution.rs`, and
+//! its timeouts in `timeouts.rs`.
 
 use super::disk::ParticipantDisk;
 use super::message::{Body, Message, ParticipantRecord, Timer, TimerKind};
@@ -12,7 +12,7 @@ use faultline_components::database::{Database, Schema, Standing, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// A participant's memory.
+/// A participant's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Participant {
     #[serde(skip)]
@@ -20,37 +20,37 @@ pub struct Participant {
     /// Which database it is, from 1.
     pub(super) number: u8,
     pub database: Database,
-    /// The transactions that it has promised something for and that are not durably decided here.
+    /// The transactions that it has voted yes on and not durably decided.
     pub(super) sites: SortedMap<Transaction, Site>,
 }
 
-/// One of them.
+/// A participant's state for one transaction.
 #[derive(Clone, Debug, Serialize)]
 pub struct Site {
     pub(super) order: Order,
-    /// Where it stands, or will when the record under way is durable.
+    /// The latest state, which may not be durable yet.
     pub state: LocalState,
-    /// Whether it has been down since it voted.
+    /// Whether the participant has restarted since it voted.
     pub restarted: bool,
-    /// Whether it was asked to execute and could not.
+    /// Whether it has rejected preCommit.
     pub refuses: bool,
-    /// The highest attempt that it has heard of; it follows no lower one.
+    /// The highest attempt that it has seen. Lower ones are ignored.
     pub(super) promised: Attempt,
-    /// Whom to tell, and about which attempt, once the row is free.
+    /// The node and attempt to acknowledge once the row lock is granted.
     pub(super) waits_for_row: Option<(NodeId, Attempt)>,
-    /// Knows that the decision is commit, and waits for the row: it had not executed.
+    /// It received the commit before executing, and is waiting for the row lock.
     pub(super) told_to_commit: bool,
-    /// Whether the others are to hear of its decision from it.
+    /// Whether it must broadcast its decision.
     pub(super) announces: bool,
-    /// What it does if it leads, or asks.
+    /// The termination attempt or state query that it is running.
     pub termination: Option<Termination>,
-    /// For its card only: an attempt to end the transaction has failed.
+    /// For its card only: a termination attempt has failed.
     #[serde(skip)]
     pub(super) is_blocked: bool,
 }
 
 impl Site {
-    fn fresh(order: Order, state: LocalState, restarted: bool) -> Site {
+    fn new(order: Order, state: LocalState, restarted: bool) -> Site {
         Site {
             order,
             state,
@@ -75,17 +75,17 @@ impl Participant {
         self.settings.business().schema(self.number)
     }
 
-    pub(super) fn wait_for_word(&self, transaction: Transaction, turn: &mut Turn<Self>) {
-        turn.set(TimerKind::Patience.of(transaction), self.settings.patience(self.number));
+    pub(super) fn reset_timeout(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+        turn.set(TimerKind::Patience.of(transaction), self.settings.timeout_of(self.number));
     }
 
-    /// What is decided here, durable or not.
+    /// The local outcome, durable or not.
     pub(super) fn outcome(&self, transaction: Transaction, turn: &Turn<Self>) -> Option<Outcome> {
         let site = self.sites.get(&transaction).and_then(|site| site.state.decided());
         site.or_else(|| self.database.outcome(&turn.disk().stored, transaction))
     }
 
-    /// Sends what must not be known before it is durable.
+    /// Sends a message after an fsync.
     pub(super) fn send_when_durable(&self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
         if self.settings.mistake == Mistake::ReplyBeforeFsync {
             turn.send(to, message);
@@ -96,8 +96,8 @@ impl Participant {
         }
     }
 
-    /// Says how it stands. What is not durable yet is not said before it is.
-    pub(super) fn say_state(&self, to: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
+    /// Reports this participant's state, once that state is durable.
+    pub(super) fn send_state(&self, to: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
         let (report, promised) = match self.sites.get(&transaction) {
             Some(site) => (site.report(), site.promised),
             None => {
@@ -112,7 +112,7 @@ impl Participant {
         turn.send(to, Body::State { attempt, report, promised }.about(transaction));
     }
 
-    /// Phase 1: would the order go through? Nothing is executed, nothing is locked.
+    /// Phase 1: checks the order and votes, without executing or locking.
     fn vote(&mut self, order: Order, ended_below: Transaction, transaction: Transaction, turn: &mut Turn<Self>) {
         match self.outcome(transaction, turn) {
             Some(Outcome::Abort) => return turn.send(COORDINATOR, Body::No.about(transaction)),
@@ -129,25 +129,24 @@ impl Participant {
             return;
         }
         let changes = Business::changes(self.number, order);
-        if !self.settings.trusts_at_first(self.number) && !turn.disk().stored.allows(&self.schema(), &changes) {
-            self.abort_alone(transaction, turn);
+        if !self.settings.rejects_late(self.number) && !turn.disk().stored.allows(&self.schema(), &changes) {
+            self.abort_unilaterally(transaction, turn);
             return turn.send(COORDINATOR, Body::No.about(transaction));
         }
-        self.sites.insert(transaction, Site::fresh(order, LocalState::Ready, false));
-        self.wait_for_word(transaction, turn);
+        self.sites.insert(transaction, Site::new(order, LocalState::Ready, false));
+        self.reset_timeout(transaction, turn);
         turn.write(ParticipantRecord::Ready { transaction, order, ended_below });
         self.send_when_durable(COORDINATOR, Body::Yes.about(transaction), turn);
     }
 
-    /// Whoever has promised nothing may abort by itself. It need not be durable: a site that finds nothing on its disk
-    /// when it is asked aborts again.
-    pub(super) fn abort_alone(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// A participant may abort unilaterally before it votes yes. No fsync is needed: without a record, it aborts again.
+    pub(super) fn abort_unilaterally(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let (record, _) = self.database.abort_at_once(&turn.disk().stored, &self.schema(), transaction);
         turn.write(ParticipantRecord::Database(record));
     }
 
-    /// What a request to move has to pass before it is looked at: says whether it may.
-    fn may_follow(&mut self, from: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) -> bool {
+    /// Whether to obey a preCommit or preAbort. If not, responds with the current state.
+    fn accepts(&mut self, from: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) -> bool {
         if turn.disk().stored.has_forgotten(transaction) {
             return false;
         }
@@ -160,37 +159,37 @@ impl Participant {
                     return true;
                 }
             }
-            None if self.outcome(transaction, turn).is_none() => self.abort_alone(transaction, turn),
+            None if self.outcome(transaction, turn).is_none() => self.abort_unilaterally(transaction, turn),
             None => {}
         }
-        self.say_state(from, transaction, attempt, turn);
+        self.send_state(from, transaction, attempt, turn);
         false
     }
 
-    /// Follows this attempt from now on, and no lower one; gives up leading one of its own.
+    /// Promises to ignore lower attempts, and abandons its own.
     pub(super) fn promise(&mut self, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get_mut(&transaction) else { return };
         site.promised = attempt;
         site.termination = None;
         turn.cancel(TimerKind::Answers.of(transaction));
         turn.cancel(TimerKind::Again.of(transaction));
-        self.wait_for_word(transaction, turn);
+        self.reset_timeout(transaction, turn);
     }
 
     /// Phase 2: executes, locks, logs undo and redo.
     fn pre_commit(&mut self, from: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
-        if !self.may_follow(from, transaction, attempt, turn) {
+        if !self.accepts(from, transaction, attempt, turn) {
             return;
         }
         let Some(site) = self.sites.get(&transaction) else { return };
         match site.state {
             LocalState::PreCommitted => self.acknowledge(from, transaction, attempt, turn),
-            state if self.settings.bars(state) => self.say_state(from, transaction, attempt, turn),
+            state if self.settings.is_quorum_bound(state) => self.send_state(from, transaction, attempt, turn),
             _ => self.execute(Some((from, attempt)), transaction, turn),
         }
     }
 
-    /// Says that it stands where it was asked to.
+    /// Acknowledges the requested state, once it is durable.
     pub(super) fn acknowledge(&self, to: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get(&transaction) else { return };
         let message = Body::Ack { attempt, state: site.state }.about(transaction);
@@ -202,15 +201,15 @@ impl Participant {
     }
 
     fn pre_abort(&mut self, from: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
-        if !self.may_follow(from, transaction, attempt, turn) {
+        if !self.accepts(from, transaction, attempt, turn) {
             return;
         }
         let Some(site) = self.sites.get(&transaction) else { return };
         match site.state {
             LocalState::PreAborted => self.acknowledge(from, transaction, attempt, turn),
-            state if self.settings.bars(state) => self.say_state(from, transaction, attempt, turn),
+            state if self.settings.is_quorum_bound(state) => self.send_state(from, transaction, attempt, turn),
             _ => {
-                self.bar_commit(transaction, turn);
+                self.enter_pre_abort(transaction, turn);
                 self.acknowledge(from, transaction, attempt, turn);
             }
         }
@@ -221,7 +220,7 @@ impl Role for Participant {
     type Message = Message;
     type Timer = Timer;
     type Durable = ParticipantDisk;
-    /// The parameters, and which database it is, from 1.
+    /// The settings, and the database's number, from 1.
     type Setup = (Settings, u8);
 
     fn start((settings, number): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
@@ -230,8 +229,8 @@ impl Role for Participant {
         let undecided: Vec<(Transaction, Order)> = turn.disk().undecided().collect();
         for (transaction, order) in undecided {
             let state = turn.disk().state(transaction);
-            participant.sites.insert(transaction, Site::fresh(order, state, true));
-            participant.come_back(transaction, state, turn);
+            participant.sites.insert(transaction, Site::new(order, state, true));
+            participant.recover(transaction, state, turn);
         }
         participant
     }
@@ -242,17 +241,19 @@ impl Role for Participant {
             Body::CanCommit { order, ended_below } => self.vote(order, ended_below, transaction, turn),
             Body::PreCommit { attempt } => self.pre_commit(from, transaction, attempt, turn),
             Body::PreAbort { attempt } => self.pre_abort(from, transaction, attempt, turn),
-            Body::Commit => self.learn(from, transaction, Outcome::Commit, turn),
-            Body::Abort => self.learn(from, transaction, Outcome::Abort, turn),
-            Body::StateRequest { attempt } => self.asked(from, transaction, attempt, turn),
-            Body::State { attempt, report, promised } => self.heard(from, transaction, attempt, report, promised, turn),
+            Body::Commit => self.handle_decision(from, transaction, Outcome::Commit, turn),
+            Body::Abort => self.handle_decision(from, transaction, Outcome::Abort, turn),
+            Body::StateRequest { attempt } => self.handle_state_request(from, transaction, attempt, turn),
+            Body::State { attempt, report, promised } => {
+                self.handle_report(from, transaction, attempt, report, promised, turn)
+            }
             Body::Ack { attempt, state } => {
                 let report = Report { state, restarted: false, refuses: false };
-                self.heard(from, transaction, attempt, report, attempt, turn);
+                self.handle_report(from, transaction, attempt, report, attempt, turn);
             }
             Body::Refuse { attempt } => {
                 let report = Report { state: LocalState::Ready, restarted: false, refuses: true };
-                self.heard(from, transaction, attempt, report, attempt, turn);
+                self.handle_report(from, transaction, attempt, report, attempt, turn);
             }
             Body::Order { .. } | Body::Inquire | Body::Result { .. } | Body::Yes | Body::No | Body::Done { .. } => {}
         }
@@ -260,14 +261,14 @@ impl Role for Participant {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer.kind {
-            TimerKind::Patience => self.lose_patience(timer.transaction, turn),
-            TimerKind::Answers => self.answers_are_due(timer.transaction, turn),
-            TimerKind::Again => self.try_again(timer.transaction, turn),
+            TimerKind::Patience => self.handle_participant_timeout(timer.transaction, turn),
+            TimerKind::Answers => self.handle_response_timeout(timer.transaction, turn),
+            TimerKind::Again => self.retry_termination(timer.transaction, turn),
             TimerKind::Votes | TimerKind::Acks | TimerKind::Retry | TimerKind::Answer => {}
         }
     }
 
-    /// What became durable may let rows go, and may be counted by an attempt of its own.
+    /// An fsync can release locks, and lets this participant's own attempt count its state.
     fn synced(&mut self, turn: &mut Turn<Self>) {
         let resumed = self.database.settle(&turn.disk().stored, &self.schema());
         let disk = turn.disk();
@@ -284,7 +285,7 @@ impl Role for Participant {
         let leading: Vec<Transaction> =
             self.sites.iter().filter(|(_, site)| site.termination.is_some()).map(|(t, _)| *t).collect();
         for transaction in leading {
-            self.hear_itself(transaction, turn);
+            self.record_own_state(transaction, turn);
         }
     }
 

@@ -1,4 +1,4 @@
-//! What must be true of it: the properties of atomic commitment, and what three phases add.
+//! The properties of 3PC: those of atomic commitment, and the non-blocking rule.
 
 use super::ThreePhaseCommit;
 use super::client::Client;
@@ -11,20 +11,20 @@ use faultline_components::database::{Database, Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// The identifier of the property that three phases add.
+/// The rule that 3PC adds to 2PC: no commit while an operational participant is uncertain.
 pub const NOBODY_LAGS: Claim = always(
     "nobody-lags-behind-a-commit",
-    "Nobody commits while another that stayed up is short of PRECOMMIT",
-    "只要还有未宕机的参与者没到 PRECOMMIT，就不会提交",
+    "Non-blocking rule: no commit until every operational participant is in PRECOMMIT",
+    "非阻塞规则：未宕机的参与者都进入 PRECOMMIT 后才能提交",
 )
-.so_far("All up had PRECOMMIT first so far", "目前提交前都到了 PRECOMMIT")
-.broken("One committed before all had PRECOMMIT", "还有人没到 PRECOMMIT 就提交了")
-.held("All up had PRECOMMIT before a commit", "提交前，在线的都到了 PRECOMMIT")
+.so_far("No commit preceded PRECOMMIT so far", "目前提交前都已进入 PRECOMMIT")
+.broken("Committed before all reached PRECOMMIT", "未全部进入 PRECOMMIT 就提交了")
+.held("All reached PRECOMMIT before a commit", "提交前都已进入 PRECOMMIT")
 .source("Skeen 1981: adjacent states");
 
 pub static PROPERTIES: &[Property] = &[
     claim::AGREEMENT.watched(monitor::<ThreePhaseCommit, Agreement>),
-    NOBODY_LAGS.watched(|| watching(Lagging::default(), Lagging::judge)),
+    NOBODY_LAGS.watched(|| watching(Lagging::default(), Lagging::check)),
     claim::ALL_VOTED_YES.watched(monitor::<ThreePhaseCommit, AllVotedYes>),
     claim::ABORT_HAS_A_REASON.watched(monitor::<ThreePhaseCommit, AbortHasAReason>),
     claim::IRREVOCABLE.watched(monitor::<ThreePhaseCommit, Irrevocable>),
@@ -70,7 +70,7 @@ impl Probe for ThreePhaseCommit {
         }
     }
 
-    /// A refusal is a reason too, even while the message that says so waits for the disk.
+    /// A rejection also justifies an abort, even while its message waits for an fsync.
     fn timeout(view: &View) -> Option<Transaction> {
         if let StepKind::Fire(local) = view.step.kind {
             let timer = view.trace.local(local).payload.get::<Timer>()?;
@@ -85,7 +85,7 @@ impl Probe for ThreePhaseCommit {
         participant?.sites.iter().find(|(_, site)| refused(site)).map(|(transaction, _)| *transaction)
     }
 
-    /// Promised is everything from READY on.
+    /// A participant is in doubt from READY until it decides.
     fn in_doubt(view: &View, node: NodeId) -> Option<Transaction> {
         let (participant, disk) = view.node::<Participant>(node)?;
         let undecided = |transaction: &Transaction| {
@@ -105,7 +105,7 @@ impl Probe for ThreePhaseCommit {
 struct Lagging(SortedMap<NodeId, SortedSet<Transaction>>);
 
 impl Lagging {
-    /// A participant that has been up since it voted and is short of PRECOMMIT.
+    /// A participant that has not restarted since it voted and has not reached PRECOMMIT.
     fn laggard(view: &View, transaction: Transaction) -> Option<(NodeId, LocalState)> {
         view.nodes().find_map(|node| {
             let (participant, disk) = view.node::<Participant>(node)?;
@@ -119,7 +119,7 @@ impl Lagging {
         })
     }
 
-    fn judge(&mut self, view: &View) -> Judgement {
+    fn check(&mut self, view: &View) -> Judgement {
         let node = view.step.node;
         if let Some(ParticipantRecord::Database(Record::Committed { transaction })) =
             view.wrote().and_then(|record| record.get::<ParticipantRecord>())
@@ -141,10 +141,8 @@ impl Lagging {
             if let Some((other, state)) = Lagging::laggard(view, transaction) {
                 let (here, there, state) = (title(node), title(other), state.word());
                 return Judgement::Broken(say!(
-                    "{here} committed order {transaction:#} while {there} is still in {state}",
-                    "{}已提交订单 {transaction:#}，而{}还停在 {state}",
-                    here.zh,
-                    there.zh
+                    "{here} committed order {transaction:#} while {there} was still in {state}",
+                    "{here:#}已提交订单 {transaction:#}，而{there:#}还停在 {state}"
                 ));
             }
         }

@@ -1,25 +1,24 @@
-//! Where a site stands in a transaction, and the number of an attempt to end it.
+//! Participant states and attempt numbers.
 
 use faultline_protocol::prelude::*;
 
-/// A participant's state in one transaction. Skeen's letters: q, w, p, c, a; his quorum protocol adds "prepared to
-/// abort".
+/// A participant's state in one transaction: Skeen's q, w, p, c and a, and the quorum protocol's "prepared to abort".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum LocalState {
-    /// q: has not voted. It may still abort by itself.
+    /// q: has not voted, and may still abort unilaterally.
     Initial,
-    /// w: has voted yes, has executed nothing and locked nothing.
+    /// w: has voted yes, but has executed and locked nothing.
     Ready,
-    /// p: has executed, with undo and redo on its disk; knows that everybody voted yes.
+    /// p: has executed and logged undo and redo, and knows that all participants voted yes.
     PreCommitted,
-    /// Knows that this transaction is to be aborted unless it is too late; may no longer join a commit.
+    /// Prepared to abort. With quorums, it can no longer join a commit quorum.
     PreAborted,
     /// c or a.
     Decided(Outcome),
 }
 
 impl LocalState {
-    /// Its name, as faces and sentences have it.
+    /// The state's name, which is the same in both languages.
     pub fn word(self) -> &'static str {
         match self {
             LocalState::Initial => "INIT",
@@ -31,7 +30,6 @@ impl LocalState {
         }
     }
 
-    /// Its name for a face.
     pub fn name(self) -> Text {
         Text::same(self.word())
     }
@@ -44,9 +42,9 @@ impl LocalState {
     }
 }
 
-/// The number of an attempt to bring a transaction to its end. The coordinator's own run is attempt 0; each run of the
-/// termination protocol takes a higher round, and its leader's name makes it unique. A site that has heard of an attempt
-/// follows no lower one.
+/// The ballot number of an attempt to decide a transaction. The coordinator's own attempt is round 0. Each run of the
+/// termination protocol uses a higher round, with the leader as the tiebreaker. A participant ignores attempts below
+/// the highest that it has seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Attempt {
     pub round: u32,
@@ -54,10 +52,10 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// The coordinator's own run; also the number under which a site asks without wishing to lead.
+    /// The coordinator's own attempt. Plain state queries use it too.
     pub const FIRST: Attempt = Attempt { round: 0, leader: NodeId(0) };
 
-    /// The attempt that `leader` makes after having heard of this one.
+    /// The attempt with which `leader` supersedes this one.
     pub fn next(self, leader: NodeId) -> Attempt {
         Attempt { round: self.round.saturating_add(1), leader }
     }
@@ -67,12 +65,12 @@ impl Attempt {
     }
 }
 
-/// What a site says of itself to whoever leads or asks.
+/// A node's state report in the termination protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
     pub state: LocalState,
-    /// Whether it has been down since it voted: it may not know how far the others went without it.
+    /// Whether it has restarted since it voted, so that it may have missed the others' progress.
     pub restarted: bool,
-    /// Whether it was asked to execute and could not.
+    /// Whether it has rejected preCommit.
     pub refuses: bool,
 }

@@ -1,47 +1,48 @@
-//! The termination protocol: who leads collects the others' states and brings all to one decision.
+//! The termination protocol: a backup coordinator collects the participants' states and leads them to one decision.
 //!
-//! Skeen's rule (`on`) rests on two things: sites that do not answer in time are dead, and sites that have been down do
-//! not take part. Then no operating site is in c while another is short of p, and none is in a while another is in p;
-//! so any c means commit, any a means abort, nobody in p means abort, and otherwise all move to p first and commit
-//! then. A site may also refuse to execute, and the coordinator's phase 2 may time out, while others are in p already.
-//! To abort at once would leave "p here, a there", which a further crash turns into a contradiction; so those in p
-//! first step back to PREABORT, and abort is decided when none is left.
+//! Skeen's rule (`on`) assumes that a site that misses the timeout has crashed, and excludes restarted sites. Then no
+//! operational site is in COMMIT while another is in READY, or in ABORT while another is in PRECOMMIT. So an existing
+//! decision is adopted, no PRECOMMIT means abort, and otherwise all sites move to PRECOMMIT and then commit.
 //!
-//! A partition makes dead and unreachable look alike, and both sides decide. The quorum rule needs no such
-//! judgement: p and PREABORT are durable and bar each other, a commit needs Vc sites in p, an abort Va in PREABORT, and
-//! Vc + Va > N. Nothing else matters for safety: no clock, no attempt number, no memory of who was down.
+//! A site can also reject preCommit, or phase 2 can time out, while others are already in PRECOMMIT. An immediate abort
+//! would let PRECOMMIT and ABORT coexist, and one more crash would violate agreement. So those sites first move to
+//! PREABORT.
+//!
+//! In a partition, unreachable sites look crashed and both sides decide. The quorum rule needs no failure detection:
+//! PRECOMMIT and PREABORT are durable and mutually exclusive, a commit needs Vc sites in PRECOMMIT, an abort needs Va
+//! in PREABORT, and Vc + Va > N. Its safety does not depend on clocks, attempt numbers or restart flags.
 //!
 //! Sources: D. Skeen, "Nonblocking commit protocols" (1981) and "A quorum-based commit protocol" (1982); P. Bernstein,
-//! V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems* (1987), 7.5.
+//! V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems* (1987), §7.5.
 
 use super::settings::{Mistake, Settings};
 use super::state::{Attempt, LocalState, Report};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What whoever leads does next.
+/// The leader's next step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Course {
+pub enum NextStep {
     /// Asks these sites to move to PRECOMMIT or PREABORT.
     Move(LocalState, SortedSet<NodeId>),
     Decide(Outcome),
-    /// Neither can be reached now: waits and tries again.
+    /// No decision is possible yet: retry later.
     Wait,
 }
 
-/// One attempt, in its leader's memory; or a site that only asks.
+/// The state of one attempt at its leader, or of a plain state query.
 #[derive(Clone, Debug, Serialize)]
 pub struct Termination {
     pub attempt: Attempt,
-    /// The latest report of each site that has answered.
+    /// The latest report of each site that has responded.
     reports: SortedMap<NodeId, Report>,
-    /// Who was asked and has not answered.
+    /// The sites that have not responded.
     missing: SortedSet<NodeId>,
-    /// Where those asked are to move; none while states are collected.
+    /// The state that the sites were asked to enter. `None` while states are being collected.
     target: Option<LocalState>,
-    /// Aborts where both are possible: somebody refused, or an acknowledgement did not come.
+    /// Prefer abort if both decisions are possible, because of a rejection or a missing ack.
     leans_to_abort: bool,
-    /// If this one only asks and does not lead: how many could have decided, itself included.
+    /// For a plain query, the number of nodes that could have decided, including this one.
     asks: Option<u8>,
 }
 
@@ -52,8 +53,8 @@ impl Termination {
         Termination { attempt, reports: SortedMap::new(), missing, target: None, leans_to_abort, asks: None }
     }
 
-    /// A site that has been down asks all who could know, itself and the coordinator among them.
-    pub fn ask(sites: impl Iterator<Item = NodeId>) -> Termination {
+    /// A plain query by a recovering node. `sites` include that node and the coordinator.
+    pub fn query(sites: impl Iterator<Item = NodeId>) -> Termination {
         let missing: SortedSet<NodeId> = sites.collect();
         let asks = Some(missing.len() as u8);
         Termination {
@@ -66,57 +67,56 @@ impl Termination {
         }
     }
 
-    /// Whether it only asks.
-    pub fn only_asks(&self) -> bool {
+    pub fn is_query(&self) -> bool {
         self.asks.is_some()
     }
 
-    /// A site's answer, of this stage or belated. Says what to do next, if that is clear now.
-    pub fn hear(&mut self, site: NodeId, report: Report, settings: &Settings) -> Option<Course> {
-        let overtaken = report.state <= LocalState::Ready
+    /// Records a report, which may be stale, and returns the next step once it is known.
+    pub fn record(&mut self, site: NodeId, report: Report, settings: &Settings) -> Option<NextStep> {
+        let is_stale = report.state <= LocalState::Ready
             && self.reports.get(&site).is_some_and(|known| known.state > LocalState::Ready);
-        if overtaken {
+        if is_stale {
             return None;
         }
         self.reports.insert(site, report);
         if let Some(outcome) = report.state.decided() {
-            return Some(Course::Decide(outcome));
+            return Some(NextStep::Decide(outcome));
         }
         let arrived = self.target.is_none_or(|target| {
             let refuses = target == LocalState::PreCommitted && report.refuses;
-            report.state == target || refuses || settings.bars(report.state)
+            report.state == target || refuses || settings.is_quorum_bound(report.state)
         });
         if self.missing.contains(&site) && arrived {
             self.missing.remove(&site);
         }
-        self.missing.is_empty().then(|| self.choose(settings))
+        self.missing.is_empty().then(|| self.evaluate(settings))
     }
 
-    /// Those who have not answered by now are not counted.
-    pub fn time_out(&mut self, settings: &Settings) -> Course {
+    /// Proceeds without the sites that have not responded.
+    pub fn time_out(&mut self, settings: &Settings) -> NextStep {
         for site in std::mem::take(&mut self.missing) {
             let stays = settings.quorums().is_some()
-                && self.reports.get(&site).is_some_and(|report| settings.bars(report.state));
+                && self.reports.get(&site).is_some_and(|report| settings.is_quorum_bound(report.state));
             if !stays {
                 self.reports.remove(&site);
             }
         }
-        self.choose(settings)
+        self.evaluate(settings)
     }
 
-    fn choose(&mut self, settings: &Settings) -> Course {
-        let course = match self.asks {
-            Some(everybody) => self.ask_course(usize::from(everybody), settings),
+    fn evaluate(&mut self, settings: &Settings) -> NextStep {
+        let next_step = match self.asks {
+            Some(nodes) => self.query_rule(usize::from(nodes), settings),
             None => match settings.quorums() {
-                None => self.skeen_course(settings),
-                Some((commit, abort)) => self.quorum_course(commit, abort, settings),
+                None => self.skeen_rule(settings),
+                Some((commit, abort)) => self.quorum_rule(commit, abort, settings),
             },
         };
-        if let Course::Move(target, sites) = &course {
+        if let NextStep::Move(target, sites) = &next_step {
             self.target = Some(*target);
             self.missing = sites.clone();
         }
-        course
+        next_step
     }
 
     fn count(&self, which: impl Fn(&Report) -> bool) -> usize {
@@ -127,57 +127,57 @@ impl Termination {
         self.reports.iter().filter(|(_, report)| which(report)).map(|(site, _)| *site).collect()
     }
 
-    /// Nobody who answered has decided. When all have been down and all are back, nothing is hidden any more: each
-    /// finds the same states, and the same rule gives each the same answer.
-    fn ask_course(&self, everybody: usize, settings: &Settings) -> Course {
-        let all_are_back = self.reports.len() == everybody && self.reports.values().all(|report| report.restarted);
-        if settings.quorums().is_some() || !all_are_back {
-            return Course::Wait;
+    /// No respondent has decided. After a total failure, once all nodes have recovered, each sees the same states and
+    /// reaches the same decision.
+    fn query_rule(&self, nodes: usize, settings: &Settings) -> NextStep {
+        let all_recovered = self.reports.len() == nodes && self.reports.values().all(|report| report.restarted);
+        if settings.quorums().is_some() || !all_recovered {
+            return NextStep::Wait;
         }
         match self.count(|report| report.state == LocalState::PreCommitted) {
-            0 => Course::Decide(Outcome::Abort),
-            _ => Course::Decide(Outcome::Commit),
+            0 => NextStep::Decide(Outcome::Abort),
+            _ => NextStep::Decide(Outcome::Commit),
         }
     }
 
-    fn skeen_course(&self, settings: &Settings) -> Course {
-        let operating = |report: &Report| !report.restarted;
-        let in_p = |report: &Report| operating(report) && report.state == LocalState::PreCommitted;
-        let short_of_p = |report: &Report| operating(report) && report.state != LocalState::PreCommitted;
-        let (committable, short) = (self.sites(in_p), self.sites(short_of_p));
+    fn skeen_rule(&self, settings: &Settings) -> NextStep {
+        let operational = |report: &Report| !report.restarted;
+        let precommitted = |report: &Report| operational(report) && report.state == LocalState::PreCommitted;
+        let behind_precommit = |report: &Report| operational(report) && report.state != LocalState::PreCommitted;
+        let (committable, short) = (self.sites(precommitted), self.sites(behind_precommit));
         if committable.is_empty() && short.is_empty() {
-            return Course::Wait;
+            return NextStep::Wait;
         }
-        let leans_to_abort = self.leans_to_abort || self.count(|report| operating(report) && report.refuses) > 0;
+        let leans_to_abort = self.leans_to_abort || self.count(|report| operational(report) && report.refuses) > 0;
         match (committable.is_empty(), leans_to_abort, short.is_empty()) {
-            (true, ..) => Course::Decide(Outcome::Abort),
-            (false, true, _) => Course::Move(LocalState::PreAborted, committable),
-            (false, false, true) => Course::Decide(Outcome::Commit),
-            _ if settings.mistake == Mistake::CommitWithoutMoving => Course::Decide(Outcome::Commit),
-            (false, false, false) => Course::Move(LocalState::PreCommitted, short),
+            (true, ..) => NextStep::Decide(Outcome::Abort),
+            (false, true, _) => NextStep::Move(LocalState::PreAborted, committable),
+            (false, false, true) => NextStep::Decide(Outcome::Commit),
+            _ if settings.mistake == Mistake::CommitWithoutMoving => NextStep::Decide(Outcome::Commit),
+            (false, false, false) => NextStep::Move(LocalState::PreCommitted, short),
         }
     }
 
-    fn quorum_course(&self, commit: usize, abort: usize, settings: &Settings) -> Course {
-        let free = |report: &Report| !settings.bars(report.state);
-        let in_p = self.count(|report| report.state == LocalState::PreCommitted);
-        let in_preabort = self.count(|report| report.state == LocalState::PreAborted);
+    fn quorum_rule(&self, commit: usize, abort: usize, settings: &Settings) -> NextStep {
+        let free = |report: &Report| !settings.is_quorum_bound(report.state);
+        let precommitted = self.count(|report| report.state == LocalState::PreCommitted);
+        let preaborted = self.count(|report| report.state == LocalState::PreAborted);
         let may_abort = self.sites(|report| report.state != LocalState::PreAborted && free(report));
         let may_commit =
             self.sites(|report| report.state != LocalState::PreCommitted && free(report) && !report.refuses);
         let leans_to_abort = self.leans_to_abort || self.count(|report| report.refuses) > 0;
-        let commit_is_possible = in_p > 0 && in_p + may_commit.len() >= commit;
-        let abort_is_possible = in_preabort + may_abort.len() >= abort;
-        if in_p >= commit && (may_commit.is_empty() || leans_to_abort) {
-            Course::Decide(Outcome::Commit)
-        } else if in_preabort >= abort {
-            Course::Decide(Outcome::Abort)
+        let commit_is_possible = precommitted > 0 && precommitted + may_commit.len() >= commit;
+        let abort_is_possible = preaborted + may_abort.len() >= abort;
+        if precommitted >= commit && (may_commit.is_empty() || leans_to_abort) {
+            NextStep::Decide(Outcome::Commit)
+        } else if preaborted >= abort {
+            NextStep::Decide(Outcome::Abort)
         } else if commit_is_possible && !(leans_to_abort && abort_is_possible) {
-            Course::Move(LocalState::PreCommitted, may_commit)
+            NextStep::Move(LocalState::PreCommitted, may_commit)
         } else if abort_is_possible {
-            Course::Move(LocalState::PreAborted, may_abort)
+            NextStep::Move(LocalState::PreAborted, may_abort)
         } else {
-            Course::Wait
+            NextStep::Wait
         }
     }
 }
@@ -202,13 +202,13 @@ mod tests {
         participants(3).enumerate().filter(|(at, _)| numbers.contains(&(*at as u8 + 1))).map(|(_, node)| node).collect()
     }
 
-    /// What a leader does when these are the answers, from p1 on, and nobody else answers in time.
-    fn course(termination: &'static str, reports: &[Report]) -> Course {
+    /// The leader's next step when the first participants send these reports and the rest time out.
+    fn next_step(termination: &'static str, reports: &[Report]) -> NextStep {
         let settings = settings(termination);
         let mut leader = Termination::lead(Attempt::FIRST.next(NodeId(2)), participants(3), false);
         for (site, report) in participants(3).zip(reports) {
-            if let Some(course) = leader.hear(site, *report, &settings) {
-                return course;
+            if let Some(next_step) = leader.record(site, *report, &settings) {
+                return next_step;
             }
         }
         leader.time_out(&settings)
@@ -219,62 +219,66 @@ mod tests {
     }
 
     #[test]
-    fn skeens_rule_row_by_row() {
+    fn skeens_rule_matches_its_decision_table() {
         let (p, w, down) = (up(PreCommitted), UP, |state| Report { state, restarted: true, refuses: false });
-        assert_eq!(course("on", &[w, up(Decided(Outcome::Commit))]), Course::Decide(Outcome::Commit), "any c");
-        assert_eq!(course("on", &[p, up(Decided(Outcome::Abort))]), Course::Decide(Outcome::Abort), "any a");
-        assert_eq!(course("on", &[w, w, w]), Course::Decide(Outcome::Abort), "nobody in p");
-        assert_eq!(course("on", &[w, w]), Course::Decide(Outcome::Abort), "silence is death");
-        assert_eq!(course("on", &[p, w, w]), Course::Move(PreCommitted, sites(&[2, 3])), "some p and no a");
-        assert_eq!(course("on", &[p, p, p]), Course::Decide(Outcome::Commit), "everybody in p");
+        assert_eq!(next_step("on", &[w, up(Decided(Outcome::Commit))]), NextStep::Decide(Outcome::Commit), "any c");
+        assert_eq!(next_step("on", &[p, up(Decided(Outcome::Abort))]), NextStep::Decide(Outcome::Abort), "any a");
+        assert_eq!(next_step("on", &[w, w, w]), NextStep::Decide(Outcome::Abort), "none in p");
         assert_eq!(
-            course("on", &[w, down(PreCommitted), w]),
-            Course::Decide(Outcome::Abort),
-            "who was down is not counted"
+            next_step("on", &[w, w]),
+            NextStep::Decide(Outcome::Abort),
+            "an unresponsive site counts as crashed"
+        );
+        assert_eq!(next_step("on", &[p, w, w]), NextStep::Move(PreCommitted, sites(&[2, 3])), "some p and no a");
+        assert_eq!(next_step("on", &[p, p, p]), NextStep::Decide(Outcome::Commit), "all in p");
+        assert_eq!(
+            next_step("on", &[w, down(PreCommitted), w]),
+            NextStep::Decide(Outcome::Abort),
+            "a restarted site is not counted"
         );
         let refuses = Report { refuses: true, ..UP };
         assert_eq!(
-            course("on", &[p, refuses, p]),
-            Course::Move(PreAborted, sites(&[1, 3])),
-            "p here and a there never"
+            next_step("on", &[p, refuses, p]),
+            NextStep::Move(PreAborted, sites(&[1, 3])),
+            "p and a must not coexist"
         );
     }
 
     #[test]
-    fn quorums_row_by_row() {
+    fn the_quorum_rule_matches_its_decision_table() {
         let (p, w, n) = (up(PreCommitted), UP, up(PreAborted));
-        assert_eq!(course("quorum", &[p, p]), Course::Decide(Outcome::Commit), "two of three in p");
-        assert_eq!(course("quorum", &[p, w]), Course::Move(PreCommitted, sites(&[2])), "a commit can be reached");
-        assert_eq!(course("quorum", &[w, w]), Course::Move(PreAborted, sites(&[1, 2])), "no p among them");
-        assert_eq!(course("quorum", &[n, n]), Course::Decide(Outcome::Abort), "two of three in preabort");
-        assert_eq!(course("quorum", &[p]), Course::Wait, "one is no quorum");
-        assert_eq!(course("quorum", &[w]), Course::Wait, "one is no quorum");
-        assert_eq!(course("quorum", &[p, n]), Course::Wait, "each bars the other");
-        assert_eq!(course("quorum", &[n, w, p]), Course::Move(PreCommitted, sites(&[2])), "who is free decides it");
+        assert_eq!(next_step("quorum", &[p, p]), NextStep::Decide(Outcome::Commit), "two of three in p");
+        assert_eq!(next_step("quorum", &[p, w]), NextStep::Move(PreCommitted, sites(&[2])), "a commit can be reached");
+        assert_eq!(next_step("quorum", &[w, w]), NextStep::Move(PreAborted, sites(&[1, 2])), "no p among them");
+        assert_eq!(next_step("quorum", &[n, n]), NextStep::Decide(Outcome::Abort), "two of three in preabort");
+        assert_eq!(next_step("quorum", &[p]), NextStep::Wait, "one is not a quorum");
+        assert_eq!(next_step("quorum", &[w]), NextStep::Wait, "one is not a quorum");
+        assert_eq!(next_step("quorum", &[p, n]), NextStep::Wait, "the states are mutually exclusive");
+        assert_eq!(next_step("quorum", &[n, w, p]), NextStep::Move(PreCommitted, sites(&[2])), "the site in w tips it");
         let refuses = Report { refuses: true, ..UP };
         assert_eq!(
-            course("quorum", &[p, refuses, w]),
-            Course::Move(PreAborted, sites(&[2, 3])),
-            "an abort if it can be"
+            next_step("quorum", &[p, refuses, w]),
+            NextStep::Move(PreAborted, sites(&[2, 3])),
+            "abort is preferred"
         );
-        assert_eq!(course("quorum", &[p, refuses, p]), Course::Decide(Outcome::Commit), "too late to refuse");
-        assert_eq!(course("quorum", &[p, refuses]), Course::Wait, "neither");
+        assert_eq!(next_step("quorum", &[p, refuses, p]), NextStep::Decide(Outcome::Commit), "too late to refuse");
+        assert_eq!(next_step("quorum", &[p, refuses]), NextStep::Wait, "neither");
     }
 
     #[test]
-    fn when_all_have_been_down_and_all_are_back_nothing_is_hidden() {
+    fn a_total_failure_is_resolved_once_all_nodes_recover() {
         let settings = settings("on");
-        let everybody = || participants(3).chain([NodeId(1)]);
+        let nodes = || participants(3).chain([NodeId(1)]);
         for (state, outcome) in [(PreCommitted, Outcome::Commit), (PreAborted, Outcome::Abort)] {
-            let mut asking = Termination::ask(everybody());
-            let mut course = None;
-            for (site, state) in everybody().zip([Ready, state, Ready, Ready]) {
-                course = asking.hear(site, Report { state, restarted: true, refuses: false }, &settings);
+            let mut asking = Termination::query(nodes());
+            let mut next_step = None;
+            for (site, state) in nodes().zip([Ready, state, Ready, Ready]) {
+                next_step = asking.record(site, Report { state, restarted: true, refuses: false }, &settings);
             }
-            assert_eq!(course, Some(Course::Decide(outcome)));
+            assert_eq!(next_step, Some(NextStep::Decide(outcome)));
         }
-        let mut asking = Termination::ask(everybody());
-        let course = everybody().fold(None, |_, site| asking.hear(site, UP, &settings));
-        assert_eq!(course, Some(Course::Wait), "those who stayed up decide it themselves");
+        let mut asking = Termination::query(nodes());
+        let next_step = nodes().fold(None, |_, site| asking.record(site, UP, &settings));
+        assert_eq!(next_step, Some(NextStep::Wait), "the operational sites decide");
     }
 }

@@ -1,4 +1,4 @@
-//! The protocol, run: message counts, and random faults.
+//! Tests of 3PC: message counts, state size and random faults.
 
 use super::ThreePhaseCommit;
 use super::coordinator::Coordinator;
@@ -49,12 +49,12 @@ fn without_failures_there_are_six_messages_for_each_participant() {
             for judged in &run.verdicts {
                 assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.property.id);
             }
-            assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Fire(_))), "no time-out");
+            assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Fire(_))), "no timeout");
         }
     }
 }
 
-/// Outcomes are remembered only as long as somebody may ask; then a number stands for all of them.
+/// Outcomes are kept only while they can be queried, and then replaced by a watermark.
 #[test]
 fn states_stay_small_over_thousands_of_transactions() {
     let values = values(&[("orders", "3000"), ("at-once", "8"), ("rows", "4")]);
@@ -75,7 +75,7 @@ fn states_stay_small_over_thousands_of_transactions() {
     }
 }
 
-/// A time at which something may be under way: most around the phases, some around the time-outs.
+/// A random instant, biased towards the phases and the timeouts.
 fn instant() -> impl Strategy<Value = Instant> {
     prop_oneof![
         3 => (0u64..12_000).prop_map(Instant::from_micros),
@@ -101,7 +101,7 @@ fn network_fault() -> impl Strategy<Value = Fault> {
     static KINDS: [&str; 9] =
         ["can-commit", "yes", "pre-commit", "pre-abort", "ack", "commit", "abort", "state-request", "state"];
     let name = (proptest::sample::select(&KINDS[..]), 1u8..=4, 1u8..=4, 1u32..=2);
-    let message = name.prop_filter_map("to somebody else", |(kind, from, to, ordinal)| {
+    let message = name.prop_filter_map("distinct nodes", |(kind, from, to, ordinal)| {
         let message = MessageName { to: NodeId(to), kind, subject: Subject(1), from: NodeId(from), ordinal };
         (from != to).then_some(message)
     });
@@ -136,19 +136,19 @@ fn safe(run: &Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Looks through random scenarios, always the same ones, for one that breaks agreement.
+/// Whether a fixed sample of random scenarios violates agreement.
 fn finds_disagreement(set: &[(&'static str, &str)], faults: impl Strategy<Value = Vec<Fault>>) -> bool {
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     (0..3_000).any(|_| {
-        let faults = faults.new_tree(&mut runner).expect("faults are easy to draw").current();
+        let faults = faults.new_tree(&mut runner).expect("a list of faults").current();
         let run = run(set, 1, faults, Span::seconds(40));
         *verdict(&run, claim::AGREEMENT.id) != Verdict::Holds
     })
 }
 
-/// The searches below can find what they look for: where a rule is needed, they break what lacks it.
+/// Shows that the random faults below are strong enough: they break every variant that lacks a safeguard.
 #[test]
-fn random_faults_break_what_lacks_a_rule() {
+fn random_faults_violate_agreement_in_the_unsafe_variants() {
     let crashes = || proptest::collection::vec(crash_or_restart(), 1..7);
     let any_fault = || proptest::collection::vec(prop_oneof![crash_or_restart(), network_fault()], 1..8);
     assert!(finds_disagreement(&[("termination", "off")], crashes()));
@@ -158,9 +158,9 @@ fn random_faults_break_what_lacks_a_rule() {
 }
 
 proptest! {
-    /// coordinator crash, participant crash, termination protocol: safe, as long as silence means death.
+    /// The termination protocol is safe as long as every unresponsive node has really crashed.
     #[test]
-    fn crashes_alone_never_break_termination_on(
+    fn the_termination_protocol_is_safe_under_crashes(
         faults in proptest::collection::vec(crash_or_restart(), 1..7),
         stagger in proptest::sample::select(vec!["0ms", "1ms", "200ms"]),
         refuse in proptest::sample::select(vec!["none", "p1", "p2"]),
@@ -176,9 +176,9 @@ proptest! {
         prop_assert_eq!(verdict(&run, NOBODY_LAGS.id), &Verdict::Holds, "{:?}", &run.scenario.faults);
     }
 
-    /// Skeen 1982: with Vc + Va > N no fault of network or nodes breaks it.
+    /// Skeen 1982: with Vc + Va > N, no network or node fault violates safety.
     #[test]
-    fn nothing_breaks_quorums(
+    fn quorums_are_safe_under_all_faults(
         faults in proptest::collection::vec(prop_oneof![crash_or_restart(), network_fault()], 1..8),
         stagger in proptest::sample::select(vec!["0ms", "1ms", "200ms"]),
         refuse in proptest::sample::select(vec!["none", "p1", "p2"]),
@@ -194,7 +194,7 @@ proptest! {
         safe(&run(&set, seed, faults, Span::seconds(60)))?;
     }
 
-    /// with at most N-1 crashes, no partition and termination on, every live participant decides.
+    /// With at most N − 1 crashes and no partition, the termination protocol lets every running participant decide.
     #[test]
     fn survivors_always_decide(
         crashes in proptest::collection::vec((1u8..=4, instant()), 1..4),
@@ -208,9 +208,9 @@ proptest! {
         prop_assert_eq!(verdict(&run, claim::NOBODY_IN_DOUBT.id), &Verdict::Holds, "{:?}", &run.scenario.faults);
     }
 
-    /// Waiting ends: once the network is whole and everybody is back, everybody decides, and the books balance.
+    /// Once the network heals and all nodes restart, every participant decides, and stock and payments match.
     #[test]
-    fn everybody_decides_in_the_end(
+    fn every_participant_decides_once_the_faults_stop(
         crashes in proptest::collection::vec(crash_or_restart(), 0..6),
         network in proptest::collection::vec(network_fault(), 0..5),
         termination in proptest::sample::select(vec!["on", "quorum"]),

@@ -1,10 +1,10 @@
-//! What a participant does when nobody tells it how its transaction ends.
+//! A participant's timeouts and recovery, and its role in the termination protocol.
 
 use super::message::{Body, TimerKind};
 use super::participant::{Participant, Site};
 use super::settings::{Mistake, TerminationMode};
 use super::state::{Attempt, LocalState, Report};
-use super::termination::{Course, Termination};
+use super::termination::{NextStep, Termination};
 use faultline_components::atomic_commitment::{COORDINATOR, participants};
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
@@ -14,9 +14,9 @@ impl Participant {
         participants(self.settings.participants)
     }
 
-    /// The coordinator has been silent for too long. By the time-out rules the site decides by itself: abort before
-    /// PRECOMMIT, commit in it. Otherwise it tries to lead.
-    pub(super) fn lose_patience(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// The timeout rules commit in PRECOMMIT and abort otherwise. With a termination protocol, the participant becomes
+    /// a backup coordinator instead.
+    pub(super) fn handle_participant_timeout(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get(&transaction) else { return };
         let alone = match site.state {
             LocalState::Decided(_) => return,
@@ -30,19 +30,19 @@ impl Participant {
         }
     }
 
-    /// Back after a crash. With time-outs alone they run again. A site that takes part in termination
-    /// asks instead: the others may have gone on without it.
-    pub(super) fn come_back(&mut self, transaction: Transaction, state: LocalState, turn: &mut Turn<Self>) {
+    /// Recovery. With a termination protocol, the others may have decided in the meantime, so the participant queries
+    /// them. Otherwise it restarts its timeout.
+    pub(super) fn recover(&mut self, transaction: Transaction, state: LocalState, turn: &mut Turn<Self>) {
         if self.settings.mistake == Mistake::ReadyDecidesAlone && state == LocalState::Ready {
             self.decide(transaction, Outcome::Abort, turn);
         } else if self.settings.terminates() {
-            self.ask(transaction, turn);
+            self.query(transaction, turn);
         } else {
-            self.wait_for_word(transaction, turn);
+            self.reset_timeout(transaction, turn);
         }
     }
 
-    /// Stands for election: an attempt of its own, above all that it has heard of.
+    /// Becomes a backup coordinator, with an attempt above any that it has seen.
     fn lead(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let sites = self.participants();
         let Some(site) = self.sites.get_mut(&transaction) else { return };
@@ -52,12 +52,12 @@ impl Participant {
         self.collect(transaction, attempt, self.participants(), turn);
     }
 
-    /// Asks everybody who could know, the coordinator too, without wishing to lead.
-    fn ask(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let everybody = self.participants().chain([COORDINATOR]);
+    /// Queries the states of all participants and the coordinator, without taking over.
+    fn query(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+        let nodes = self.participants().chain([COORDINATOR]);
         let Some(site) = self.sites.get_mut(&transaction) else { return };
-        site.termination = Some(Termination::ask(everybody.clone()));
-        self.collect(transaction, Attempt::FIRST, everybody, turn);
+        site.termination = Some(Termination::query(nodes.clone()));
+        self.collect(transaction, Attempt::FIRST, nodes, turn);
     }
 
     fn collect(
@@ -72,38 +72,44 @@ impl Participant {
         for site in sites.filter(|site| *site != me) {
             turn.send(site, Body::StateRequest { attempt }.about(transaction));
         }
-        self.hear_itself(transaction, turn);
+        self.record_own_state(transaction, turn);
     }
 
-    /// Its own state counts like the others', once it is durable.
-    pub(super) fn hear_itself(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Counts this participant's own state, once it is durable.
+    pub(super) fn record_own_state(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get_mut(&transaction) else { return };
         let report = site.report();
         if turn.disk().state(transaction) != report.state {
             return;
         }
         let Some(termination) = &mut site.termination else { return };
-        if let Some(course) = termination.hear(turn.me(), report, &self.settings) {
-            self.follow(transaction, course, turn);
+        if let Some(next_step) = termination.record(turn.me(), report, &self.settings) {
+            self.take_step(transaction, next_step, turn);
         }
     }
 
-    /// Somebody leads, or asks.
-    pub(super) fn asked(&mut self, from: NodeId, transaction: Transaction, attempt: Attempt, turn: &mut Turn<Self>) {
+    /// Handles a state request from a backup coordinator or a recovering node.
+    pub(super) fn handle_state_request(
+        &mut self,
+        from: NodeId,
+        transaction: Transaction,
+        attempt: Attempt,
+        turn: &mut Turn<Self>,
+    ) {
         if turn.disk().stored.has_forgotten(transaction) {
             return;
         }
         let leads = |site: &Site| !attempt.is_first() && attempt > site.promised && site.state.decided().is_none();
         match self.sites.get(&transaction).map(leads) {
             Some(true) => self.promise(transaction, attempt, turn),
-            None if self.outcome(transaction, turn).is_none() => self.abort_alone(transaction, turn),
+            None if self.outcome(transaction, turn).is_none() => self.abort_unilaterally(transaction, turn),
             _ => {}
         }
-        self.say_state(from, transaction, attempt, turn);
+        self.send_state(from, transaction, attempt, turn);
     }
 
-    /// An answer to this site's own questions, or a belated one.
-    pub(super) fn heard(
+    /// Handles a response in the termination protocol, which may be stale.
+    pub(super) fn handle_report(
         &mut self,
         from: NodeId,
         transaction: Transaction,
@@ -117,37 +123,37 @@ impl Participant {
             return;
         }
         if let Some(outcome) = report.state.decided() {
-            site.announces = site.termination.as_ref().is_some_and(|termination| !termination.only_asks());
+            site.announces = site.termination.as_ref().is_some_and(|termination| !termination.is_query());
             return self.decide(transaction, outcome, turn);
         }
         let Some(termination) = &mut site.termination else { return };
-        if !termination.only_asks() && promised > termination.attempt {
-            // The other follows a higher attempt: this one is over.
+        if !termination.is_query() && promised > termination.attempt {
+            // A higher attempt has superseded this one.
             return self.promise(transaction, promised, turn);
         }
         if attempt == termination.attempt
-            && let Some(course) = termination.hear(from, report, &self.settings)
+            && let Some(next_step) = termination.record(from, report, &self.settings)
         {
-            self.follow(transaction, course, turn);
+            self.take_step(transaction, next_step, turn);
         }
     }
 
-    pub(super) fn answers_are_due(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    pub(super) fn handle_response_timeout(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get_mut(&transaction) else { return };
         let Some(termination) = &mut site.termination else { return };
-        let course = termination.time_out(&self.settings);
-        self.follow(transaction, course, turn);
+        let next_step = termination.time_out(&self.settings);
+        self.take_step(transaction, next_step, turn);
     }
 
-    fn follow(&mut self, transaction: Transaction, course: Course, turn: &mut Turn<Self>) {
-        match course {
-            Course::Decide(outcome) => {
+    fn take_step(&mut self, transaction: Transaction, next_step: NextStep, turn: &mut Turn<Self>) {
+        match next_step {
+            NextStep::Decide(outcome) => {
                 if let Some(site) = self.sites.get_mut(&transaction) {
                     site.announces = true;
                 }
                 self.decide(transaction, outcome, turn);
             }
-            Course::Move(target, sites) => {
+            NextStep::Move(target, sites) => {
                 let Some(termination) = self.sites.get(&transaction).and_then(|site| site.termination.as_ref()) else {
                     return;
                 };
@@ -158,52 +164,53 @@ impl Participant {
                     turn.send(*site, Body::move_to(target, attempt).about(transaction));
                 }
                 if sites.contains(&me) {
-                    self.move_itself(target, transaction, turn);
+                    self.enter(target, transaction, turn);
                 }
             }
-            Course::Wait => self.put_off(transaction, turn),
+            NextStep::Wait => self.retry_later(transaction, turn),
         }
     }
 
-    fn move_itself(&mut self, target: LocalState, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn enter(&mut self, target: LocalState, transaction: Transaction, turn: &mut Turn<Self>) {
         match target {
             LocalState::PreAborted => {
-                self.bar_commit(transaction, turn);
+                self.enter_pre_abort(transaction, turn);
                 turn.fsync();
             }
             _ => self.execute(None, transaction, turn),
         }
     }
 
-    /// Neither decision can be reached now. Where being back means taking part again, the time-out starts anew.
-    fn put_off(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Neither decision is possible yet, so retry later. With quorums, a recovered participant takes part again and
+    /// restarts its timeout.
+    fn retry_later(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get_mut(&transaction) else { return };
         site.is_blocked = true;
-        let only_asked = site.termination.take().is_some_and(|termination| termination.only_asks());
+        let was_query = site.termination.take().is_some_and(|termination| termination.is_query());
         turn.cancel(TimerKind::Answers.of(transaction));
-        if only_asked && self.settings.termination == TerminationMode::Quorum {
-            self.wait_for_word(transaction, turn);
-        } else if only_asked {
+        if was_query && self.settings.termination == TerminationMode::Quorum {
+            self.reset_timeout(transaction, turn);
+        } else if was_query {
             turn.set(TimerKind::Again.of(transaction), self.settings.decision_retry);
         } else {
             turn.cancel(TimerKind::Patience.of(transaction));
-            turn.set(TimerKind::Again.of(transaction), self.settings.patience(self.number));
+            turn.set(TimerKind::Again.of(transaction), self.settings.timeout_of(self.number));
         }
     }
 
-    pub(super) fn try_again(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    pub(super) fn retry_termination(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(site) = self.sites.get(&transaction) else { return };
         if site.state.decided().is_some() {
             return;
         }
         if site.restarted && self.settings.termination == TerminationMode::On {
-            self.ask(transaction, turn);
+            self.query(transaction, turn);
         } else {
             self.lead(transaction, turn);
         }
     }
 
-    /// Tells the others what it has decided for all of them.
+    /// Broadcasts this participant's decision.
     pub(super) fn announce(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         let me = turn.me();
         for other in self.participants().chain([COORDINATOR]).filter(|other| *other != me) {

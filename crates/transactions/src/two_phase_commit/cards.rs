@@ -6,8 +6,8 @@ use super::log::Log;
 use super::message::Message;
 use super::participant::Participant;
 use super::settings::Settings;
-use faultline_components::atomic_commitment::cards::{Vote, database_card};
-use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number, participants};
+use faultline_components::atomic_commitment::cards::{self as shared, Vote, database_card};
+use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, participant_number};
 use faultline_components::business::{Business, Site};
 use faultline_components::database::{Standing, Transaction};
 use faultline_components::messaging::show::Look;
@@ -15,21 +15,14 @@ use faultline_components::order_cards::{Progress, acks, applied, decision, flagg
 use faultline_protocol::prelude::*;
 use faultline_sim::name::MessageName;
 
-/// The databases, in order.
-pub(super) fn sites<'a>(world: &'a World, settings: &Settings) -> Vec<Site<'a>> {
-    let site = |node| {
-        let (participant, stored) = world.node::<Participant>(node)?;
-        Some(Site { node, database: participant.map(Participant::database), stored })
-    };
-    participants(settings.participants).filter_map(site).collect()
+pub(super) fn sites<'a>(world: &'a World, business: &Business) -> Vec<Site<'a>> {
+    shared::sites(world, business, Participant::database, |stored| stored)
 }
 
 pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
-    let business = settings.business();
-    let (client, _) = world.node::<Client>(CLIENT)?;
-    let (coordinator, log) = world.node::<Coordinator>(COORDINATOR)?;
-    let sites = sites(world, settings);
-    let mut card = coordinator_card(&business, coordinator, log);
+    let (business, (coordinator, log)) = (&settings.business(), world.node::<Coordinator>(COORDINATOR)?);
+    let sites = sites(world, business);
+    let mut card = coordinator_card(business, coordinator, log);
     let is_unknown = |transaction| {
         log.outcome(transaction).is_none() && coordinator.and_then(|running| running.stage(transaction)).is_none()
     };
@@ -38,26 +31,24 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         let detail = Text::new("no record of the commit", "没有这次提交的记录");
         card = flagged(card, Text::new("No record", "没有记录"), detail);
     }
-    let mut cards = vec![business.client_card(client.and_then(|client| client.orders.tally())), card];
-    let decided = |transaction| log.outcome(transaction);
-    for (site, number) in sites.iter().zip(1..) {
+    let databases = sites.iter().zip(1..).map(|(site, number)| {
         let is_open = |open: &Transaction| site.database.is_none_or(|database| database.standing(*open).is_some());
         let vote = site.stored.prepared().find(is_open).map(|transaction| Vote {
             transaction,
             state: Text::new("prepared", "已准备"),
             is_blocked: is_blocked(world, settings, coordinator, site, transaction),
         });
-        let card = database_card(&business, &sites, number, vote, &decided);
+        let card = database_card(business, &sites, number, vote, &|transaction| log.outcome(transaction));
         let mut commits = log.unacknowledged().filter(|(_, outcome)| *outcome == Outcome::Commit);
-        cards.push(match commits.next().is_some_and(|(transaction, _)| has_no_record(site, transaction)) {
+        match commits.next().is_some_and(|(transaction, _)| has_no_record(site, transaction)) {
             true => {
                 let detail = Text::new("no record of the committed order", "订单已提交，这里却没有记录");
                 flagged(card, Text::new("No record", "没有记录"), detail)
             }
             false => card,
-        });
-    }
-    Some(cards)
+        }
+    });
+    Some(shared::node_cards::<Client>(world, business, |client| &client.orders, card, databases))
 }
 
 fn has_no_record(Site { database, stored, .. }: &Site, transaction: Transaction) -> bool {
@@ -68,7 +59,7 @@ fn has_no_record(Site { database, stored, .. }: &Site, transaction: Transaction)
     !is_durable && !is_in_memory && !stored.has_forgotten(transaction)
 }
 
-/// Whether a running database is in doubt, and nothing will tell it the decision as things stand.
+/// Whether a running database is in doubt, and cannot learn the decision in the current state.
 fn is_blocked(
     world: &World,
     settings: &Settings,

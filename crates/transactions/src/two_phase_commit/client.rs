@@ -1,4 +1,4 @@
-//! The client: places orders, a few at once, and waits to be told what became of each.
+//! The 2PC client: places orders and waits for their results.
 
 use super::message::{Message, Timer};
 use super::settings::Settings;
@@ -7,7 +7,7 @@ use faultline_components::database::Transaction;
 use faultline_components::orders::Orders;
 use faultline_protocol::prelude::*;
 
-/// The client's memory.
+/// The client's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Client {
     #[serde(skip)]
@@ -16,15 +16,15 @@ pub struct Client {
 }
 
 impl Client {
-    /// Whom it talks to.
-    fn counterpart(&self) -> NodeId {
+    /// The node that receives the client's requests.
+    fn server(&self) -> NodeId {
         if self.settings.participant_begins { participant(1) } else { COORDINATOR }
     }
 
     fn place_orders(&mut self, turn: &mut Turn<Self>) {
         while let Some((transaction, order)) = self.orders.place(turn, |_| ()) {
             let answered_below = self.orders.answered_below();
-            turn.send_connected(self.counterpart(), Message::Order { transaction, order, answered_below });
+            turn.send_connected(self.server(), Message::Order { transaction, order, answered_below });
             turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
         }
     }
@@ -51,7 +51,7 @@ impl Role for Client {
             }
             Message::Recover => {
                 for transaction in self.orders.waiting.keys() {
-                    turn.send_connected(self.counterpart(), Message::Inquire { transaction: *transaction });
+                    turn.send_connected(self.server(), Message::Inquire { transaction: *transaction });
                 }
             }
             _ => {}
@@ -61,7 +61,7 @@ impl Role for Client {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(timer);
         if self.orders.waiting.contains_key(&transaction) {
-            turn.send_connected(self.counterpart(), Message::Inquire { transaction });
+            turn.send_connected(self.server(), Message::Inquire { transaction });
             turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
         }
     }

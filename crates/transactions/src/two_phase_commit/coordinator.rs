@@ -1,8 +1,7 @@
-//! The coordinator: collects votes, decides once, and repeats its decision until everybody has acknowledged it.
+//! The 2PC coordinator: collects votes, decides, and resends the decision until every participant acknowledges it.
 //!
-//! Its one irrevocable act is the fsync of `decided-commit`. Before it, silence means abort; after it, nothing in the
-//! world can make the transaction abort. Between the last vote and that fsync nobody but the coordinator can know which
-//! way it goes: that is the window in which its death leaves everybody else in doubt.
+//! The commit point is the fsync of `decided-commit`. Before it, a crash or timeout aborts the transaction; after it,
+//! nothing can. A crash before the decision is sent leaves every prepared participant in doubt.
 
 use super::log::{Log, Record};
 use super::message::{Message, Timer};
@@ -13,34 +12,34 @@ use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// Where a transaction stands at the coordinator.
+/// A transaction's phase at the coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// Phase one: who has voted what.
+    /// Phase 1: the votes so far.
     Collecting { yes: SortedSet<NodeId>, no: SortedSet<NodeId> },
-    /// Phase two: who has not acknowledged the decision.
+    /// Phase 2: the decision, and the participants that have not acknowledged it.
     Announcing { outcome: Outcome, unacknowledged: SortedSet<NodeId> },
 }
 
-/// The coordinator's memory.
+/// The coordinator's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Coordinator {
     #[serde(skip)]
     settings: Settings,
     open: SortedMap<Transaction, Stage>,
-    /// The client has the answers to all orders below this one.
+    /// The client has the result of every order below this one.
     answered_below: Transaction,
-    /// What it decided last, for its face.
+    /// The latest decision, for display.
     last: Option<Outcome>,
 }
 
 impl Coordinator {
-    /// Where the transaction stands, if it is not over.
+    /// The transaction's phase, unless it has ended.
     pub fn stage(&self, transaction: Transaction) -> Option<&Stage> {
         self.open.get(&transaction)
     }
 
-    /// The oldest transaction that is not over.
+    /// The oldest transaction that has not ended.
     pub fn oldest(&self) -> Option<(Transaction, &Stage)> {
         self.open.first().map(|(transaction, stage)| (*transaction, stage))
     }
@@ -49,16 +48,16 @@ impl Coordinator {
         self.last
     }
 
-    /// Every transaction below this one is decided, and acknowledged by whoever has to.
+    /// Every transaction below this one is decided and, where required, acknowledged.
     fn ended_below(&self) -> Transaction {
         self.open.first().map_or(self.answered_below, |(first, _)| self.answered_below.min(*first))
     }
 
-    fn everybody(&self) -> SortedSet<NodeId> {
+    fn participants(&self) -> SortedSet<NodeId> {
         participants(self.settings.participants).collect()
     }
 
-    /// Phase one begins: everybody who has not voted is asked.
+    /// Starts phase 1: sends prepare to every participant that has not voted.
     fn begin(
         &mut self,
         transaction: Transaction,
@@ -71,25 +70,25 @@ impl Coordinator {
             return;
         }
         self.answered_below = self.answered_below.max(answered_below);
-        let to_ask: Vec<NodeId> = self.everybody().difference(&yes).copied().collect();
+        let to_ask: Vec<NodeId> = self.participants().difference(&yes).copied().collect();
         self.open.insert(transaction, Stage::Collecting { yes, no: SortedSet::new() });
         let ended_below = self.ended_below();
         for participant in to_ask {
             turn.send(participant, Message::Prepare { transaction, order, ended_below });
         }
         turn.set(Timer::Votes(transaction), self.settings.vote_timeout);
-        self.count(transaction, turn);
+        self.count_votes(transaction, turn);
     }
 
-    fn vote(&mut self, from: NodeId, transaction: Transaction, in_favour: bool, turn: &mut Turn<Self>) {
+    fn handle_vote(&mut self, from: NodeId, transaction: Transaction, is_yes: bool, turn: &mut Turn<Self>) {
         if let Some(Stage::Collecting { yes, no }) = self.open.get_mut(&transaction) {
-            if in_favour { yes } else { no }.insert(from);
-            self.count(transaction, turn);
+            if is_yes { yes } else { no }.insert(from);
+            self.count_votes(transaction, turn);
         }
     }
 
-    /// Decides, if the votes so far allow it: commit needs every yes, one no is enough to abort.
-    fn count(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Decides if the votes allow it: a commit needs every yes, and one no aborts.
+    fn count_votes(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Stage::Collecting { yes, no }) = self.open.get(&transaction) else { return };
         let all = usize::from(self.settings.participants);
         let enough = match self.settings.mistake {
@@ -103,7 +102,7 @@ impl Coordinator {
         }
     }
 
-    /// The decision: durable first, then told.
+    /// Logs the decision durably, then sends it.
     fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.cancel(Timer::Votes(transaction));
         self.last = Some(outcome);
@@ -111,7 +110,7 @@ impl Coordinator {
             self.abort_and_forget(transaction, turn);
             return;
         }
-        let unacknowledged = self.everybody();
+        let unacknowledged = self.participants();
         self.open.insert(transaction, Stage::Announcing { outcome, unacknowledged });
         turn.write(Record::decision(transaction, outcome));
         if self.settings.mistake == Mistake::CommitBeforeFsync && outcome == Outcome::Commit {
@@ -123,27 +122,27 @@ impl Coordinator {
         }
     }
 
-    /// Presumed abort: no record, no acknowledgements. Who voted no has rolled back already and need not be told.
+    /// Presumed abort: no log record and no acks. A participant that voted no has already rolled back.
     fn abort_and_forget(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Stage::Collecting { no, .. }) = self.open.remove(&transaction) else { return };
-        for participant in self.everybody().difference(&no) {
+        for participant in self.participants().difference(&no) {
             turn.send(*participant, Message::Abort { transaction });
         }
-        self.answer_client(transaction, Outcome::Abort, turn);
+        self.send_result(transaction, Outcome::Abort, turn);
     }
 
-    /// Phase two: tells the decision to everybody who has not acknowledged it, and will do so again.
+    /// Phase 2: sends the decision and starts the retry timer.
     fn announce(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Stage::Announcing { outcome, unacknowledged }) = self.open.get(&transaction) else { return };
         let outcome = *outcome;
         for participant in unacknowledged {
             turn.send(*participant, Message::decision(transaction, outcome));
         }
-        self.answer_client(transaction, outcome, turn);
+        self.send_result(transaction, outcome, turn);
         turn.set(Timer::Retry(transaction), self.settings.decision_retry);
     }
 
-    fn repeat(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn resend_decision(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Stage::Announcing { outcome, unacknowledged }) = self.open.get_mut(&transaction) else { return };
         if self.settings.mistake == Mistake::AbortAfterCommitPoint {
             *outcome = Outcome::Abort;
@@ -154,8 +153,8 @@ impl Coordinator {
         turn.set(Timer::Retry(transaction), self.settings.decision_retry);
     }
 
-    /// A participant needs to hear of it no more. When that is so of all, the transaction is forgotten.
-    fn acknowledged(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Records an ack. After the last one, the transaction is forgotten.
+    fn handle_ack(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Stage::Announcing { unacknowledged, .. }) = self.open.get_mut(&transaction) else { return };
         unacknowledged.remove(&from);
         if unacknowledged.is_empty() {
@@ -165,9 +164,8 @@ impl Coordinator {
         }
     }
 
-    /// Somebody does not know what became of a transaction. An undecided one is answered when it is decided; no
-    /// information, neither in memory nor on disk, means abort.
-    fn inquired(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Answers an inquiry. An undecided transaction gets its response with the decision, and an unknown one is aborted.
+    fn handle_inquiry(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
         let acknowledged_by_all = turn.disk().is_committed_everywhere(transaction);
         let outcome = match (turn.disk().decision(transaction), self.open.get(&transaction)) {
             (Some(outcome), _) => outcome,
@@ -178,14 +176,14 @@ impl Coordinator {
         if from == CLIENT {
             turn.send_connected(CLIENT, Message::Result { transaction, outcome });
         } else if !acknowledged_by_all {
-            // Otherwise the question is stale: this participant has acknowledged the commit since.
+            // Otherwise the inquiry is stale: this participant has since acknowledged the commit.
             turn.send(from, Message::decision(transaction, outcome));
         }
     }
 
-    /// Back from a crash: whoever waits need not wait for its own timer.
-    fn invite_questions(&self, turn: &mut Turn<Self>) {
-        for participant in self.everybody() {
+    /// Prompts in-doubt participants to inquire now, without waiting for their timers (XA: `xa_recover`).
+    fn send_recover(&self, turn: &mut Turn<Self>) {
+        for participant in self.participants() {
             turn.send(participant, Message::Recover);
         }
         if !self.settings.participant_begins {
@@ -193,7 +191,7 @@ impl Coordinator {
         }
     }
 
-    fn answer_client(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    fn send_result(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         if !self.settings.participant_begins {
             turn.send_connected(CLIENT, Message::Result { transaction, outcome });
         }
@@ -206,21 +204,20 @@ impl Role for Coordinator {
     type Durable = Log;
     type Setup = Settings;
 
-    /// After a crash: what is decided and not acknowledged by all is announced again. Votes that were being collected are
-    /// lost, which means abort: whoever is in doubt about them is asked to ask.
+    /// Recovery: resends unacknowledged decisions. Transactions in phase 1 were not logged, so they abort.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let mut coordinator =
             Coordinator { settings: *settings, open: SortedMap::new(), answered_below: Transaction(1), last: None };
         let decided: Vec<(Transaction, Outcome)> = turn.disk().unacknowledged().collect();
         for (transaction, outcome) in decided {
-            let unacknowledged = coordinator.everybody();
+            let unacknowledged = coordinator.participants();
             coordinator.open.insert(transaction, Stage::Announcing { outcome, unacknowledged });
             coordinator.last = Some(outcome);
             coordinator.announce(transaction, turn);
         }
-        // A coordinator that starts later than the run has crashed. With nothing to tell, it asks who waits.
+        // A start after time zero is a restart. With no decision to resend, look for in-doubt transactions.
         if coordinator.open.is_empty() && settings.inquiry && turn.now() > LocalTime::default() {
-            coordinator.invite_questions(turn);
+            coordinator.send_recover(turn);
         }
         coordinator
     }
@@ -233,12 +230,12 @@ impl Role for Coordinator {
             Message::BeginCommit { transaction, order, answered_below } => {
                 self.begin(transaction, order, answered_below, SortedSet::from_iter([from]), turn);
             }
-            Message::Yes { transaction } => self.vote(from, transaction, true, turn),
-            Message::No { transaction } => self.vote(from, transaction, false, turn),
+            Message::Yes { transaction } => self.handle_vote(from, transaction, true, turn),
+            Message::No { transaction } => self.handle_vote(from, transaction, false, turn),
             Message::Ack { transaction } | Message::Heuristic { transaction } => {
-                self.acknowledged(from, transaction, turn);
+                self.handle_ack(from, transaction, turn);
             }
-            Message::Inquire { transaction } => self.inquired(from, transaction, turn),
+            Message::Inquire { transaction } => self.handle_inquiry(from, transaction, turn),
             Message::Prepare { .. }
             | Message::Commit { .. }
             | Message::Abort { .. }
@@ -254,7 +251,7 @@ impl Role for Coordinator {
                     self.decide(transaction, Outcome::Abort, turn);
                 }
             }
-            Timer::Retry(transaction) => self.repeat(transaction, turn),
+            Timer::Retry(transaction) => self.resend_decision(transaction, turn),
             Timer::Inquiry(_) | Timer::LockWait(_) | Timer::Answer(_) => {}
         }
     }

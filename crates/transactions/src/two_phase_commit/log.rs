@@ -1,23 +1,23 @@
-//! The coordinator's log, and what it makes of it: the decisions that not everybody has acknowledged.
+//! The coordinator's log.
 
 use faultline_components::database::Transaction;
 use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What the coordinator logs.
+/// A record of the coordinator's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
-    /// The coordinator's log record that is the commit point: once on disk, the order is committed.
+    /// The coordinator's commit record. The order is committed once it is durable: the commit point.
     #[commit("decided-commit", "决定提交（decided-commit）", "协调者的日志记录，即提交点：一旦落盘，订单就已提交。")]
     DecidedCommit { transaction: Transaction },
-    /// The coordinator's log record of an abort.
-    #[abort("decided-abort", "决定中止（decided-abort）", "协调者决定中止的日志记录。")]
+    /// The coordinator's abort record.
+    #[abort("decided-abort", "决定回滚（decided-abort）", "协调者决定回滚的日志记录。")]
     DecidedAbort { transaction: Transaction },
-    /// The coordinator's log record that all have acknowledged: it may forget the order.
+    /// The coordinator's end record: all participants have acknowledged the decision.
     ///
-    /// Everybody has acknowledged. Never forced: without it the decision is merely repeated.
-    #[word("end", "结束（end）", "协调者的日志记录：全部已应答，可以忘记这个订单。")]
+    /// It is never fsynced: losing it only causes a resend.
+    #[word("end", "结束（end）", "协调者的日志记录：所有参与者都已确认，事务结束。")]
     End { transaction: Transaction },
 }
 
@@ -31,32 +31,32 @@ impl Record {
     }
 }
 
-/// The coordinator's disk.
+/// The coordinator's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Log {
-    /// Decisions that not everybody has acknowledged.
+    /// Decisions that some participant has not acknowledged.
     decided: SortedMap<Transaction, Outcome>,
-    /// Committed and acknowledged by all: kept as ranges, so that a long run keeps the log short.
+    /// Fully acknowledged commits, stored as ranges to keep the state small.
     committed: Ranges,
 }
 
 impl Log {
-    /// The decision, if it is durable and not everybody has acknowledged it.
+    /// The durable decision, unless it is fully acknowledged.
     pub fn decision(&self, transaction: Transaction) -> Option<Outcome> {
         self.decided.get(&transaction).copied()
     }
 
-    /// The durable decision, as far as the log remembers it: an acknowledged abort is forgotten.
+    /// The durable decision, if the log still has it. A fully acknowledged abort is forgotten.
     pub fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
         self.decision(transaction).or(self.is_committed_everywhere(transaction).then_some(Outcome::Commit))
     }
 
-    /// Decisions that not everybody has acknowledged.
+    /// Decisions that some participant has not acknowledged.
     pub fn unacknowledged(&self) -> impl Iterator<Item = (Transaction, Outcome)> + '_ {
         self.decided.iter().map(|(transaction, outcome)| (*transaction, *outcome))
     }
 
-    /// Whether the transaction was committed and everybody has acknowledged it.
+    /// Whether the transaction is committed and fully acknowledged.
     pub fn is_committed_everywhere(&self, transaction: Transaction) -> bool {
         self.committed.contains(transaction.0)
     }
@@ -81,7 +81,7 @@ impl Durable for Log {
         }
     }
 
-    /// `lose`, with a transaction's number: its decision's record is gone.
+    /// `lose` takes a transaction's number and drops its decision record.
     fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
         match (key, arguments) {
             ("lose", [transaction]) => self.decided.remove(&Transaction(*transaction)).is_some(),
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_not_acknowledged_is_repeated() {
+    fn only_unacknowledged_decisions_are_resent() {
         let mut log = Log::default();
         let (t1, t2) = (Transaction(1), Transaction(2));
         log.apply(&Record::decision(t1, Outcome::Commit));

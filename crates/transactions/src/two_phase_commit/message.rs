@@ -1,60 +1,60 @@
-//! What the cast says to each other, and what it sets timers for.
+//! The messages and timers of 2PC.
 
 use faultline_components::business::Order;
 use faultline_components::database::Transaction;
 use faultline_protocol::prelude::*;
 
-/// A message. Orders and their results travel on connections, everything else in datagrams.
+/// A message. Orders and their results use connections; everything else is a datagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// The client wants this done at every database, or at none.
+    /// The client's request to apply an order at every database or at none.
     ///
-    /// The client wants this done, all or nothing. It has the answers to every order below `answered_below`.
-    #[request("order", "下单（order）", "客户端要求：所有数据库都做，或者都不做。")]
+    /// The client has the result of every order below `answered_below`.
+    #[request("order", "下单（order）", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
     Order { transaction: Transaction, order: Order, answered_below: Transaction },
-    /// The first participant has prepared and has the others asked.
+    /// The first participant has prepared, and asks the coordinator to prepare the others.
     ///
-    /// A participant that has prepared asks the coordinator to begin (`initiator = participant`): its yes is included.
-    #[request("begin-commit", "发起提交（begin-commit）", "第一个参与者已准备好，请协调者询问其余参与者。")]
+    /// Only with `initiator=participant`. It implies the sender's yes vote.
+    #[request("begin-commit", "发起提交（begin-commit）", "第一个参与者已准备好，请协调者向其余参与者发送 prepare。")]
     BeginCommit { transaction: Transaction, order: Order, answered_below: Transaction },
-    /// Do the work, write down how to finish and how to undo it, and say whether you can.
+    /// Phase 1: execute the writes, log undo and redo, and vote.
     ///
-    /// Phase one: can you? Transactions below `ended_below` are over everywhere.
-    #[request("prepare", "准备（prepare）", "执行操作，记下如何完成、如何撤销，并答复能否提交。")]
+    /// Transactions below `ended_below` have ended at every node.
+    #[request("prepare", "准备（prepare）", "阶段 1：执行写入，记录 undo 与 redo，然后投票。")]
     Prepare { transaction: Transaction, order: Order, ended_below: Transaction },
-    /// A promise to commit or abort as told: its sender may no longer decide alone.
-    #[word("yes", "赞成（yes）", "承诺服从协调者的决定，此后不能自行决定。")]
+    /// A vote to commit. The sender can no longer decide unilaterally.
+    #[word("yes", "赞成（yes）", "同意提交，此后不能自行决定。")]
     Yes { transaction: Transaction },
-    /// It cannot be done here, and is undone already.
-    #[word("no", "反对（no）", "本库做不到，并且已经回滚。")]
+    /// A vote to abort. The sender has already rolled back.
+    #[word("no", "反对（no）", "不能提交，本库已回滚。")]
     No { transaction: Transaction },
-    /// The decision: finish it.
-    #[commit("commit", "提交（commit）", "决定：提交。")]
+    /// Phase 2: the decision is to commit.
+    #[commit("commit", "提交（commit）", "阶段 2：决定提交。")]
     Commit { transaction: Transaction },
-    /// The decision: undo it.
-    #[abort("abort", "中止（abort）", "决定：回滚。")]
+    /// Phase 2: the decision is to roll back.
+    #[abort("abort", "回滚（abort）", "阶段 2：决定回滚。")]
     Abort { transaction: Transaction },
-    /// The decision is on disk here: it need not be repeated.
-    #[word("ack", "应答（ack）", "决定已在此落盘，不必再重发。")]
+    /// The decision is durable at the sender and need not be resent.
+    #[word("ack", "确认（ack）", "决定已在本库落盘，不必再重发。")]
     Ack { transaction: Transaction },
-    /// What was decided?
-    #[request("inquire", "询问（inquire）", "决定是什么？")]
+    /// A request for the decision.
+    #[request("inquire", "询问（inquire）", "查询事务的决定。")]
     Inquire { transaction: Transaction },
-    /// It was decided otherwise here, by an operator or by the database itself, and cannot be undone.
+    /// The sender has already made the opposite decision, and cannot undo it.
     ///
-    /// Too late: it was decided otherwise here without the coordinator (X/Open's XA_HEURCOM, XA_HEURRB).
-    #[word("heuristic", "启发式（heuristic）", "这里已由人工或数据库自身作出相反的决定，无法撤回。")]
+    /// XA's `XA_HEURCOM` and `XA_HEURRB`.
+    #[word("heuristic", "启发式（heuristic）", "本库已作出相反的决定，无法撤销。")]
     Heuristic { transaction: Transaction },
-    /// What became of the order.
-    #[word("result", "结果（result）", "订单的结果。")]
+    /// The order's result: committed or aborted.
+    #[word("result", "结果（result）", "订单的结果：已提交或已回滚。")]
     Result { transaction: Transaction, outcome: Outcome },
-    /// The coordinator is back from a crash and asks who waits for a decision (XA: xa_recover).
-    #[request("recover", "恢复（recover）", "协调者重启后来问：谁还在等待决定（XA 的 xa_recover）。")]
+    /// The restarted coordinator asks for in-doubt transactions (XA: xa_recover).
+    #[request("recover", "恢复（recover）", "协调者重启后查询未决事务（XA 的 xa_recover）。")]
     Recover,
 }
 
 impl Message {
-    /// The message that tells a participant the decision.
+    /// The message that carries a decision.
     pub fn decision(transaction: Transaction, outcome: Outcome) -> Message {
         match outcome {
             Outcome::Commit => Message::Commit { transaction },
@@ -63,22 +63,22 @@ impl Message {
     }
 }
 
-/// What a node waits for.
+/// A timer of any role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// The coordinator has waited long enough for votes.
-    #[word("votes" = "vote time-out", "投票超时", "协调者等待投票超时。")]
+    /// The coordinator stops waiting for votes and aborts.
+    #[word("votes" = "vote timeout", "投票超时", "协调者不再等待投票，决定回滚。")]
     Votes(Transaction),
-    /// The coordinator repeats its decision to whoever has not acknowledged it.
-    #[word("retry", "重发", "协调者向尚未应答者重发决定。")]
+    /// The coordinator resends its decision to participants that have not acknowledged it.
+    #[word("retry", "重发", "协调者向尚未确认的参与者重发决定。")]
     Retry(Transaction),
-    /// A participant in doubt asks again.
-    #[word("inquiry", "再次询问", "存疑的参与者再次询问。")]
+    /// An in-doubt participant asks for the decision again.
+    #[word("inquiry", "再次询问", "结果未知的参与者再次询问决定。")]
     Inquiry(Transaction),
-    /// A database gives up waiting for a row.
-    #[word("lock-wait" = "lock wait", "等锁超时", "数据库不再等待行锁。")]
+    /// A database stops waiting for a row lock and votes no.
+    #[word("lock-wait" = "lock wait", "等锁超时", "数据库不再等待行锁，投反对票。")]
     LockWait(Transaction),
-    /// The client asks what became of its order.
-    #[word("answer" = "answer time-out", "答复超时", "客户端询问订单结果。")]
+    /// The client stops waiting and queries the order's result.
+    #[word("answer" = "client timeout", "客户端超时", "客户端不再等待，查询订单结果。")]
     Answer(Transaction),
 }

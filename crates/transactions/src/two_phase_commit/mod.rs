@@ -1,33 +1,29 @@
-//! # Two-phase commit
+//! Two-phase commit (2PC).
 //!
-//! **The problem.** An order takes goods from one database and money from another. Each database can do its part or
-//! undo it, but none can see the others: if one commits and another cannot, goods are gone that nobody paid for. All must
-//! do the same, although any of them may fail at any moment.
+//! **Problem.** An order deducts stock in one database and records a payment in another. It must commit in all of them
+//! or in none, although any node can fail at any time.
 //!
-//! **The idea.** One node decides for all. In *phase one* the coordinator asks every database whether it can
-//! (`prepare`). A database does the work, locks what it touched, writes to its log how to finish and how to undo it, and
-//! answers `yes`: from then on it has given away its right to decide. Or it answers `no` and undoes. In *phase two* the
-//! coordinator decides: commit if all said yes, abort otherwise; writes that to its own log, which is the one moment at
-//! which the transaction becomes committed; and tells everybody. Four messages for each database: prepare, vote,
-//! decision, acknowledgement.
+//! **Protocol.** In *phase 1* the coordinator sends `prepare` to every participant. A participant executes the writes,
+//! keeps the row locks, logs undo and redo, and votes `yes`, after which it cannot decide unilaterally. Or it rolls
+//! back and votes `no`. In *phase 2* the coordinator decides to commit if all voted yes, and to abort otherwise. It
+//! logs the decision, which is the *commit point*, and sends it to every participant. That takes four messages per
+//! participant: prepare, vote, decision and ack.
 //!
-//! **What can go wrong.** Nothing that breaks the agreement, as long as logs are kept: lost, doubled and late messages,
-//! partitions, crashes of anybody at any moment leave at most *doubt*. Doubt is the price: a database that has said yes
-//! and hears nothing may neither commit nor abort, and holds its locks. Until the coordinator is back, that is: if it is
-//! gone for good, for ever. The textbook's "inconsistency when only some receive the commit" is this doubt, and ends when
-//! the network heals; lasting inconsistency needs somebody to break the protocol: an operator, or the database itself,
-//! who ends a prepared transaction without the coordinator (a *heuristic* decision), a log that lost a record, or one of
-//! the [mistakes](settings::Mistake).
+//! **Failures.** As long as the logs survive, agreement holds under crashes, partitions and dropped, duplicated or
+//! delayed messages. The cost is *blocking*: a participant that has voted yes is *in doubt*, and holds its locks until
+//! it learns the decision, indefinitely if the coordinator never recovers. The textbook case in which only some
+//! participants receive the commit is such blocking, and ends when the network heals. Permanent inconsistency takes a
+//! *heuristic decision* (an operator or a database ends a prepared transaction without the coordinator), a lost log
+//! record, or one of the [mistakes](settings::Mistake).
 //!
-//! **Where to read.** [`coordinator`] and [`participant`], each with one function for each thing that can happen to it;
-//! then [`settings`] for what can be varied. What every atomic-commit protocol must do is in
-//! [`parts::atomic_commitment`](faultline_components::atomic_commitment).
+//! **Code.** [`coordinator`] and [`participant`] are the roles, and [`settings`] has the parameters. The properties are
+//! in [`atomic_commitment`].
 //!
-//! **Sources.** J. Gray, *Notes on Data Base Operating Systems*, 1978, §5.8.3.3. · P. Bernstein, V. Hadzilacos,
-//! N. Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, ch. 7. · C. Mohan, B. Lindsay,
-//! R. Obermarck, *Transaction Management in the R\* Distributed Database Management System*, 1986 (presumed abort). ·
-//! J. Gray, L. Lamport, *Consensus on Transaction Commit*, 2006 (message counts). · X/Open, *Distributed Transaction
-//! Processing: The XA Specification*, 1991 (heuristic decisions).
+//! **Sources.** J. Gray, *Notes on Data Base Operating Systems*, 1978, §5.8.3.3. · P. Bernstein, V. Hadzilacos, N.
+//! Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, ch. 7. · C. Mohan, B. Lindsay, R. Obermarck,
+//! *Transaction Management in the R\* Distributed Database Management System*, 1986 (presumed abort). · J. Gray, L.
+//! Lamport, *Consensus on Transaction Commit*, 2006 (message counts). · X/Open, *Distributed Transaction Processing:
+//! The XA Specification*, 1991 (heuristic decisions).
 
 mod cards;
 pub mod client;
@@ -52,32 +48,33 @@ use message::{Message, Timer};
 use participant::Participant;
 use settings::Settings;
 
-/// The protocol of this folder.
+/// The two-phase commit protocol.
 pub struct TwoPhaseCommit;
 
 faultline_protocol::scenarios!(TwoPhaseCommit, "two_phase_commit");
 
 static PROPERTY_LIST: [Property; PROPERTIES] = atomic_commitment::properties::<TwoPhaseCommit>();
 
-/// An operator ends a prepared transaction without the coordinator.
-const fn forced(key: &'static str, name: Text) -> Intervention {
+/// A heuristic decision: an operator ends a prepared transaction without the coordinator.
+const fn heuristic(key: &'static str, name: Text) -> Intervention {
     let help = Text::new(
-        "Ends a prepared transaction without the coordinator: a heuristic decision. XA lets a database do so by itself, too.",
-        "不问协调者就了结已准备的事务：启发式（heuristic）决定。按 XA，数据库也可以自行这样做。",
+        "Ends a prepared transaction without the coordinator, as an operator would. XA also lets a database do this \
+         on its own.",
+        "绕过协调者，人工结束已准备的事务，即启发式（heuristic）决定。XA 也允许数据库自行这样做。",
     );
     Intervention { key, name, help, applies: is_participant, arguments: TRANSACTION }
 }
 
 static INTERVENTIONS: &[Intervention] = &[
-    forced("force-abort", Text::new("An operator forces abort", "手工中止")),
-    forced("force-commit", Text::new("An operator forces commit", "手工提交")),
+    heuristic("force-abort", Text::new("Heuristic rollback", "人工回滚")),
+    heuristic("force-commit", Text::new("Heuristic commit", "人工提交")),
     Intervention {
         key: "lose",
-        name: Text::new("The log loses a record", "日志丢失一条记录"),
+        name: Text::new("Lose a log record", "丢失日志记录"),
         help: Text::new(
-            "The disk forgets a participant's prepared record, or the coordinator's decision; memory notices at the \
-             next start.",
-            "磁盘丢失参与者的 prepared 记录，或协调者的决定；进程要到下次启动才会发现。",
+            "The disk loses a participant's prepared record or the coordinator's decision. It takes effect at the \
+             next restart.",
+            "磁盘丢失参与者的 prepared 记录或协调者的决定，下次重启时生效。",
         ),
         applies: has_a_log,
         arguments: TRANSACTION,
@@ -133,7 +130,8 @@ impl Definition for TwoPhaseCommit {
     }
 
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![settings.business().ledger(&cards::sites(world, settings))]
+        let business = settings.business();
+        vec![business.ledger(&cards::sites(world, &business))]
     }
 }
 

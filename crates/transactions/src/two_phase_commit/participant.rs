@@ -1,7 +1,7 @@
-//! A participant: one database. It does the work when it is asked to prepare, promises once, and then waits.
+//! The 2PC participant: a database that executes on prepare, votes, and waits for the decision.
 //!
-//! Before its yes it may abort whenever it likes. With its `prepared` record durable it has given that right away: it
-//! holds its locks until the coordinator has spoken, however long that takes. It may ask; it may not guess.
+//! It may abort unilaterally until it votes yes. Once its `prepared` record is durable it is in doubt: it holds its
+//! locks and may inquire, but must not decide.
 
 use super::message::{Message, Timer};
 use super::settings::{Mistake, Settings};
@@ -11,7 +11,7 @@ use faultline_components::database::{Database, Resumed, Schema, Standing, Stored
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The participant's memory.
+/// The participant's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Participant {
     #[serde(skip)]
@@ -21,9 +21,9 @@ pub struct Participant {
     /// Which database it is, from 1.
     number: u8,
     database: Database,
-    /// Transactions below this one are over everywhere.
+    /// Transactions below this one have ended at every node.
     ended_below: Transaction,
-    /// What this participant began itself and has not yet put to the coordinator.
+    /// Transactions that this participant initiated and has not yet sent to the coordinator.
     begun: SortedMap<Transaction, Order>,
 }
 
@@ -32,16 +32,16 @@ impl Participant {
         &self.database
     }
 
-    /// Whether this participant began the transactions, so that the client talks to it.
-    fn begins(&self) -> bool {
+    /// Whether this participant initiates transactions, so that the client talks to it.
+    fn is_initiator(&self) -> bool {
         self.settings.participant_begins && self.number == 1
     }
 
-    /// The client's order, at the participant that begins.
-    fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
-        if self.begins() && self.database.standing(transaction).is_none() {
+    /// Handles an order at the initiating participant.
+    fn handle_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+        if self.is_initiator() && self.database.standing(transaction).is_none() {
             self.begun.insert(transaction, order);
-            self.work(transaction, order, turn);
+            self.execute(transaction, order, turn);
         }
     }
 
@@ -49,46 +49,46 @@ impl Participant {
         let outcome = self.database.outcome(turn.disk(), transaction);
         if transaction < self.ended_below || turn.disk().has_forgotten(transaction) || outcome == Some(Outcome::Commit)
         {
-            return; // A stale copy: everything has been said.
+            return; // A stale duplicate.
         }
         if outcome == Some(Outcome::Abort) && self.settings.mistake != Mistake::ReopenAfterAbort {
             turn.send(COORDINATOR, Message::No { transaction });
         } else if self.database.in_doubt(turn.disk(), transaction) {
             turn.send(COORDINATOR, Message::Yes { transaction });
         } else if self.database.standing(transaction).is_none() {
-            self.work(transaction, order, turn);
+            self.execute(transaction, order, turn);
         }
     }
 
-    /// Does what the order asks for, as far as locks and rows allow.
-    fn work(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    /// Applies the order's writes, until one blocks or is rejected.
+    fn execute(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         let changes = Business::changes(self.number, order);
         let writing = self.database.write(turn.disk(), &self.schema, transaction, &changes);
-        self.wrote(transaction, writing, turn);
+        self.handle_write_result(transaction, writing, turn);
     }
 
-    fn wrote(&mut self, transaction: Transaction, writing: Writing, turn: &mut Turn<Self>) {
+    fn handle_write_result(&mut self, transaction: Transaction, writing: Writing, turn: &mut Turn<Self>) {
         match writing {
-            Writing::Granted => self.promise(transaction, turn),
+            Writing::Granted => self.log_and_vote_yes(transaction, turn),
             Writing::Waits { .. } => turn.set(Timer::LockWait(transaction), self.settings.lock_wait),
-            Writing::Refused { .. } => self.refuse(transaction, turn),
+            Writing::Refused { .. } => self.vote_no(transaction, turn),
         }
     }
 
-    /// Others have let go: who waited goes on.
-    fn go_on(&mut self, resumed: Vec<Resumed>, turn: &mut Turn<Self>) {
+    /// Continues the transactions that were granted a released lock.
+    fn resume(&mut self, resumed: Vec<Resumed>, turn: &mut Turn<Self>) {
         for (transaction, writing) in resumed {
             if !matches!(writing, Writing::Waits { .. }) {
                 turn.cancel(Timer::LockWait(transaction));
             }
-            self.wrote(transaction, writing, turn);
+            self.handle_write_result(transaction, writing, turn);
         }
     }
 
-    /// The promise: durable first, then told.
-    fn promise(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Logs the `prepared` record durably, then votes yes.
+    fn log_and_vote_yes(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(prepared) = self.database.prepare(transaction, self.ended_below) else { return };
-        self.ask_later(transaction, turn);
+        self.schedule_inquiry(transaction, turn);
         if self.settings.mistake == Mistake::ReplyBeforeFsync {
             self.vote_yes(transaction, turn);
             turn.write(prepared);
@@ -100,7 +100,7 @@ impl Participant {
         }
         if self.settings.mistake == Mistake::ReleaseAfterVote {
             let resumed = self.database.unlock_early(turn.disk(), &self.schema, transaction);
-            self.go_on(resumed, turn);
+            self.resume(resumed, turn);
         }
     }
 
@@ -114,8 +114,8 @@ impl Participant {
         }
     }
 
-    /// It cannot be done here: rolls back at once, which nobody can forbid before the promise.
-    fn refuse(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Aborts unilaterally, which is always allowed before a yes vote.
+    fn vote_no(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let never_begun = self.begun.remove(&transaction).is_some();
         self.roll_back(transaction, turn);
         if never_begun {
@@ -125,14 +125,14 @@ impl Participant {
         }
     }
 
-    /// Undoes; with presumed abort nobody waits for the disk.
+    /// With presumed abort, the abort record needs no fsync.
     fn roll_back(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         turn.cancel(Timer::LockWait(transaction));
         turn.cancel(Timer::Inquiry(transaction));
         if self.settings.presumed_abort {
             let (aborted, resumed) = self.database.abort_at_once(turn.disk(), &self.schema, transaction);
             turn.write(aborted);
-            self.go_on(resumed, turn);
+            self.resume(resumed, turn);
         } else {
             turn.write(self.database.decide(transaction, Outcome::Abort));
             turn.fsync();
@@ -145,15 +145,14 @@ impl Participant {
                 self.decide(transaction, Outcome::Commit, turn);
                 turn.send(COORDINATOR, Message::Ack { transaction });
             }
-            // The acknowledgement follows the fsync; or a majority decided over a vote that is still being worked on.
+            // The ack follows the pending fsync, or a majority committed while this participant was still executing.
             (Some(_), _) => {}
             (None, Some(Outcome::Commit)) => turn.send(COORDINATOR, Message::Ack { transaction }),
             (None, Some(Outcome::Abort)) => turn.send(COORDINATOR, Message::Heuristic { transaction }),
             (None, None) if turn.disk().has_forgotten(transaction) => {
                 turn.send(COORDINATOR, Message::Ack { transaction });
             }
-            // A commit needs this participant's yes, and a yes its record: the record was lost. Saying "done" would hide
-            // it for ever.
+            // A commit implies a yes vote and thus a `prepared` record, so the record was lost. An ack would hide that.
             (None, None) if self.settings.mistake == Mistake::AcknowledgeUnknown => {
                 turn.send(COORDINATOR, Message::Ack { transaction });
             }
@@ -163,7 +162,7 @@ impl Participant {
 
     fn abort(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         match (self.database.standing(transaction), self.database.outcome(turn.disk(), transaction)) {
-            // The acknowledgement follows the fsync.
+            // The ack follows the pending fsync.
             (Some(Standing::Deciding(_)), _) => return,
             (None, Some(Outcome::Commit)) => {
                 turn.send(COORDINATOR, Message::Heuristic { transaction });
@@ -172,11 +171,11 @@ impl Participant {
             (None, Some(Outcome::Abort)) if turn.disk().outcome(transaction).is_none() => return,
             (None, Some(Outcome::Abort)) => {}
             (None, None) if turn.disk().has_forgotten(transaction) => {}
-            // An abort may overtake its prepare: it is remembered, so that the prepare opens nothing.
+            // An abort can overtake its prepare. Record it, so that the late prepare is rejected.
             (Some(_), _) | (None, None) => {
                 self.begun.remove(&transaction);
                 self.roll_back(transaction, turn);
-                self.answer_client(transaction, Outcome::Abort, turn);
+                self.send_result(transaction, Outcome::Abort, turn);
             }
         }
         if !self.settings.presumed_abort {
@@ -184,22 +183,22 @@ impl Participant {
         }
     }
 
-    /// Makes a decision durable; locks go when it is.
+    /// Logs the decision. The locks are released once it is durable.
     fn decide(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.cancel(Timer::Inquiry(transaction));
         turn.write(self.database.decide(transaction, outcome));
         turn.fsync();
-        self.answer_client(transaction, outcome, turn);
+        self.send_result(transaction, outcome, turn);
     }
 
-    fn answer_client(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        if self.begins() {
+    fn send_result(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+        if self.is_initiator() {
             turn.send_connected(CLIENT, Message::Result { transaction, outcome });
         }
     }
 
-    /// In doubt for too long: asks. It must not guess.
-    fn in_doubt_still(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    /// Handles the inquiry timer. Deciding here instead of asking is a mistake.
+    fn handle_inquiry_timeout(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         if self.database.standing(transaction) != Some(Standing::Prepared) {
             return;
         }
@@ -208,13 +207,13 @@ impl Participant {
             Mistake::PreparedTimeoutCommit => self.decide(transaction, Outcome::Commit, turn),
             _ => {
                 self.inquire(transaction, turn);
-                self.ask_later(transaction, turn);
+                self.schedule_inquiry(transaction, turn);
             }
         }
     }
 
-    /// Asks about everything it is in doubt about.
-    fn coordinator_is_back(&self, turn: &mut Turn<Self>) {
+    /// Inquires about every in-doubt transaction.
+    fn handle_recover(&self, turn: &mut Turn<Self>) {
         for (transaction, _) in self.database.open() {
             if self.database.in_doubt(turn.disk(), transaction) {
                 self.inquire(transaction, turn);
@@ -223,15 +222,15 @@ impl Participant {
     }
 
     fn inquire(&self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if self.begins() {
-            // On the connection that carried `begin-commit`, so that it cannot overtake it.
+        if self.is_initiator() {
+            // Use the connection that carried `begin-commit`, so that the inquiry cannot overtake it.
             turn.send_connected(COORDINATOR, Message::Inquire { transaction });
         } else {
             turn.send(COORDINATOR, Message::Inquire { transaction });
         }
     }
 
-    fn ask_later(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn schedule_inquiry(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         let decides_alone =
             matches!(self.settings.mistake, Mistake::PreparedTimeoutAbort | Mistake::PreparedTimeoutCommit);
         if self.settings.inquiry || decides_alone {
@@ -239,9 +238,9 @@ impl Participant {
         }
     }
 
-    /// The client asks the participant that began.
-    fn asked(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        if !self.begins() || self.database.standing(transaction).is_some() {
+    /// Handles the client's inquiry at the initiating participant.
+    fn handle_client_inquiry(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+        if !self.is_initiator() || self.database.standing(transaction).is_some() {
             return;
         }
         let outcome = self.database.outcome(turn.disk(), transaction).unwrap_or(Outcome::Abort);
@@ -253,10 +252,10 @@ impl Role for Participant {
     type Message = Message;
     type Timer = Timer;
     type Durable = Stored;
-    /// The parameters, and which database it is.
+    /// The settings, and the database's number.
     type Setup = (Settings, u8);
 
-    /// After a crash: whatever is prepared holds its locks again, and asks at once.
+    /// Recovery: prepared transactions reacquire their locks and inquire immediately.
     fn start((settings, number): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
         let participant = Participant {
             settings: *settings,
@@ -271,7 +270,7 @@ impl Role for Participant {
             if settings.inquiry {
                 participant.inquire(transaction, turn);
             }
-            participant.ask_later(transaction, turn);
+            participant.schedule_inquiry(transaction, turn);
         }
         participant
     }
@@ -280,7 +279,7 @@ impl Role for Participant {
         match *message {
             Message::Order { transaction, order, answered_below } => {
                 self.ended_below = self.ended_below.max(answered_below);
-                self.ordered(transaction, order, turn);
+                self.handle_order(transaction, order, turn);
             }
             Message::Prepare { transaction, order, ended_below } => {
                 self.ended_below = self.ended_below.max(ended_below);
@@ -288,18 +287,18 @@ impl Role for Participant {
             }
             Message::Commit { transaction } => self.commit(transaction, turn),
             Message::Abort { transaction } => self.abort(transaction, turn),
-            Message::Recover => self.coordinator_is_back(turn),
-            Message::Inquire { transaction } if from == CLIENT => self.asked(transaction, turn),
+            Message::Recover => self.handle_recover(turn),
+            Message::Inquire { transaction } if from == CLIENT => self.handle_client_inquiry(transaction, turn),
             _ => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match *timer {
-            Timer::Inquiry(transaction) => self.in_doubt_still(transaction, turn),
+            Timer::Inquiry(transaction) => self.handle_inquiry_timeout(transaction, turn),
             Timer::LockWait(transaction) => {
                 if let Some(Standing::Waiting(_)) = self.database.standing(transaction) {
-                    self.refuse(transaction, turn);
+                    self.vote_no(transaction, turn);
                 }
             }
             Timer::Votes(_) | Timer::Retry(_) | Timer::Answer(_) => {}
@@ -308,10 +307,10 @@ impl Role for Participant {
 
     fn synced(&mut self, turn: &mut Turn<Self>) {
         let resumed = self.database.settle(turn.disk(), &self.schema);
-        self.go_on(resumed, turn);
+        self.resume(resumed, turn);
     }
 
-    /// `force-commit`, `force-abort`: an operator decides a prepared transaction over the protocol's head.
+    /// `force-commit` and `force-abort`: an operator's heuristic decision on a prepared transaction.
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let (outcome, transaction) = match (key, arguments) {
             ("force-commit", [transaction]) => (Outcome::Commit, Transaction(*transaction)),
@@ -326,17 +325,17 @@ impl Role for Participant {
     }
 
     fn face(&self, disk: &Stored) -> Face {
-        let standings = || self.database.open();
-        let any = |wanted: fn(Standing) -> bool| standings().any(|(_, standing)| wanted(standing));
-        if standings().any(|(transaction, _)| self.database.in_doubt(disk, transaction)) {
+        let open = || self.database.open();
+        let any = |wanted: fn(Standing) -> bool| open().any(|(_, state)| wanted(state));
+        if open().any(|(transaction, _)| self.database.in_doubt(disk, transaction)) {
             Face { word: Text::new("prepared", "已准备"), mood: Mood::Holding }
-        } else if any(|standing| matches!(standing, Standing::Deciding(Outcome::Commit))) {
+        } else if any(|state| matches!(state, Standing::Deciding(Outcome::Commit))) {
             Face { word: Text::new("committing", "提交中"), mood: Mood::Busy }
-        } else if any(|standing| matches!(standing, Standing::Deciding(Outcome::Abort))) {
+        } else if any(|state| matches!(state, Standing::Deciding(Outcome::Abort))) {
             Face { word: Text::new("rolling back", "回滚中"), mood: Mood::Busy }
-        } else if any(|standing| matches!(standing, Standing::Working | Standing::Prepared)) {
+        } else if any(|state| matches!(state, Standing::Working | Standing::Prepared)) {
             Face { word: Text::new("working", "执行中"), mood: Mood::Busy }
-        } else if any(|standing| matches!(standing, Standing::Waiting(_))) {
+        } else if any(|state| matches!(state, Standing::Waiting(_))) {
             Face { word: Text::new("lock wait", "等锁"), mood: Mood::Waiting }
         } else {
             match self.database.latest_decided(disk).map(|(_, outcome)| outcome) {
@@ -353,12 +352,12 @@ impl Role for Participant {
 
     fn conditions(&self, disk: &Stored, _now: LocalTime) -> Vec<Condition> {
         let mut conditions = Vec::new();
-        for (transaction, standing) in self.database.open() {
+        for (transaction, state) in self.database.open() {
             let mut add = |kind| conditions.push(Condition { kind, subject: transaction.subject() });
             if self.database.holds(transaction) {
                 add(ConditionKind::Holds);
             }
-            if let Standing::Waiting(_) = standing {
+            if let Standing::Waiting(_) = state {
                 add(ConditionKind::WaitsForLock);
             }
             if self.database.in_doubt(disk, transaction) {

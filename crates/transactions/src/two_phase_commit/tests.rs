@@ -1,9 +1,9 @@
-//! Two-phase commit, run: the catalogue's verdicts, the messages counted, the mistakes, and random faults.
+//! Tests of 2PC: blocking, message and fsync counts, state size and random faults.
 
 use super::TwoPhaseCommit;
 use super::coordinator::Coordinator;
 use super::participant::Participant;
-use crate::tests::{self as trial, verdict};
+use crate::tests::{self as support, verdict};
 use faultline_check::Verdict;
 use faultline_components::atomic_commitment::{CLIENT, COORDINATOR, claim, participants};
 use faultline_protocol::prelude::*;
@@ -18,7 +18,7 @@ use proptest::prelude::*;
 static ONLY: &[&dyn Protocol] = &[&TwoPhaseCommit];
 
 fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
-    trial::seeded(ONLY[0], 1, parameters, faults, Span::seconds(120))
+    support::seeded(ONLY[0], 1, parameters, faults, Span::seconds(120))
 }
 
 /// How many messages of these kinds were sent between the coordinator and the participants.
@@ -42,7 +42,7 @@ fn forced_writes(run: &Run) -> (usize, usize) {
 }
 
 #[test]
-fn the_first_scenario_rests_with_everybody_blocked_and_locked() {
+fn a_coordinator_crash_leaves_all_participants_in_doubt_with_locks_held() {
     use faultline_sim::show::ConditionKind;
     let run = Run::of(Catalogue(ONLY).entries().next().expect("there is one").scenario());
     let scene = run.scene(run.len() - 1);
@@ -55,20 +55,23 @@ fn the_first_scenario_rests_with_everybody_blocked_and_locked() {
 }
 
 #[test]
-fn in_the_first_scenario_a_restart_frees_everybody_while_one_looks() {
+fn a_coordinator_restart_unblocks_the_participants_without_a_timeout() {
     let mut scenario = Catalogue(ONLY).entries().next().expect("there is one").scenario();
     let topology = TwoPhaseCommit.topology(&scenario.values);
     scenario.faults.push(Notation::new(ONLY[0], &topology).fault("restart=c@3.003s").expect("a fault"));
     let run = Run::of(scenario);
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds), "nobody waits for a timer any more");
+    assert!(
+        run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds),
+        "xa_recover resolves the order at once"
+    );
 }
 
 #[test]
 fn without_faults_a_commit_costs_four_messages_for_each_database() {
     for databases in 1..=8 {
-        let databases_word = databases.to_string();
+        let count_text = databases.to_string();
         for presumption in ["none", "abort"] {
-            let run = run(&[("participants", &databases_word), ("presumption", presumption)], &[]);
+            let run = run(&[("participants", &count_text), ("presumption", presumption)], &[]);
             assert_eq!(run.ending, Ending::Quiescent);
             assert_eq!(count(&run, ALL_KINDS), 4 * databases, "4N");
             for kind in ["prepare", "yes", "commit", "ack"] {
@@ -80,7 +83,7 @@ fn without_faults_a_commit_costs_four_messages_for_each_database() {
 }
 
 #[test]
-fn when_a_participant_begins_three_n_minus_one_messages_suffice() {
+fn a_participant_initiated_commit_takes_three_n_minus_one_messages() {
     for databases in 1..=8 {
         let run = run(&[("participants", &databases.to_string()), ("initiator", "participant")], &[]);
         assert_eq!(count(&run, ALL_KINDS), 3 * databases - 1 + databases, "Gray–Lamport: 3N − 1, then our acks");
@@ -95,24 +98,24 @@ fn when_a_participant_begins_three_n_minus_one_messages_suffice() {
 }
 
 #[test]
-fn an_abort_costs_less_when_it_is_presumed() {
+fn presumed_abort_saves_messages_and_fsyncs() {
     for databases in 2..=8 {
-        let databases_word = databases.to_string();
-        let forced = run(&[("participants", &databases_word), ("refuse", "p2")], &[]);
+        let count_text = databases.to_string();
+        let forced = run(&[("participants", &count_text), ("refuse", "p2")], &[]);
         assert_eq!(count(&forced, ALL_KINDS), 4 * databases, "prepare, vote, abort, ack");
-        let presumed = run(&[("participants", &databases_word), ("refuse", "p2"), ("presumption", "abort")], &[]);
-        assert_eq!(count(&presumed, ALL_KINDS), 3 * databases - 1, "nobody acknowledges, and the no need not be told");
-        assert_eq!(forced_writes(&presumed).1, databases - 1, "only the promises of those who voted yes");
+        let presumed = run(&[("participants", &count_text), ("refuse", "p2"), ("presumption", "abort")], &[]);
+        assert_eq!(count(&presumed, ALL_KINDS), 3 * databases - 1, "no acks, and no abort to the no voter");
+        assert_eq!(forced_writes(&presumed).1, databases - 1, "only the prepared records of the yes voters");
         for run in [forced, presumed] {
             assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
         }
     }
 }
 
-/// Found by the random faults below: the end of a transaction is not durable at once, and meanwhile the coordinator
-/// took a stale inquiry for one about a transaction that it had never known.
+/// Regression test. The end record is not durable at once, and in that window the coordinator mistook a stale inquiry
+/// for one about an unknown transaction.
 #[test]
-fn an_inquiry_that_comes_after_the_end_is_not_told_abort() {
+fn a_stale_inquiry_about_a_commit_is_not_answered_with_abort() {
     let faults = ["crash=p2@after:yes.1:c", "restart=p2@3.6ms", "delay=p2:inquire.1:c+20ms"];
     let run = run(&[], &faults);
     assert_eq!(count(&run, &["inquire"]), 1);
@@ -123,7 +126,7 @@ fn an_inquiry_that_comes_after_the_end_is_not_told_abort() {
 #[test]
 fn a_long_run_keeps_every_state_small() {
     let parameters = [("orders", "2000"), ("at-once", "8"), ("rows", "8"), ("latency-model", "uniform")];
-    let long = Run::of(trial::scenario_with(ONLY[0], &parameters, &[], Span::seconds(3_600)));
+    let long = Run::of(support::scenario_with(ONLY[0], &parameters, &[], Span::seconds(3_600)));
     assert_eq!(long.ending, Ending::Quiescent);
     for judged in &long.verdicts {
         assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.property.id);
@@ -148,7 +151,7 @@ fn encoded(state: &impl serde::Serialize) -> usize {
     postcard::to_allocvec(state).expect("plain data").len()
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     let messages = [
         "c:prepare.1:p1",
@@ -162,15 +165,15 @@ fn any_fault() -> impl Strategy<Value = String> {
         "p2:inquire.1:c",
         "c:commit.1:p2*2",
     ];
-    trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
+    support::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens to messages, processes, power, network and clocks: nothing breaks atomicity.
+    /// No combination of message, process, power, network and clock faults violates atomicity.
     #[test]
-    fn no_fault_breaks_a_safety_property(
+    fn no_fault_violates_a_safety_property(
         faults in prop::collection::vec(any_fault(), 0..8),
         seed in 0u64..1_000,
         orders in 1u32..5,
@@ -187,12 +190,12 @@ proptest! {
             ("inquiry", inquiry), ("vote-timeout", "50ms"), ("lock-wait", "30ms"), ("answer-timeout", "100ms"),
             ("decision-retry", "20ms"), ("inquiry-retry", "25ms"),
         ];
-        trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(5)))?;
+        support::is_safe(&support::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(5)))?;
     }
 
-    /// Once faults stop, nodes come back and the network is whole, nobody stays in doubt and the books agree.
+    /// Once the nodes restart and the network heals, no participant stays in doubt, and stock and payments match.
     #[test]
-    fn after_the_faults_everything_is_settled(
+    fn every_transaction_terminates_once_the_faults_stop(
         faults in prop::collection::vec(any_fault(), 0..6),
         seed in 0u64..1_000,
         presumption in prop::sample::select(vec!["none", "abort"]),
@@ -206,6 +209,6 @@ proptest! {
         let mut faults: Vec<&str> =
             faults.iter().map(String::as_str).filter(|fault| !fault.contains("=cl@")).collect();
         faults.extend(["restart=c@10s", "restart=p1@10s", "restart=p2@10s", "restart=p3@10s"]);
-        trial::is_settled(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60)))?;
+        support::is_settled(&support::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60)))?;
     }
 }

@@ -1,183 +1,186 @@
-//! What the coordinator's word, or a leader's, means at a participant.
+//! Narration of the messages that a participant receives from a coordinator.
 
 use super::*;
+use faultline_components::order_cards::order_name;
 
 impl Event<'_> {
     pub(super) fn can_commit(&self, transaction: Transaction) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         let (before, after) = (self.site_before(transaction), self.site_after(transaction));
         Some(match (before, after, self.outcome_before(transaction)) {
             (_, _, Some(_)) => say!(
-                "This canCommit is late: {here} has decided {transaction} already and votes no",
-                "这个 canCommit 迟到了：{here} 已对 {transaction} 有了决定，答 no"
+                "{here} has already decided order {transaction:#}, so the late canCommit changes nothing",
+                "{here:#}已对订单 {transaction:#} 作出决定，迟到的 canCommit 没有影响"
             ),
             (Some(_), ..) => say!(
-                "{here} is asked a second time about {transaction} and votes only once",
-                "{here} 再次收到 {transaction} 的 canCommit，只投一次票"
+                "{here} receives a duplicate canCommit for order {transaction:#}, and its vote is unchanged",
+                "{here:#}收到订单 {transaction:#} 重复的 canCommit，投票不变"
             ),
             (None, Some(_), _) => say!(
-                "{here} looks and sees nothing against {transaction}; it locks nothing, and writes only that it will have \
-                 said yes",
-                "{here} 检查后没有发现问题，{transaction} 可以提交；它不加锁，只记下自己将答 yes"
+                "{here} checks order {transaction:#} without locking anything, and logs its yes vote",
+                "{here:#}检查订单 {transaction:#} 通过，不加锁，只把赞成票写入日志"
             ),
             (None, None, None) => {
-                let why = participant_number(self.node).map(Business::refusal);
-                let (why, why_zh) = why.map_or(("".into(), "".into()), |why| (why.en.clone(), why.zh.clone()));
+                let why = Business::refusal(participant_number(self.node)?);
                 say!(
-                    "{here} cannot do its part of {transaction}: {why}. Nothing was locked, so nothing has to be undone \
-                     anywhere",
-                    "{here} 做不到 {transaction} 中自己的部分：{why_zh}。没有加过锁，哪里都不用撤销"
+                    "{here} votes no on order {transaction:#} because {why}; nothing is locked, so there is nothing \
+                     to undo",
+                    "{here:#}对订单 {transaction:#} 投反对票：{why:#}。还没有加锁，无需撤销"
                 )
             }
         })
     }
 
     pub(super) fn pre_commit(&self, from: NodeId, transaction: Transaction) -> Option<Text> {
-        let (here, leads) = (self.here, name(from));
+        let (here, leader) = (&self.here, self.moment.display_name(from));
         let before = self.site_before(transaction);
         let standing = self.moment.runs::<Participant>()?.0.database.standing(transaction);
         let after = self.site_after(transaction).map(|site| (site.state, site.refuses));
         Some(match (before.map(|site| site.state), after, standing) {
             (_, _, Some(Standing::Waiting(row))) => {
-                let holder = self.moment.runs::<Participant>()?.0.database.holder(row);
-                let holder = holder.map_or_else(String::new, |holder| holder.to_string());
+                let holder = self.moment.runs::<Participant>()?.0.database.holder(row).map(order_name)?;
                 say!(
-                    "The row that {transaction} needs at {here} is locked by {holder}: the yes of phase 1 reserved nothing, \
-                     and {here} cannot acknowledge yet",
-                    "{transaction} 在 {here} 要写的行被 {holder} 锁住：阶段 1 的 yes 什么也没预留，{here} 还不能应答"
+                    "{here} cannot acknowledge preCommit for order {transaction:#} yet: phase 1 reserved nothing, \
+                     and the row is locked by {holder}",
+                    "{here:#}还不能确认订单 {transaction:#} 的 preCommit：阶段 1 没有预留资源，该行被{holder:#}锁住"
                 )
             }
             (Some(LocalState::Ready), Some((LocalState::PreCommitted, _)), _) if from != COORDINATOR => say!(
-                "{here} executes and moves up to PRECOMMIT at the word of {leads}: when all are there, dying changes \
-                 nothing any more",
-                "{here} 应 {leads} 的要求执行，并进入 PRECOMMIT：全部到达之后，再有谁宕机也无妨"
+                "{here} receives preCommit from {leader}, the backup coordinator, executes the order and enters \
+                 PRECOMMIT",
+                "{here:#}收到新协调者{leader:#}的 preCommit，执行订单并进入 PRECOMMIT"
             ),
             (Some(LocalState::Ready), Some((LocalState::PreCommitted, _)), _) => say!(
-                "{here} knows now that all said yes; only now it executes, locks its row, and writes undo and redo",
-                "{here} 得知全体同意，到此刻才执行、锁住该行，并写下 undo 与 redo"
+                "{here} receives preCommit, so all voted yes: it executes the order, locks the row, and logs undo \
+                 and redo",
+                "{here:#}收到 preCommit，得知全票赞成：执行订单，锁住该行，记录 undo 与 redo"
             ),
             (Some(LocalState::PreCommitted), ..) => {
-                say!("{here} is in PRECOMMIT already and says so again", "{here} 已经在 PRECOMMIT，再答一次")
+                say!("{here} is already in PRECOMMIT and acknowledges again", "{here:#}已处于 PRECOMMIT，再次返回 ack")
             }
             (Some(_), Some((LocalState::Ready, true)), _) => say!(
-                "{here} said yes and cannot execute after all. Somebody may be in PRECOMMIT, so it does not abort alone \
-                 but says so",
-                "{here} 答过 yes，执行时却做不到。可能有参与者处于 PRECOMMIT，所以它不单独中止，只如实报告"
+                "{here} voted yes but cannot execute the order. Others may be in PRECOMMIT, so it reports this \
+                 instead of aborting",
+                "{here:#}投过赞成票，执行却失败了。可能有参与者处于 PRECOMMIT，所以它只上报，不自行回滚"
             ),
             (Some(_), Some((LocalState::Decided(Outcome::Abort), _)), _) => say!(
-                "{here} said yes and cannot execute after all: it undoes its part and refuses, which aborts the order",
-                "{here} 答过 yes，执行时却做不到：它撤销自己的部分并拒绝，订单因此中止"
+                "{here} voted yes but cannot execute the order, so it rolls back and rejects preCommit",
+                "{here:#}投过赞成票，执行却失败了：回滚并拒绝 preCommit"
             ),
             (Some(LocalState::PreAborted), Some((LocalState::PreCommitted, _)), _) if self.has_quorums() => say!(
-                "{here} had promised to join no commit, somebody may have aborted on that, and it joins one all the same",
-                "{here} 承诺过不再参与提交，可能有谁已据此中止，它却还是加入了提交"
+                "{here} wrongly moves from PREABORT to PRECOMMIT, although an abort quorum may have counted it",
+                "{here:#}可能已被计入回滚 Quorum，却错误地从 PREABORT 进入 PRECOMMIT"
             ),
             (Some(LocalState::PreAborted), Some((LocalState::PreCommitted, _)), _) => say!(
-                "{here} moves from PREABORT to PRECOMMIT at the word of {leads}: nobody has decided, and all are to stand \
-                 on the same side",
-                "{here} 应 {leads} 的要求从 PREABORT 进入 PRECOMMIT：还没有谁作出决定，先进入同一状态"
+                "{here} moves from PREABORT to PRECOMMIT at the request of {leader}; no participant has decided yet",
+                "{here:#}应{leader:#}的要求从 PREABORT 进入 PRECOMMIT；此时还没有参与者作出决定"
             ),
             (Some(_), Some((LocalState::PreAborted, _)), _) => say!(
-                "{here} is in PREABORT: it no longer counts towards a commit",
-                "{here} 处于 PREABORT：不再计入提交的法定人数"
+                "{here} is in PREABORT, so it cannot count towards a commit",
+                "{here:#}处于 PREABORT，不能计入提交票数"
             ),
             (None, None, _) | (Some(LocalState::Decided(_)), ..) => say!(
-                "Too late: {here} has decided {transaction} in the meantime, and answers with that",
-                "为时已晚：{here} 在此期间已对 {transaction} 作出决定，并如实回答"
+                "{here} has already decided order {transaction:#}, and responds with that decision",
+                "{here:#}已对订单 {transaction:#} 作出决定，返回该决定"
             ),
             _ => say!(
-                "{here} does not follow this preCommit: it has been down, or follows a higher attempt by now",
-                "{here} 不跟随这条 preCommit：它宕过机，或已跟随编号更大的尝试"
+                "{here} ignores this preCommit: it has restarted, or has seen a higher attempt number",
+                "{here:#}忽略这条 preCommit：它重启过，或已见到更大的尝试编号"
             ),
         })
     }
 
     pub(super) fn pre_abort(&self, transaction: Transaction) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         let before = self.site_before(transaction).map(|site| site.state);
         let after = self.site_after(transaction).map(|site| site.state);
         Some(match (before, after) {
             (Some(LocalState::PreCommitted), Some(LocalState::PreAborted)) => say!(
-                "{here} steps back from PRECOMMIT, its row still locked: nobody may abort while another still takes this \
-                 for a commit",
-                "{here} 从 PRECOMMIT 退回，行仍锁着：全部退回之前，谁都不能中止"
+                "{here} moves from PRECOMMIT to PREABORT and keeps its lock; no participant may abort while another \
+                 is in PRECOMMIT",
+                "{here:#}从 PRECOMMIT 退到 PREABORT，继续持锁；全部退出 PRECOMMIT 后才能回滚"
             ),
             (Some(LocalState::PreAborted), _) => {
-                say!("{here} is in PREABORT already and says so again", "{here} 已经在 PREABORT，再答一次")
+                say!("{here} is already in PREABORT and acknowledges again", "{here:#}已处于 PREABORT，再次返回 ack")
             }
             (Some(_), Some(LocalState::PreAborted)) => say!(
-                "{here} enters PREABORT: from now on it does not count towards a commit",
-                "{here} 进入 PREABORT：从此不再计入提交的法定人数"
+                "{here} enters PREABORT and no longer counts towards a commit",
+                "{here:#}进入 PREABORT，不再计入提交票数"
             ),
             (Some(_), Some(LocalState::PreCommitted)) => say!(
-                "{here} is in PRECOMMIT: it does not count towards an abort",
-                "{here} 处于 PRECOMMIT：不计入中止的法定人数"
+                "{here} is in PRECOMMIT, so it cannot count towards an abort",
+                "{here:#}处于 PRECOMMIT，不能计入回滚票数"
             ),
             _ => say!(
-                "{here} does not follow this preAbort, and says how it stands",
-                "{here} 不跟随这条 preAbort，只报告自己的状态"
+                "{here} ignores this preAbort and reports its state",
+                "{here:#}忽略这条 preAbort，只报告自己的状态"
             ),
         })
     }
 
-    pub(super) fn told(&self, from: &str, transaction: Transaction, outcome: Outcome) -> Option<Text> {
-        let here = self.here;
+    pub(super) fn decision(&self, from: &Text, transaction: Transaction, outcome: Outcome) -> Option<Text> {
+        let here = &self.here;
         let site = self.site_before(transaction);
         let after = self.site_after(transaction).map(|site| site.state);
         let obeys = self.moment.written().next().is_some();
         Some(match (outcome, site.map(|site| site.state), self.outcome_before(transaction)) {
             (_, _, Some(known)) if known != outcome && obeys => say!(
-                "{here} had decided {transaction} the other way, and now obeys {from}: it takes back what others may have \
-                 relied on",
-                "{here} 早已对 {transaction} 作出相反的决定，现在却听从 {from}：收回了其他节点可能已经依赖的结果"
+                "{here} reverses its decision on order {transaction:#} to obey {from}, although others may have \
+                 relied on it",
+                "{here:#}听从{from:#}，推翻了对订单 {transaction:#} 的决定，而其他节点可能已依赖原结果"
             ),
             (_, _, Some(known)) if known != outcome => match outcome {
                 Outcome::Commit => say!(
-                    "Too late: {here} has aborted {transaction} by itself, and {from} says commit. They will differ for \
-                     ever",
-                    "为时已晚：{here} 已自行中止 {transaction}，而 {from} 说提交。两边永远不一致了"
+                    "{here} receives doCommit from {from} but has already aborted order {transaction:#}: the \
+                     inconsistency is permanent",
+                    "{here:#}收到{from:#}的 doCommit，但已自行回滚订单 {transaction:#}：数据永久不一致"
                 ),
                 Outcome::Abort => say!(
-                    "Too late: {here} has committed {transaction} by itself, and {from} says abort. They will differ for \
-                     ever",
-                    "为时已晚：{here} 已自行提交 {transaction}，而 {from} 说中止。两边永远不一致了"
+                    "{here} receives abort from {from} but has already committed order {transaction:#}: the \
+                     inconsistency is permanent",
+                    "{here:#}收到{from:#}的 abort，但已自行提交订单 {transaction:#}：数据永久不一致"
                 ),
             },
             (_, _, Some(_)) => {
-                say!("{here} has this decision already, and says so once more", "{here} 已有这个决定，再答复一次")
+                say!(
+                    "{here} has already applied this decision, so the duplicate has no effect",
+                    "{here:#}已执行过这个决定，重复的消息没有影响"
+                )
             }
             (_, Some(LocalState::Decided(_)), _) => say!(
-                "{here} is about to finish {transaction} anyway; the same decision from two sides does no harm",
-                "{here} 正在了结 {transaction}；同一决定从两边来并无妨碍"
+                "{here} is already logging its decision on order {transaction:#}, so this message has no effect",
+                "{here:#}正在写入订单 {transaction:#} 的决定，这条消息没有影响"
             ),
             (Outcome::Commit, Some(LocalState::PreCommitted), _) => say!(
-                "{here} needs to wait no longer: {transaction} is committed, and its lock goes as soon as that is on disk",
-                "{here} 不必再等：{transaction} 已提交，落盘后即可放锁"
+                "{here} receives doCommit for order {transaction:#}, and will release its lock once the commit is \
+                 durable",
+                "{here:#}收到订单 {transaction:#} 的 doCommit，落盘后释放行锁"
             ),
             (Outcome::Commit, Some(_), _) if !matches!(after, Some(LocalState::Decided(_))) => say!(
-                "{here} must commit {transaction}, which it has not executed yet, and waits for the row",
-                "{here} 必须提交 {transaction}，却还没有执行过，只能等待该行"
+                "{here} must commit order {transaction:#} but has not executed it yet, and waits for the row lock",
+                "{here:#}必须提交订单 {transaction:#}，但还没有执行，正在等待行锁"
             ),
             (Outcome::Commit, Some(_), _) => say!(
-                "{here} must commit what it has not executed yet: it does so now, and can refuse no more, because it said \
-                 yes",
-                "{here} 必须提交尚未执行过的事务：它现在执行，不能再拒绝，因为它答过 yes"
+                "{here} receives doCommit before executing order {transaction:#}. Its yes vote is binding, so it \
+                 executes and commits now",
+                "{here:#}还没执行订单 {transaction:#} 就收到 doCommit。赞成票不能反悔，它立即执行并提交"
             ),
             (Outcome::Abort, Some(LocalState::PreCommitted | LocalState::PreAborted), _) => say!(
-                "{here} puts back what {transaction} had changed, from the undo of phase 2, and lets others have the row",
-                "{here} 用阶段 2 写下的 undo 恢复 {transaction} 改动之前的值，把行让给别人"
+                "{here} receives abort and rolls back order {transaction:#}",
+                "{here:#}收到 abort，回滚订单 {transaction:#}"
             ),
             (Outcome::Abort, Some(_), _) => say!(
-                "{here} has nothing to undo for {transaction}: in READY nothing was executed",
-                "{here} 不用为 {transaction} 撤销什么：处于 READY 时还没执行"
+                "{here} aborts order {transaction:#} with nothing to undo: it executed nothing in READY",
+                "{here:#}回滚订单 {transaction:#}：处于 READY 时还没有写入，无需撤销"
             ),
             (Outcome::Abort, None, None) => say!(
-                "{here} never voted for {transaction}; it remembers the abort, so that a late canCommit opens nothing",
-                "{here} 没有为 {transaction} 投过票；它记下这次中止，迟到的 canCommit 就不会再打开它"
+                "{here} has not voted on order {transaction:#}, but records the abort so that a late canCommit is \
+                 rejected",
+                "{here:#}没有为订单 {transaction:#} 投过票，但记下这次回滚，以便拒绝迟到的 canCommit"
             ),
             (Outcome::Commit, None, None) => say!(
-                "{here} is told to commit {transaction} and knows nothing of it: it cannot do its part",
-                "{here} 收到 {transaction} 的 commit，却没有它的记录：无法完成自己的部分"
+                "{here} receives doCommit for order {transaction:#} but has no record of it, so it cannot apply it",
+                "{here:#}收到订单 {transaction:#} 的 doCommit，却没有它的记录，无法执行"
             ),
         })
     }

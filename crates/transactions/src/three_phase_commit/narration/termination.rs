@@ -1,183 +1,181 @@
-//! What the states of others mean, and what it means that something is on disk.
+//! Narration of the termination protocol and of a participant's durable state changes.
 
 use super::*;
+use faultline_components::order_cards::applied;
 
 impl Event<'_> {
-    pub(super) fn asked(&self, from: &str, transaction: Transaction, only_asks: bool) -> Text {
-        let here = self.here;
+    pub(super) fn state_request(&self, from: &Text, transaction: Transaction, is_query: bool) -> Text {
+        let here = &self.here;
         let before = self.site_before(transaction);
         let state = match (self.outcome_before(transaction), before) {
             (Some(outcome), _) => LocalState::Decided(outcome),
             (None, Some(site)) => site.state,
             (None, None) => {
                 return say!(
-                    "{here} has never voted for {transaction}: it aborts on the spot, and that answers the question",
-                    "{here} 没有为 {transaction} 投过票：它当场中止，并如实答复"
+                    "{here} has not voted on order {transaction:#}, so it aborts and reports ABORT",
+                    "{here:#}没有为订单 {transaction:#} 投过票，直接回滚并报告 ABORT"
                 );
             }
         };
         let gives_up = before.is_some_and(|site| site.termination.is_some())
             && self.site_after(transaction).is_some_and(|site| site.termination.is_none());
         if let Some(outcome) = state.decided() {
-            let (en, zh) = match outcome {
-                Outcome::Commit => ("committed", "提交"),
-                Outcome::Abort => ("aborted", "中止"),
-            };
+            let action = applied(outcome);
             return say!(
-                "{here} has {en} {transaction} already: {from} need not count any further",
-                "{here} 已{zh} {transaction}：{from} 不必再统计"
+                "{here} has already {action} order {transaction:#}, and reports that to {from}",
+                "{here:#}{action:#}订单 {transaction:#}，把结果告知{from:#}"
             );
         }
-        let state = word(state);
-        if only_asks {
+        let state = state.word();
+        if is_query {
             say!(
-                "{from} has been down and asks: {here} tells it {state}",
-                "{from} 宕过机，来询问：{here} 告诉它 {state}"
+                "{here} receives a state query from {from} and reports {state}",
+                "{here:#}收到{from:#}的状态查询，报告 {state}"
             )
         } else if gives_up {
             say!(
-                "{from} leads with a higher number: {here} gives up its own attempt and reports {state}",
-                "{from} 的编号更大，由它接任协调者：{here} 放弃自己的尝试，报告 {state}"
+                "{from} takes over with a higher attempt number, so {here} abandons its own attempt and reports \
+                 {state}",
+                "{from:#}的尝试编号更大，成为新协调者；{here:#}放弃自己的尝试，报告 {state}"
             )
         } else {
             say!(
-                "{from} wants to know how all stand before anybody decides: {here} reports {state}, and follows no lower \
-                 attempt",
-                "{from} 先收集所有状态，再作决定：{here} 报告 {state}，此后不再跟随更小的编号"
+                "{here} reports {state} to {from}, and will ignore lower attempt numbers from now on",
+                "{here:#}向{from:#}报告 {state}，此后忽略编号更小的尝试"
             )
         }
     }
 
-    pub(super) fn answered(&self, from: &str, transaction: Transaction, body: Body) -> Option<Text> {
-        let here = self.here;
+    pub(super) fn response(&self, from: &Text, transaction: Transaction, body: Body) -> Option<Text> {
+        let here = &self.here;
         let before = self.site_before(transaction)?;
         let led = before.termination.is_some();
         let after = self.site_after(transaction);
-        let what = match body {
+        let reported = match body {
             Body::State { report, .. } => report.state,
             Body::Ack { state, .. } => state,
             _ => LocalState::Ready,
         };
-        let said = word(what);
+        let state = reported.word();
         if let Some(outcome) = after.and_then(|site| site.state.decided()).filter(|_| before.state.decided().is_none())
         {
-            return Some(match (what.decided(), outcome) {
+            return Some(match (reported.decided(), outcome) {
                 (Some(_), Outcome::Commit) => say!(
-                    "{from} has committed {transaction} already, so there is only one decision left: {here} commits too",
-                    "{from} 已提交 {transaction}，只剩一种决定：{here} 也提交"
+                    "{from} has already committed order {transaction:#}, so {here} commits too",
+                    "{from:#}已提交订单 {transaction:#}，{here:#}也随之提交"
                 ),
                 (Some(_), Outcome::Abort) => say!(
-                    "{from} has aborted {transaction} already, so there is only one decision left: {here} aborts too",
-                    "{from} 已中止 {transaction}，只剩一种决定：{here} 也中止"
+                    "{from} has already aborted order {transaction:#}, so {here} aborts too",
+                    "{from:#}已回滚订单 {transaction:#}，{here:#}也随之回滚"
                 ),
                 (None, Outcome::Commit) => say!(
-                    "{here} counts enough in PRECOMMIT: it may commit {transaction}, for all of them",
-                    "{here} 统计到足够多的 PRECOMMIT：可以为全体提交 {transaction}"
+                    "{here} counts enough participants in PRECOMMIT and decides to commit order {transaction:#}",
+                    "{here:#}统计到足够多的 PRECOMMIT，决定提交订单 {transaction:#}"
                 ),
                 (None, Outcome::Abort) => say!(
-                    "{here} has counted, and nobody can have committed {transaction}: it aborts, for all of them",
-                    "{here} 统计完毕，不可能有谁已提交 {transaction}：为全体中止"
+                    "{here} concludes that no participant can have committed order {transaction:#}, and decides to \
+                     abort",
+                    "{here:#}确认不可能有参与者已提交订单 {transaction:#}，决定回滚"
                 ),
             });
         }
         if before.state.decided().is_some() {
             return Some(say!(
-                "{from} reports {said}; {here} has decided {transaction} and needs no more answers",
-                "{from} 报告 {said}；{here} 已对 {transaction} 作出决定，不再需要回答"
+                "{from} reports {state}, but {here} has already decided order {transaction:#}",
+                "{from:#}报告 {state}，但{here:#}已对订单 {transaction:#} 作出决定"
             ));
         }
         if !led {
             return Some(say!(
-                "{from} reports {said}, but {here} no longer leads: the answer is too late to matter",
-                "{from} 报告 {said}，但 {here} 已不再担任协调者：这个答复来晚了"
+                "{from} reports {state} too late: {here} is no longer collecting states",
+                "{from:#}报告 {state}，但来晚了：{here:#}已不再收集状态"
             ));
         }
         if after.is_some_and(|site| site.termination.is_none()) {
             return Some(say!(
-                "{here} cannot settle {transaction} with what it has heard, and puts it off",
-                "凭收到的答复，{here} 还不能了结 {transaction}，稍后再试"
+                "{here} cannot decide order {transaction:#} from these responses, and will retry later",
+                "凭现有的响应，{here:#}还不能决定订单 {transaction:#}，稍后重试"
             ));
         }
         let moves = self.moment.sends("pre-commit") || self.moment.sends("pre-abort");
         Some(match (body, moves) {
             (_, true) => say!(
-                "{from} reports {said}, and the picture is complete: {here} brings all to the same side before anybody \
-                 decides",
-                "{from} 报告 {said}，答复已齐：{here} 先让所有参与者进入同一状态，再作决定"
+                "{from} reports {state}. {here} now has all responses, and moves the participants to one state \
+                 before it decides",
+                "{from:#}报告 {state}，响应已齐：{here:#}先统一参与者的状态，再作决定"
             ),
             (Body::Refuse { .. }, false) => say!(
-                "{from} cannot execute: {here} will have to lead the others to an abort, if that is still possible",
-                "{from} 无法执行：若还来得及，{here} 会让所有参与者中止"
+                "{from} rejects preCommit, so {here} will abort if that is still possible",
+                "{from:#}拒绝 preCommit；若还来得及，{here:#}会决定回滚"
             ),
             _ => say!(
-                "{from} reports {said}; {here} decides nothing before the others have answered too",
-                "{from} 报告 {said}；其他答复到齐之前，{here} 不作决定"
+                "{from} reports {state}; {here} waits for the remaining responses",
+                "{from:#}报告 {state}；{here:#}继续等待其余响应"
             ),
         })
     }
 
     pub(super) fn durable(&self, record: &ParticipantRecord) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         Some(match record {
             ParticipantRecord::Ready { transaction, .. } if self.terminates() => say!(
-                "{here} may say yes: its vote for {transaction} survives a crash. It has locked nothing, but from now on \
-                 decides only together with the others",
-                "{here} 可以答 yes 了：投票记录已落盘，宕机也不会丢。它没有加锁，但从此只能与其他参与者一起决定 {transaction}"
+                "{here} enters READY and votes yes. It holds no locks, but can no longer decide order \
+                 {transaction:#} alone",
+                "{here:#}进入 READY，投出赞成票。它没有加锁，但不能再单独决定订单 {transaction:#}"
             ),
             ParticipantRecord::Ready { transaction, .. } => say!(
-                "{here} may say yes: its vote for {transaction} survives a crash. It has locked nothing, and may still \
-                 abort when nobody speaks to it",
-                "{here} 可以答 yes 了：投票记录已落盘，宕机也不会丢。它没有加锁，收不到消息时仍可中止 {transaction}"
+                "{here} enters READY and votes yes. It holds no locks, and will abort order {transaction:#} on a \
+                 timeout",
+                "{here:#}进入 READY，投出赞成票。它没有加锁，超时就回滚订单 {transaction:#}"
             ),
             ParticipantRecord::PreAborted { transaction } => say!(
-                "PREABORT is on disk at {here}: it counts towards the abort of {transaction}",
-                "PREABORT 已在 {here} 落盘：计入 {transaction} 的中止"
+                "{here} is durably in PREABORT and counts towards aborting order {transaction:#}",
+                "{here:#}的 PREABORT 已落盘，计入订单 {transaction:#} 的回滚票数"
             ),
             ParticipantRecord::Database(Record::Prepared { transaction, .. }) => {
-                let (in_p, all) =
-                    (self.standing_in(*transaction, |state| state == LocalState::PreCommitted), self.all());
-                let count = in_p.len();
+                let (precommitted, all) =
+                    (self.participants_in(*transaction, |state| state == LocalState::PreCommitted), self.all());
+                let count = precommitted.len();
                 if self.terminates() {
                     say!(
-                        "Undo and redo are on disk: {here} is in PRECOMMIT, which tells whoever has to end {transaction} \
-                         that all said yes. {count} of {all} are there",
-                        "undo 与 redo 已落盘：{here} 进入 PRECOMMIT，由此可以得知 {transaction} 曾获全体同意。{all} 个中已有 {count} 个到达"
+                        "{here} is durably in PRECOMMIT ({count} of {all}), which shows a backup coordinator that \
+                         all voted yes on order {transaction:#}",
+                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），新协调者可据此得知订单 {transaction:#} 全票赞成"
                     )
                 } else {
                     say!(
-                        "Undo and redo are on disk: {here} is in PRECOMMIT and, if nobody speaks to it, will take silence \
-                         for a commit. {count} of {all} are there",
-                        "undo 与 redo 已落盘：{here} 进入 PRECOMMIT，若收不到消息，超时就提交。{all} 个中已有 {count} 个到达"
+                        "{here} is durably in PRECOMMIT ({count} of {all}), and will now commit on a timeout",
+                        "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），此后超时就提交"
                     )
                 }
             }
             ParticipantRecord::Database(Record::Committed { transaction }) => {
-                let aborted = self.standing_in(*transaction, |state| state == LocalState::Decided(Outcome::Abort));
-                let verb = if aborted.len() == 1 { "has" } else { "have" };
-                let (aborted, aborted_zh) = (aborted.join(", "), aborted.join("、"));
-                match aborted.is_empty() {
+                let nodes = self.participants_in(*transaction, |state| state == LocalState::Decided(Outcome::Abort));
+                let aborted = self.moment.names(&nodes);
+                match nodes.is_empty() {
                     true => say!(
-                        "{here} has committed {transaction} for good and lets go of its row",
-                        "{here} 已提交 {transaction}，放开该行"
+                        "{here} commits order {transaction:#} and releases its lock",
+                        "{here:#}提交订单 {transaction:#} 并释放行锁"
                     ),
                     false => say!(
-                        "{here} has committed {transaction} for good, and {aborted} {verb} aborted it: half an order",
-                        "{here} 已提交 {transaction}，而 {aborted_zh} 中止了它：订单只做了一半"
+                        "{here} commits order {transaction:#}, but {aborted} aborted it: the databases are \
+                         inconsistent",
+                        "{here:#}提交了订单 {transaction:#}，{aborted:#}却已回滚：数据不一致"
                     ),
                 }
             }
             ParticipantRecord::Database(Record::Aborted { transaction }) => {
-                let committed = self.standing_in(*transaction, |state| state == LocalState::Decided(Outcome::Commit));
-                let verb = if committed.len() == 1 { "has" } else { "have" };
-                let (committed, committed_zh) = (committed.join(", "), committed.join("、"));
-                match committed.is_empty() {
+                let nodes = self.participants_in(*transaction, |state| state == LocalState::Decided(Outcome::Commit));
+                let committed = self.moment.names(&nodes);
+                match nodes.is_empty() {
                     true => say!(
-                        "{here} has aborted {transaction} for good and holds nothing for it",
-                        "{here} 已中止 {transaction}，不再为它持有任何锁"
+                        "{here} has aborted order {transaction:#} and holds no locks for it",
+                        "{here:#}已回滚订单 {transaction:#}，不再为它持锁"
                     ),
                     false => say!(
-                        "{here} has aborted {transaction} for good, and {committed} {verb} committed it: half an order",
-                        "{here} 已中止 {transaction}，而 {committed_zh} 提交了它：订单只做了一半"
+                        "{here} aborts order {transaction:#}, but {committed} committed it: the databases are \
+                         inconsistent",
+                        "{here:#}回滚了订单 {transaction:#}，{committed:#}却已提交：数据不一致"
                     ),
                 }
             }

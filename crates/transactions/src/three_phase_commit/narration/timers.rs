@@ -1,104 +1,95 @@
-//! What it means that something did not come in time.
+//! Narration of timeouts and retries.
 
 use super::*;
 
 impl Event<'_> {
     pub(super) fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, transaction) = (self.here, timer.transaction);
+        let (here, transaction) = (&self.here, timer.transaction);
         let before = self.site_before(transaction).map(|site| site.state);
         let after = self.site_after(transaction).map(|site| site.state);
         Some(match timer.kind {
             TimerKind::Votes => say!(
-                "The coordinator has waited long enough for votes: silence counts as no, and {transaction} is aborted \
-                 before anybody executes it",
-                "等待投票超时：没收到的票按 no 计，{transaction} 在执行之前就中止"
+                "The vote timeout expires: a missing vote counts as no, so the coordinator aborts order \
+                 {transaction:#}",
+                "投票超时：缺票按反对处理，协调者回滚订单 {transaction:#}"
             ),
             TimerKind::Acks => match self.phase_after(transaction) {
                 Some(Phase::Ending { .. }) => say!(
-                    "An acknowledgement is missing. Some may be in PRECOMMIT, so the coordinator asks all before it brings \
-                     them back",
-                    "缺了一个应答。可能有参与者处于 PRECOMMIT，协调者先询问全体，再让它们退回"
+                    "The ack timeout expires. Some participants may be in PRECOMMIT, so the coordinator collects all \
+                     states first",
+                    "等待 ack 超时。可能有参与者处于 PRECOMMIT，协调者先收集所有状态"
                 ),
                 _ => say!(
-                    "An acknowledgement is missing, and the coordinator aborts {transaction}: it must reach everybody in \
-                     PRECOMMIT before their time is up",
-                    "缺了一个应答，协调者中止 {transaction}：必须赶在处于 PRECOMMIT 的参与者超时之前通知到"
+                    "The ack timeout expires, so the coordinator aborts order {transaction:#}; the abort must reach \
+                     participants in PRECOMMIT before they time out",
+                    "等待 ack 超时，协调者回滚订单 {transaction:#}；abort 必须在 PRECOMMIT 的参与者超时之前送达"
                 ),
             },
             TimerKind::Retry => {
                 let Some(Phase::Decided { missing, .. }) = self.phase_after(transaction) else { return None };
-                let Text { en: left, zh: left_zh } = self.moment.names(missing);
-                say!(
-                    "No acknowledgement from {left}: the coordinator repeats its decision, which can do no harm",
-                    "{left_zh} 还没有应答：协调者重发决定"
-                )
+                shared::decision_resent(&self.moment.names(missing))
             }
             TimerKind::Patience => match (before?, after) {
                 (LocalState::PreCommitted, Some(LocalState::Decided(_))) => say!(
-                    "{here} has heard nothing for too long. In PRECOMMIT it takes silence for yes and commits {transaction}, \
-                     whatever the others do",
-                    "{here} 等待超时。它处于 PRECOMMIT，按规则提交 {transaction}，不管其他参与者怎么做"
+                    "{here} times out in PRECOMMIT and commits order {transaction:#} unilaterally",
+                    "{here:#}在 PRECOMMIT 状态超时，按规则自行提交订单 {transaction:#}"
                 ),
                 (state, Some(LocalState::Decided(_)) | None) => {
-                    let state = word(state);
+                    let state = state.word();
                     say!(
-                        "{here} has heard nothing for too long. In {state} it takes silence for no and aborts \
-                         {transaction}, whatever the others do",
-                        "{here} 等待超时。它处于 {state}，按规则中止 {transaction}，不管其他参与者怎么做"
+                        "{here} times out in {state} and aborts order {transaction:#} unilaterally",
+                        "{here:#}在 {state} 状态超时，按规则自行回滚订单 {transaction:#}"
                     )
                 }
                 (state, Some(_)) => {
-                    let state = word(state);
+                    let state = state.word();
                     say!(
-                        "{here} has heard nothing for too long. It is in {state} but may not decide by that alone: it \
-                         takes the coordinator's place and asks how the others stand",
-                        "{here} 等待超时。它处于 {state}，但不能单独决定：由它接任协调者，询问其他参与者的状态"
+                        "{here} times out in {state}, takes over as backup coordinator, and requests the other \
+                         participants' states",
+                        "{here:#}在 {state} 状态超时，成为新协调者，询问其他参与者的状态"
                     )
                 }
             },
             TimerKind::Answers if self.node == COORDINATOR => match self.phase_after(transaction) {
                 Some(Phase::Decided { .. }) => say!(
-                    "Whoever has not answered is not counted: with the rest the coordinator can decide {transaction}",
-                    "没有答复的不算：凭其余的答复，协调者可以决定 {transaction}"
+                    "The coordinator times out and decides order {transaction:#} from the responses that it has",
+                    "协调者等待超时，凭已有的响应决定订单 {transaction:#}"
                 ),
                 Some(Phase::Ending { .. }) => say!(
-                    "Whoever has not answered is not counted: the coordinator brings the rest to one side first",
-                    "没有答复的不算：协调者先让其余的进入同一状态"
+                    "The coordinator times out, and first moves the participants that responded to one state",
+                    "协调者等待超时，先统一已响应参与者的状态"
                 ),
                 _ => say!(
-                    "The answers do not suffice: the coordinator may not decide {transaction} and will ask again",
-                    "答复不够：协调者不能决定 {transaction}，稍后再问"
+                    "The coordinator has too few responses to decide order {transaction:#}, and will retry",
+                    "响应不足，协调者不能决定订单 {transaction:#}，稍后重试"
                 ),
             },
             TimerKind::Answers => {
                 match (after, self.site_after(transaction).is_some_and(|s| s.termination.is_some())) {
                     (Some(LocalState::Decided(Outcome::Commit)), _) => say!(
-                        "Whoever has not answered is not counted: with those that did, {here} commits {transaction}",
-                        "没有答复的不算：凭已有的答复，{here} 提交 {transaction}"
+                        "{here} times out and commits order {transaction:#} based on the responses that it has",
+                        "{here:#}等待超时，凭已有的响应提交订单 {transaction:#}"
                     ),
                     (Some(LocalState::Decided(Outcome::Abort)) | None, _) => say!(
-                        "Whoever has not answered is not counted: nobody that did is in PRECOMMIT, and {here} aborts \
-                     {transaction}",
-                        "没有答复的不算：答复的都不在 PRECOMMIT，{here} 中止 {transaction}"
+                        "{here} times out and aborts order {transaction:#} based on the responses that it has",
+                        "{here:#}等待超时，凭已有的响应回滚订单 {transaction:#}"
                     ),
                     (Some(_), true) => say!(
-                        "Whoever has not answered is not counted: {here} brings the rest to one side before anybody decides",
-                        "没有答复的不算：{here} 先让其余的进入同一状态，再作决定"
+                        "{here} times out, and moves the participants that responded to one state before it decides",
+                        "{here:#}等待超时，先统一已响应参与者的状态，再作决定"
                     ),
                     (Some(_), false) => say!(
-                        "Too few have answered: {here} may neither commit nor abort {transaction}. It waits, and will ask again",
-                        "答复不够：{here} 对 {transaction} 既不能提交也不能中止，只能等待，稍后再问"
+                        "{here} has too few responses to commit or abort order {transaction:#}, so it blocks and \
+                         will retry",
+                        "响应不足，{here:#}既不能提交也不能回滚订单 {transaction:#}，只能阻塞，稍后重试"
                     ),
                 }
             }
             TimerKind::Again => say!(
-                "{transaction} is still open at {here}: it asks once more, and guesses nothing",
-                "{transaction} 在 {here} 仍未了结：它再问一次，不能猜"
+                "{here} still has no decision on order {transaction:#}, and requests the others' states again",
+                "{here:#}仍不知道订单 {transaction:#} 的结果，再次询问其他节点"
             ),
-            TimerKind::Answer => say!(
-                "The client has no answer for {transaction}: it asks",
-                "客户端没有收到 {transaction} 的答复，于是询问"
-            ),
+            TimerKind::Answer => shared::client_timed_out(transaction),
         })
     }
 }

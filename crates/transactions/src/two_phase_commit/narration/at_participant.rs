@@ -1,144 +1,144 @@
-//! What events at a participant mean.
+//! Narration of events at a participant.
 
 use super::Event;
 use crate::two_phase_commit::participant::Participant;
 use faultline_components::atomic_commitment::participant_number;
 use faultline_components::business::Business;
 use faultline_components::database::{Record, Standing, Stored, Transaction};
+use faultline_components::order_cards::order_name;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
     pub(super) fn prepare(&self, transaction: Transaction) -> Option<Text> {
-        let (here, database) = (self.here, self.database());
-        let (en, zh) = (database.en, database.zh);
+        let here = &self.here;
         let (before, disk_before) = self.moment.ran::<Participant>()?;
         let (after, _) = self.moment.runs::<Participant>()?;
         let was = before.database().standing(transaction);
         let decided = before.database().outcome(disk_before, transaction);
         Some(match (after.database().standing(transaction), decided) {
             (Some(Standing::Prepared), Some(_)) => say!(
-                "{here} opens {transaction} again, although it had decided it: a decision has been taken back",
-                "{here} 已对 {transaction} 作过决定，却重新打开它：决定被推翻了"
+                "{here} reopens order {transaction:#} after deciding it, which reverses the decision",
+                "{here:#}已对订单 {transaction:#} 作出决定，却重新打开它：决定被推翻"
             ),
             (Some(_), _) if was.is_some() => say!(
-                "{here} is asked a second time about {transaction} and does nothing twice",
-                "{here} 再次收到 {transaction} 的 prepare，不会重复执行"
+                "{here} receives a duplicate prepare for order {transaction:#} and does not execute it again",
+                "{here:#}收到订单 {transaction:#} 重复的 prepare，不会再次执行"
             ),
             (Some(Standing::Waiting(row)), _) => {
-                let holder = after.database().holder(row).map_or_else(String::new, |holder| holder.to_string());
+                let holder = after.database().holder(row).map(order_name)?;
                 say!(
-                    "The row that {transaction} needs at {here} ({en}) is locked by {holder}: until that is decided, \
-                     {transaction} cannot even vote",
-                    "{transaction} 在 {here}（{zh}）要写的行被 {holder} 锁住：{holder} 有决定之前，{transaction} 还不能投票"
+                    "{here} cannot vote on order {transaction:#} yet: its row is locked by {holder}",
+                    "{here:#}还不能对订单 {transaction:#} 投票：要写的行被{holder:#}锁住"
                 )
             }
             (Some(Standing::Deciding(_)) | None, None) => {
-                let why = participant_number(self.node).map(Business::refusal);
-                let (why, why_zh) = why.map_or(("".into(), "".into()), |why| (why.en.clone(), why.zh.clone()));
+                let why = Business::refusal(participant_number(self.node)?);
                 say!(
-                    "{here} ({en}) cannot do its part: {why}. It has promised nothing, so it may undo {transaction} \
-                     by itself",
-                    "{here}（{zh}）做不到：{why_zh}。它还没投赞成票，可以自行回滚 {transaction}"
+                    "{here} rejects order {transaction:#} because {why}; it has not voted yes, so it can roll back \
+                     on its own",
+                    "{here:#}拒绝订单 {transaction:#}：{why:#}。它还没投赞成票，可以自行回滚"
                 )
             }
             (None, Some(Outcome::Abort)) => say!(
-                "This prepare is late: {here} has already aborted {transaction} and does not open it again",
-                "这个 prepare 迟到了：{here} 已经中止 {transaction}，不会再打开它"
+                "{here} has already aborted order {transaction:#}, so it votes no on the late prepare",
+                "{here:#}已回滚订单 {transaction:#}，对迟到的 prepare 投反对票"
             ),
             (Some(_), _) if self.moment.sends("yes") => say!(
-                "{here} ({en}) votes yes before its log is on disk: if the power fails now, it will not know that it \
-                 voted",
-                "{here}（{zh}）在日志落盘之前就投了赞成票：此刻若断电，它不会知道自己投过票"
+                "{here} votes yes before its prepared record is durable; a power failure now would erase the vote",
+                "{here:#}在日志落盘前就投了赞成票：此刻断电，它将不知道自己投过票"
             ),
             (Some(_), _) if !after.database().holds_all_it_wrote(transaction) => say!(
-                "{here} ({en}) lets go of the row as soon as it votes: others may now build on what may yet be undone",
-                "{here}（{zh}）一投票就放锁：其他事务可能基于还会回滚的改动继续写"
+                "{here} releases the row lock as soon as it votes, so other orders can overwrite its uncommitted write",
+                "{here:#}一投票就释放行锁，其他订单可能覆盖这次未提交的写入"
             ),
             (Some(_), _) => say!(
-                "{here} ({en}) has done its part of {transaction} and locked the row; before it may say yes, undo and \
-                 redo go to disk",
-                "{here}（{zh}）已完成 {transaction} 的操作并锁住该行；undo 与 redo 落盘之后，才能投赞成票"
+                "{here} executes order {transaction:#}, locks the row, and logs undo and redo before it votes",
+                "{here:#}执行订单 {transaction:#} 并锁住该行，undo 与 redo 落盘后才能投票"
             ),
             _ => say!(
-                "A late copy: {transaction} is over at {here}, and nothing is done twice",
-                "迟到的副本：{transaction} 在 {here} 已经了结，不会重复执行"
+                "{here} ignores a late duplicate of the prepare: order {transaction:#} has already ended",
+                "{here:#}忽略迟到的重复 prepare：订单 {transaction:#} 已经结束"
             ),
         })
     }
 
-    pub(super) fn told(&self, transaction: Transaction, outcome: Outcome) -> Option<Text> {
-        let here = self.here;
+    pub(super) fn decision(&self, transaction: Transaction, outcome: Outcome) -> Option<Text> {
+        let here = &self.here;
         let (before, disk) = self.moment.ran::<Participant>()?;
-        let standing = before.database().standing(transaction);
+        let state = before.database().standing(transaction);
         let decided = before.database().outcome(disk, transaction);
-        Some(match (outcome, standing, decided) {
+        Some(match (outcome, state, decided) {
             (Outcome::Commit, Some(Standing::Prepared), _) => say!(
-                "{here} is in doubt no more: {transaction} is committed, and its locks go as soon as that is on disk",
-                "{here} 不再存疑：{transaction} 已提交，落盘后即可放锁"
+                "{here} receives commit for order {transaction:#}, and will release its lock once the commit is \
+                 durable",
+                "{here:#}收到订单 {transaction:#} 的 commit，落盘后释放行锁"
             ),
             (Outcome::Abort, Some(Standing::Waiting(_)), _) => say!(
-                "{transaction} need no longer wait for its row at {here}: it is aborted before it could vote",
-                "{transaction} 在 {here} 不必再等锁：还没投票就已中止"
+                "{here} aborts order {transaction:#}, which was still waiting for a row lock",
+                "{here:#}回滚还在等锁的订单 {transaction:#}"
             ),
             (Outcome::Abort, Some(Standing::Prepared | Standing::Working), _) => say!(
-                "{here} puts back what {transaction} had changed, from its undo record; who waits for the row may go on",
-                "{here} 用 undo 恢复 {transaction} 改动之前的值；等待该行的事务随后可以继续"
+                "{here} receives abort and rolls back order {transaction:#} from its undo log",
+                "{here:#}收到 abort，用 undo 日志回滚订单 {transaction:#}"
             ),
             (_, None, Some(known)) if known == outcome => {
-                say!("{here} has done this already, and answers once more", "{here} 早已执行，再应答一次")
+                say!(
+                    "{here} has already applied this decision, so the duplicate has no effect",
+                    "{here:#}已执行过这个决定，重复的消息没有影响"
+                )
             }
             (_, None, Some(_)) => say!(
-                "Too late: {transaction} was decided the other way at {here}, and nothing can mend that",
-                "为时已晚：{transaction} 在 {here} 已按相反的决定了结，无法补救"
+                "{here} has already made the opposite decision on order {transaction:#} and cannot undo it",
+                "{here:#}已对订单 {transaction:#} 作出相反的决定，无法撤销"
             ),
             (Outcome::Commit, None, None) if !disk.has_forgotten(transaction) && self.moment.sends("ack") => say!(
-                "{here} has no record of {transaction} and says “done” all the same: nobody will notice the loss",
-                "{here} 没有 {transaction} 的记录，却照样回答“完成”：再没有人会发现记录丢了"
+                "{here} has no record of order {transaction:#} but acknowledges the commit anyway, which hides the \
+                 loss",
+                "{here:#}没有订单 {transaction:#} 的记录，却照样返回 ack，掩盖了数据丢失"
             ),
             (Outcome::Commit, None, None) if !disk.has_forgotten(transaction) => say!(
-                "{here} is told to commit {transaction} and has no record of it: its part of the order is lost",
-                "{here} 收到 {transaction} 的 commit，却没有它的记录：订单中它那部分丢了"
+                "{here} receives commit for order {transaction:#} but has no prepared record, so its write is lost",
+                "{here:#}收到订单 {transaction:#} 的 commit，却没有 prepared 记录，这笔写入丢失"
             ),
             (Outcome::Abort, None, None) => say!(
-                "{here} never worked on {transaction}; it remembers the abort, so that a late prepare opens nothing",
-                "{here} 从未执行 {transaction}；它记下这次中止，迟到的 prepare 就不会再打开它"
+                "{here} has not seen order {transaction:#}, but records the abort so that a late prepare is rejected",
+                "{here:#}从未执行订单 {transaction:#}，但记下这次回滚，以便拒绝迟到的 prepare"
             ),
             _ => return None,
         })
     }
 
     pub(super) fn durable(&self, record: &Record) -> Text {
-        let (here, transaction) = (self.here, Transaction::of(record));
-        let released = self.released();
-        let (then, then_zh) = (released.en, released.zh);
+        let (here, transaction) = (&self.here, Transaction::of(record));
+        let then = self.resumed();
         match record {
             Record::Prepared { .. } => say!(
-                "Its log is on disk: {here} may vote yes, and from then on neither commits nor aborts {transaction} \
-                 by itself",
-                "日志已落盘：{here} 可以投赞成票，此后对 {transaction} 既不能自行提交，也不能自行中止"
+                "{here} is prepared and votes yes; from now on it cannot commit or abort order {transaction:#} on \
+                 its own",
+                "{here:#}的日志已落盘，投出赞成票；此后不能自行提交或回滚订单 {transaction:#}"
             ),
             Record::Committed { .. } => say!(
-                "{here} has committed {transaction} and lets go of its locks{then}",
-                "{here} 已提交 {transaction} 并放锁{then_zh}"
+                "{here} commits order {transaction:#} and releases its lock{then}",
+                "{here:#}提交订单 {transaction:#} 并释放行锁{then:#}"
             ),
             Record::Aborted { .. } => say!(
-                "{here} has undone {transaction} and holds nothing for it{then}",
-                "{here} 已回滚 {transaction}，不再为它持有任何锁{then_zh}"
+                "{here} has rolled back order {transaction:#} and holds no locks for it{then}",
+                "{here:#}已回滚订单 {transaction:#}，不再为它持锁{then:#}"
             ),
         }
     }
 
-    /// Who stopped waiting for a lock at this node in this event.
-    fn released(&self) -> Text {
+    /// A clause about the order that acquired a lock in this event, or an empty one.
+    fn resumed(&self) -> Text {
         let waits = |place: Option<(&Participant, &Stored)>| -> Vec<Transaction> {
             place.map_or_else(Vec::new, |(role, _)| {
                 let open = role.database().open();
-                open.filter(|(_, standing)| matches!(standing, Standing::Waiting(_))).map(|(t, _)| t).collect()
+                open.filter(|(_, state)| matches!(state, Standing::Waiting(_))).map(|(t, _)| t).collect()
             })
         };
         let after = waits(self.moment.runs::<Participant>());
         match waits(self.moment.ran::<Participant>()).into_iter().find(|transaction| !after.contains(transaction)) {
-            Some(next) => say!("; {next} has waited for them and goes on", "；一直等锁的 {next} 得以继续"),
+            Some(next) => say!("; order {next:#} acquires the lock", "；等锁的订单 {next:#} 拿到锁"),
             None => Text::new("", ""),
         }
     }
