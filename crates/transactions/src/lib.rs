@@ -1,4 +1,4 @@
-//! Distributed transactions: one order, several databases, all or nothing.
+//! Distributed transactions: seven protocols that apply one order to several databases.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

@@ -1,4 +1,4 @@
-//! What tests of these protocols have in common: scenarios as a link would have them, random faults, searches.
+//! Test helpers for the transaction protocols: scenarios, random faults and searches.
 
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 faultline_testkit::family_helpers!(crate::PROTOCOLS);
 
-/// A scenario as a link would have it.
+/// A scenario from parameters and faults in link syntax.
 pub fn scenario_with(
     protocol: &'static dyn Protocol,
     parameters: &[(&str, &str)],
@@ -32,7 +32,7 @@ pub fn scenario_with(
     scenario
 }
 
-/// The same with another seed, run.
+/// Runs such a scenario with the given seed.
 pub fn seeded(
     protocol: &'static dyn Protocol,
     seed: u64,
@@ -49,15 +49,14 @@ pub fn count(run: &Run, kind: &str) -> usize {
     run.trace.messages.iter().filter(|message| message.name.kind == kind).count()
 }
 
-/// The word of a property's verdict.
+/// A property's verdict: "holds", "violated" and so on.
 #[track_caller]
 pub fn verdict(run: &Run, property: Claim) -> &'static str {
     let judged = run.verdicts.iter().find(|judged| judged.property.id == property.id);
     judged.unwrap_or_else(|| panic!("no property {property}")).verdict.word()
 }
 
-/// Whatever has happened to messages, processes, power, network and clocks, no safety property is broken, and every event
-/// can be shown.
+/// Checks that every safety property holds, and that the run's scenes can be built.
 pub fn is_safe(run: &Run) -> Result<(), TestCaseError> {
     holds(run, |property| property.kind == PropertyKind::Always)?;
     for event in [run.len() / 3, run.len() / 2, run.len() - 1] {
@@ -66,7 +65,7 @@ pub fn is_safe(run: &Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Everything has come to its end, and well.
+/// Checks that the safety and liveness properties hold at the end.
 pub fn is_settled(run: &Run) -> Result<(), TestCaseError> {
     holds(run, |property| property.kind != PropertyKind::Sometimes)
 }
@@ -78,8 +77,8 @@ fn holds(run: &Run, is_asked: impl Fn(&Property) -> bool) -> Result<(), TestCase
     Ok(())
 }
 
-/// With how many faults the search breaks a property of a link's scenario (any safety property, if none is named); none if
-/// it tried all and found nothing.
+/// The number of faults that the search needs to violate `property`, or any safety property if it is empty. `None` if
+/// an exhaustive search finds no violation.
 #[track_caller]
 pub fn search(
     only: &'static [&'static dyn Protocol],
@@ -109,7 +108,7 @@ pub fn search(
     Some(broken.added.len())
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in link syntax, injected in the first three seconds.
 pub fn any_fault(
     nodes: &[&'static str],
     messages: &[&'static str],
