@@ -1,36 +1,37 @@
-//! Leadership, by election or by lock: its band on a lifeline, how long there is no leader, and how long there are two.
+//! Leadership by election or by lock: the leader's band, and the time with no leader or with several.
 
 use faultline_check::measure::Total;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::trace::{EventIndex, StretchKind, Trace};
 
+/// Leadership measures of a run.
 pub struct Leading {
-    /// The longest time without a leader since there was the first; none if there never was one.
+    /// The longest gap after the first leader; no value if there never was a leader.
     pub without: Total,
-    /// The time with more than one, added up.
+    /// The total time with more than one leader.
     pub several: Total,
 }
 
-/// Outweighs all reasons for which a node leads.
+/// The weight of a crash, which outweighs every reason to be leader.
 const DOWN: i32 = 1_000;
 
 impl Leading {
     pub fn of(trace: &Trace) -> Leading {
         let mut changes = changes(trace).into_iter().peekable();
-        // A node leads while its reasons add up to more than nothing.
-        let mut reasons: SortedMap<NodeId, i32> = SortedMap::new();
+        // A node is a leader while its weights add up to more than zero.
+        let mut weights: SortedMap<NodeId, i32> = SortedMap::new();
         let mut leading = Leading { without: Total::default(), several: Total::of(0) };
         let mut gap = None;
         while let Some((at, node, weight)) = changes.next() {
-            *reasons.entry(node).or_insert(0) += weight;
-            let lasted = changes.peek().map_or(trace.end(), |(next, ..)| *next).since(at).as_micros();
-            let (leaders, is_last) = (reasons.values().filter(|sum| **sum > 0).count(), changes.peek().is_none());
-            gap = if leaders > 0 { Some(0) } else { gap.map(|gap: u64| gap + lasted) };
+            *weights.entry(node).or_insert(0) += weight;
+            let duration = changes.peek().map_or(trace.end(), |(next, ..)| *next).since(at).as_micros();
+            let (leaders, is_last) = (weights.values().filter(|sum| **sum > 0).count(), changes.peek().is_none());
+            gap = if leaders > 0 { Some(0) } else { gap.map(|gap: u64| gap + duration) };
             leading.without.value = leading.without.value.max(gap);
             leading.without.goes_on = is_last && leaders == 0;
             if leaders > 1 {
-                leading.several.value = leading.several.value.map(|sum| sum + lasted);
+                leading.several.value = leading.several.value.map(|sum| sum + duration);
                 leading.several.goes_on = is_last;
             }
         }
@@ -64,7 +65,7 @@ pub fn lease_expiry(lease: Lease, then: Band) -> Expiry {
     Expiry { at: lease.ends, label: Some(Text::new("lease expires", "租约到期")), then: Some(then) }
 }
 
-/// When which node gets a reason to lead, or loses one, in order.
+/// The times at which a node gains or loses a reason to be leader, in order.
 fn changes(trace: &Trace) -> Vec<(Instant, NodeId, i32)> {
     let at = |event: EventIndex| trace.event(event).at;
     let mut changes = Vec::new();

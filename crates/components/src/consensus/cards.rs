@@ -1,22 +1,22 @@
-//! What the cards and message labels of replicated logs share: clients, members and log cells.
+//! Card fields and message labels shared by the replicated logs.
 
 use super::client::{Answer, Asks, Client, Setup};
 use super::voters::{count, nodes};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// A client with more requests is a load, and gets no band for each of them.
+/// A client with more requests is a load generator, and gets no band per request.
 const BANDED_REQUESTS_MAX: u32 = 12;
 
-/// What a client remembers only for its card.
+/// Client state that only its card uses.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Recent {
     /// When its latest request began.
     pub called: LocalTime,
-    /// Its last response, and when that came.
+    /// The last response, and when it arrived.
     pub value: Option<u32>,
     pub answered: LocalTime,
-    /// It has forgotten how many increments it requested.
+    /// After a restart, the number of increments that it requested is unknown.
     pub has_restarted: bool,
 }
 
@@ -55,7 +55,7 @@ impl Clients {
         card.with(COUNTER, counter).optional(Text::new("requests", "请求数"), requests)
     }
 
-    /// What is wrong with the response to a client's latest request, and the value that it should have had.
+    /// The anomaly in a client's latest response, if any, and the expected value.
     fn anomaly(&self, node: NodeId, client: &ClientState, value: u32, world: &World) -> Option<(Text, u32)> {
         let called = world.clock(node).instant_of(client.recent.called);
         let (mut least, mut most) = (0, Some(0));

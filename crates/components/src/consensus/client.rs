@@ -1,62 +1,64 @@
-//! Clients of a counter that several servers keep, and what they must see: one counter, which counts each command once.
+//! The client of a replicated counter, and the properties that it expects: linearizability and a response to every
+//! request.
 
 use super::cards::{ClientState, Recent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::marker::PhantomData;
 
-/// What a server answers.
+/// A server's response to a client.
 #[derive(Clone, Copy, Debug)]
 pub enum Answer {
-    /// What the counter shows.
+    /// The counter's value.
     Value { number: u32, value: u32 },
-    /// It does not lead; perhaps it knows who does.
+    /// NotLeader, with a hint if the server knows the leader.
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
-/// A protocol's messages and timers, as far as its clients need them.
+/// The messages and timers that a protocol provides for its clients.
 pub trait Asks: Named {
     type Timer: Named;
-    /// There is something new to ask.
+    /// The timer for the next request.
     const NEXT: Self::Timer;
-    /// It has waited long enough for an answer.
+    /// The request timeout.
     const PATIENCE: Self::Timer;
     fn ask(number: u32, reads: bool) -> Self;
     fn answer(&self) -> Option<Answer>;
 }
 
-/// What a client is told at the start. The servers are the nodes from 1 on.
+/// A client's configuration. The servers are nodes 1 to `servers`.
 #[derive(Clone, Copy, Debug)]
 pub struct Setup {
     pub name: &'static str,
-    /// Whether it reads; otherwise it adds.
+    /// Whether it reads the counter; otherwise it increments it.
     pub reads: bool,
-    /// How often.
+    /// The number of requests.
     pub wanted: u32,
     pub servers: u8,
-    /// Whom it asks first, if that is one of the servers.
+    /// The server to try first, clamped to the valid range.
     pub first: u8,
-    /// When it begins: whoever asks before there is a leader only hears so.
+    /// The time of the first request, normally after the first election.
     pub begins: Span,
-    /// How long it rests after each answer.
+    /// The think time after each response.
     pub interval: Span,
+    /// The request timeout.
     pub patience: Span,
-    /// How soon it asks again while there is no leader.
+    /// The retry delay while there is no leader.
     pub again: Span,
 }
 
-/// It asks one thing at a time, and asks for the same again until it has its answer.
+/// A closed-loop client: it has one request outstanding, and retries it until it gets a response.
 #[derive(Clone, Serialize)]
 pub struct Client<M> {
     #[serde(skip)]
     setup: Setup,
     /// The number of its latest request, from 1.
     pub number: u32,
-    /// What it was told to that one.
+    /// The response to that request.
     pub told: Option<u32>,
-    /// Whom it takes for the leader.
+    /// The presumed leader.
     server: NodeId,
-    /// Whom it asks by itself, one after the other, when nobody sends it to a leader: hints may be old.
+    /// The round-robin position for retries. It is separate from `server` because redirects may be stale.
     next: NodeId,
     #[serde(skip)]
     recent: Recent,
@@ -64,32 +66,31 @@ pub struct Client<M> {
     messages: PhantomData<fn() -> M>,
 }
 
-/// When the first election is over, if nothing goes wrong: its time-out, then some messages and disk writes.
-pub fn after_election(time_out: Span, latency: Span, fsync: Span) -> Span {
-    time_out + latency.times(10) + fsync.times(4)
+/// A time by which a fault-free first election is over: the timeout, plus a few messages and fsyncs.
+pub fn after_election(timeout: Span, latency: Span, fsync: Span) -> Span {
+    timeout + latency.times(10) + fsync.times(4)
 }
 
 impl<M: Asks> Client<M> {
     pub(super) fn state(&self) -> ClientState {
-        ClientState { setup: self.setup, number: self.number, is_waiting: self.waits(), recent: self.recent }
+        ClientState { setup: self.setup, number: self.number, is_waiting: self.is_waiting(), recent: self.recent }
     }
 
-    fn waits(&self) -> bool {
+    fn is_waiting(&self) -> bool {
         self.number > 0 && self.told.is_none()
     }
 
-    /// Whether it has asked for all that it wants, and been answered.
+    /// Whether all of its requests have completed.
     fn is_done(&self) -> bool {
-        self.number >= self.setup.wanted && !self.waits()
+        self.number >= self.setup.wanted && !self.is_waiting()
     }
 
-    fn ask(&self, turn: &mut Turn<Self>) {
+    fn send_request(&self, turn: &mut Turn<Self>) {
         let number = self.number;
         turn.set(M::PATIENCE, self.setup.patience);
         turn.send(self.server, M::ask(number, self.setup.reads));
     }
 
-    /// Whoever did not answer may be down: the next one may know more.
     fn try_next_server(&mut self) {
         self.next = NodeId(self.next.0 % self.setup.servers + 1);
         self.server = self.next;
@@ -104,16 +105,16 @@ impl<M: Asks> Role for Client<M> {
 
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
         let first = NodeId(setup.first.clamp(1, setup.servers));
-        // Whoever reads does so between the additions.
-        let half = if setup.reads { setup.interval.as_micros() / 2 } else { 0 };
-        turn.set(M::NEXT, setup.begins + Span::micros(half));
+        // Offset the reads so that they fall between the writes.
+        let offset = if setup.reads { setup.interval.as_micros() / 2 } else { 0 };
+        turn.set(M::NEXT, setup.begins + Span::micros(offset));
         let recent = Recent { has_restarted: turn.now() > LocalTime::default(), ..Recent::default() };
         Client { setup: *setup, number: 0, told: None, server: first, next: first, recent, messages: PhantomData }
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.answer() {
-            Some(Answer::Value { number, value }) if number == self.number && self.waits() => {
+            Some(Answer::Value { number, value }) if number == self.number && self.is_waiting() => {
                 self.told = Some(value);
                 (self.recent.value, self.recent.answered) = (Some(value), turn.now());
                 self.server = from;
@@ -122,12 +123,12 @@ impl<M: Asks> Role for Client<M> {
                     turn.set(M::NEXT, self.setup.interval);
                 }
             }
-            Some(Answer::Elsewhere { number, leader }) if number == self.number && self.waits() => match leader {
+            Some(Answer::Elsewhere { number, leader }) if number == self.number && self.is_waiting() => match leader {
                 Some(leader) if leader != from => {
                     self.server = leader;
-                    self.ask(turn);
+                    self.send_request(turn);
                 }
-                // An election is under way: it is asked again when that may be over.
+                // An election is in progress: retry soon.
                 _ => turn.set(M::PATIENCE, self.setup.again),
             },
             _ => {}
@@ -139,11 +140,11 @@ impl<M: Asks> Role for Client<M> {
             true => (self.number, self.told, self.recent.called) = (self.number + 1, None, turn.now()),
             false => self.try_next_server(),
         }
-        self.ask(turn);
+        self.send_request(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        match (self.waits(), self.told) {
+        match (self.is_waiting(), self.told) {
             (true, _) => Face::new("Waiting", "等待响应", Mood::Waiting),
             (false, Some(value)) => Face { word: say!("Got {value}", "得到 {value}"), mood: Mood::Idle },
             (false, None) => Face::new("Idle", "空闲", Mood::Idle),
@@ -151,31 +152,32 @@ impl<M: Asks> Role for Client<M> {
     }
 }
 
-/// What an event means to a client; none at other nodes.
-pub fn narrate<M: Asks>(moment: &Moment, name: fn(NodeId) -> &'static str) -> Option<Text> {
+/// Narrates an event at a client; `None` at other nodes. Sentences use display names, so `_name` is ignored.
+pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> Option<Text> {
     let (client, _) = moment.runs::<Client<M>>()?;
-    let (me, server) = (client.setup.name, name(client.server));
+    let (me, server) = (moment.display_name(moment.step().node), moment.display_name(client.server));
     match moment.step().kind {
-        StepKind::Fire(_) if moment.fired::<M::Timer>()?.kind() != M::NEXT.kind() => Some(say!(
-            "{me} has no answer yet: it asks {server} the same",
-            "{me} 还没得到答复，拿同样的请求去问 {server}"
-        )),
-        StepKind::Fire(_) if client.setup.reads => {
-            Some(say!("{me} asks {server} what the counter shows", "{me} 向 {server} 询问计数器的值"))
+        StepKind::Fire(_) if moment.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
+            Some(say!("{me} has no result yet and retries at {server}", "{me:#}还没拿到结果，向{server:#}重试"))
         }
-        StepKind::Fire(_) => Some(say!("{me} asks {server} to add one", "{me} 请 {server} 加一")),
+        StepKind::Fire(_) if client.setup.reads => {
+            Some(say!("{me} sends a read request to {server}", "{me:#}向{server:#}发送读请求"))
+        }
+        StepKind::Fire(_) => {
+            Some(say!("{me} asks {server} to increment the counter", "{me:#}请求{server:#}给计数器加一"))
+        }
         StepKind::Deliver(_) => match moment.delivered::<M>()?.answer()? {
             Answer::Value { number, .. } if number != client.number => {
-                Some(say!("{me} has had that answer already", "{me} 早已得到过这个答复"))
+                Some(say!("{me} ignores a response to an earlier request", "{me:#}忽略之前请求的响应"))
             }
             Answer::Value { value, .. } => {
-                Some(say!("{me} is told that the counter shows {value}", "{me} 得到答复：计数器是 {value}"))
+                Some(say!("{me} receives the response: the counter is {value}", "{me:#}收到响应：计数器为 {value}"))
             }
             Answer::Elsewhere { .. } if moment.sent::<M>().next().is_some() => {
-                Some(say!("{me} was with the wrong server, and asks {server}", "{me} 找错了服务器，改问 {server}"))
+                Some(say!("{me} follows the redirect and retries at {server}", "{me:#}按重定向向{server:#}重试"))
             }
             Answer::Elsewhere { .. } => {
-                Some(say!("{me} is told of no leader, and will ask again", "{me} 没问到领导者是谁，稍后再问"))
+                Some(say!("{me} doesn't find the leader and will retry", "{me:#}没有找到 Leader，稍后重试"))
             }
         },
         _ => None,
@@ -184,47 +186,49 @@ pub fn narrate<M: Asks>(moment: &Moment, name: fn(NodeId) -> &'static str) -> Op
 
 pub const LINEARIZABLE: Claim = always(
     "linearizable",
-    "Clients see one counter that counts each command once",
-    "客户端看到的是同一个计数器，每个命令只算一次",
+    "Linearizability: clients see a single counter that applies each command once",
+    "线性一致性：客户端看到的是同一个计数器，每个命令只执行一次",
 )
-.so_far("Every answer so far was current", "目前每个答复都是最新的")
-.broken("A client got a wrong answer", "客户端得到了错误的答复")
-.held("Every answer was current", "每个答复都是最新的")
+.so_far("The history is linearizable so far", "目前满足线性一致性")
+.broken("A response was not linearizable", "有响应违反了线性一致性")
+.held("The history was linearizable", "所有响应都满足线性一致性")
 .source("Herlihy, Wing 1990: Linearizability, §2");
-pub const ANSWERED: Claim = eventually("answered", "Every request gets its answer", "每个请求最终都得到答复")
-    .so_far("A client waits for its answer", "有客户端在等答复")
-    .broken("A client got no answer", "有客户端一直得不到答复")
-    .held("Every request was answered", "请求都得到了答复");
+pub const ANSWERED: Claim =
+    eventually("answered", "Every request eventually gets a response", "每个请求最终都得到响应")
+        .so_far("A client is waiting for a response", "有客户端在等待响应")
+        .broken("A client got no response", "有客户端一直得不到响应")
+        .held("Every request got a response", "所有请求都得到了响应");
 
 /// A client's latest request.
 #[derive(Clone, Copy, Default, Serialize)]
-struct Asked {
+struct LatestRequest {
     number: u32,
-    /// The least that it may be told.
+    /// The lowest value that it may return.
     least: u32,
     is_answered: bool,
 }
 
-/// What clients know by what they were told.
+/// The state of the [`linearizable`] monitor.
 #[derive(Clone, Default, Serialize)]
 pub struct Answers {
-    /// How many commands they have asked for.
+    /// The number of increments invoked.
     called: u32,
-    asked: SortedMap<NodeId, Asked>,
-    /// What was told to those who add: something else to each.
+    asked: SortedMap<NodeId, LatestRequest>,
+    /// The values that increments returned, which must be distinct.
     added: SortedSet<u32>,
-    /// The most that anybody was told.
+    /// The highest value returned.
     shown: u32,
 }
 
-/// Nobody is told less than what was known before it asked, or more than what was asked for.
+/// Checks that no response is below a value returned before its request began, or above the number of increments
+/// invoked.
 pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
     let Some((Some(client), _)) = view.node::<Client<M>>(view.step.node) else { return Judgement::Unchanged };
     let reads = client.setup.reads;
     let asked = seen.asked.entry(view.step.node).or_default();
     if client.number > asked.number {
         let least = seen.shown + u32::from(!reads);
-        *asked = Asked { number: client.number, least, is_answered: false };
+        *asked = LatestRequest { number: client.number, least, is_answered: false };
         seen.called += u32::from(!reads);
     }
     let is_current = client.number == asked.number && !asked.is_answered;
@@ -232,7 +236,7 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
     asked.is_answered = true;
     let (least, most) = (asked.least, seen.called);
     seen.shown = seen.shown.max(value);
-    let is_other = reads || seen.added.insert(value);
+    let is_distinct = reads || seen.added.insert(value);
     Judgement::Broken(match () {
         () if value < least && !reads => {
             let known = least - 1;
@@ -249,7 +253,7 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
             "The counter is {value}, but the requested increments add up to {most}",
             "计数器是 {value}，但客户端总共只请求了 {most} 次加一"
         ),
-        () if !is_other => say!("Two different increments both returned {value}", "两次不同的加一都返回了 {value}"),
+        () if !is_distinct => say!("Two different increments both returned {value}", "两次不同的加一都返回了 {value}"),
         () => return Judgement::Unchanged,
     })
 }

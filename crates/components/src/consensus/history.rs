@@ -1,23 +1,22 @@
-//! What clients asked of a counter that servers keep together, and what they were told: read from the messages, and judged
-//! as if there were only one counter.
+//! The client history of a replicated counter, extracted from the trace and checked for linearizability.
 
 use super::client::{Asks, Client};
 use super::requests::{recorded, requests, steps_until};
 use faultline_check::linearizable::{self, Counter, CounterCall, SequentialSpecification};
 use faultline_protocol::prelude::*;
 
-/// So many sets of operations are looked at for each verdict. Clients ask one thing at a time: a few for each operation do.
+/// The checker's budget for one verdict. Clients are sequential, so it needs only a few configurations per operation.
 const CONFIGURATIONS_MAX: u64 = 100_000;
 
-/// What stands over a history.
-pub const TITLE: Text = Text::new("What clients were told", "客户端得到的答复");
+/// The title of a history panel.
+pub const TITLE: Text = Text::new("Client history", "客户端操作历史");
 
-/// The history up to this moment, of all clients that say `M`.
+/// The history of all clients of `M` up to this moment.
 pub fn history<M: Asks>(moment: &Moment) -> History {
     let nodes = (0..).zip(moment.after);
     let clients = nodes.filter_map(|(index, node)| look::<Client<M>>(&**node).map(|_| NodeId(index))).collect();
     let history = recorded(requests::<M>(moment.trace, steps_until(moment)));
-    let why_not = |place| contradiction(history.calls(), place, &|node| moment.name(node));
+    let why_not = |index| contradiction(history.calls(), index, &|node| moment.display_name(node));
     History {
         title: TITLE,
         clients,
@@ -46,21 +45,23 @@ fn operation(call: &Call) -> Operation {
     }
 }
 
-/// Who made that call.
+/// The client that made the call.
 pub fn client<C, A>(call: &linearizable::Call<C, A>) -> NodeId {
     NodeId(call.process as u8)
 }
 
-/// The judge's verdict as views show it, given the words for a state and for the operation that no order explains.
+/// The checker's verdict for display. `describe_state` formats a state, and `why_not` explains the operation that
+/// cannot be linearized.
 pub fn explained<S: SequentialSpecification<Key = ()>>(
     specification: &S,
     history: &linearizable::History<S>,
-    holds: impl Fn(S::State) -> String,
+    describe_state: impl Fn(S::State) -> String,
     why_not: impl FnOnce(usize) -> Contradiction,
 ) -> Explained {
     match linearizable::explained(specification, history, CONFIGURATIONS_MAX) {
         linearizable::Explained::InOrder(effects) => {
-            let effect = |(place, state): (usize, S::State)| Effect { operation: place as u32, holds: holds(state) };
+            let effect =
+                |(index, state): (usize, S::State)| Effect { operation: index as u32, holds: describe_state(state) };
             Explained::InOrder(effects.into_iter().map(effect).collect())
         }
         linearizable::Explained::Not { operation } => Explained::Not(why_not(operation)),
@@ -68,55 +69,57 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
     }
 }
 
-/// Why an answer cannot be: a counter only grows, and only as often as somebody adds.
-fn contradiction(calls: &[Call], place: usize, name: &dyn Fn(NodeId) -> &'static str) -> Contradiction {
-    let wrong = &calls[place];
-    let (told, adds) = (wrong.answer.unwrap_or(0), wrong.call == CounterCall::Add);
+/// Explains an impossible response: the counter never decreases, and never exceeds the number of increments.
+fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) -> Contradiction {
+    let wrong = &calls[index];
+    let (returned, is_increment) = (wrong.answer.unwrap_or(0), wrong.call == CounterCall::Add);
     let before = calls.iter().enumerate().filter(|(_, call)| call.returned < wrong.called);
-    let highest = before.filter_map(|(place, call)| Some((call.answer?, call.returned, place))).max();
-    // It may take effect before or after whatever was not answered when it was called.
-    let least = highest.map_or(0, |(value, ..)| value) + u32::from(adds);
+    let highest = before.filter_map(|(index, call)| Some((call.answer?, call.returned, index))).max();
+    // Only operations that completed before the call give a lower bound.
+    let least = highest.map_or(0, |(value, ..)| value) + u32::from(is_increment);
     let added = |call: &&Call| call.call == CounterCall::Add && call.called < wrong.returned;
     let most = calls.iter().filter(added).count() as u32;
-    let excluded_by = highest.filter(|_| told < least).map(|(.., place)| place);
+    let excluded_by = highest.filter(|_| returned < least).map(|(.., index)| index);
     let me = name(client(wrong));
-    let says = match excluded_by.map(|place| &calls[place]) {
-        Some(other) => goes_back(wrong, other, me, name(client(other))),
-        None if told > most => {
+    let says = match excluded_by.map(|index| &calls[index]) {
+        Some(other) => regression(wrong, other, &me, &name(client(other))),
+        None if returned > most => {
             say!(
-                "{me} was told {told} when {most} was the most it could be.",
-                "{me} 得到 {told}，而当时最多只能是 {most}。"
+                "{me} got {returned} when the counter could be at most {most}.",
+                "{me:#}得到 {returned}，而计数器当时最多是 {most}。"
             )
         }
-        None => say!("No order explains that {me} was told {told}.", "没有一种顺序能解释 {me} 为什么得到 {told}。"),
+        None => say!(
+            "No linearization explains why {me} got {returned}.",
+            "没有一种线性化顺序能解释{me:#}为什么得到 {returned}。"
+        ),
     };
     Contradiction {
-        operation: place as u32,
-        excluded_by: excluded_by.into_iter().map(|place| place as u32).collect(),
+        operation: index as u32,
+        excluded_by: excluded_by.into_iter().map(|index| index as u32).collect(),
         says,
-        // Between others that add, an addition may not have every value.
-        possible: (!adds || least == most).then(|| possible(least, most)),
+        // With concurrent increments, not every value in the range is possible for an increment.
+        possible: (!is_increment || least == most).then(|| possible(least, most)),
     }
 }
 
-/// Somebody was told less than another before.
-fn goes_back(wrong: &Call, other: &Call, me: &str, who: &str) -> Text {
-    let (told, value) = (wrong.answer.unwrap_or(0), other.answer.unwrap_or(0));
-    let (it, again) = if who == me { ("it", String::new()) } else { (who, format!("{me} ")) };
+/// Describes a response that contradicts an earlier one.
+fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
+    let (returned, value) = (wrong.answer.unwrap_or(0), other.answer.unwrap_or(0));
+    // Name the client only once if it made both calls.
+    let (subject, later) = if earlier == me { ("it", &Text::NONE) } else { (&*earlier.en, me) };
     let had = match other.call {
-        CounterCall::Add => Text::new("had counted to", "已经加到"),
+        CounterCall::Add => Text::new("had incremented to", "已经加到"),
         CounterCall::Read => Text::new("had read", "已经读到"),
     };
     match wrong.call {
         CounterCall::Read => say!(
-            "{me} read {told} after {it} {had} {value}.",
-            "{who} {} {value}，{again}之后却读到旧值 {told}。",
-            had.zh
+            "{me} got {returned} after {subject} {had} {value}.",
+            "{earlier:#}{had:#} {value}，{later:#}之后却读到旧值 {returned}。"
         ),
         CounterCall::Add => say!(
-            "{me} added one and was told {told}, after {it} {had} {value}.",
-            "{who} {} {value}，{again}之后加一却得到 {told}。",
-            had.zh
+            "{me}'s increment returned {returned} after {subject} {had} {value}.",
+            "{earlier:#}{had:#} {value}，{later:#}之后加一却得到 {returned}。"
         ),
     }
 }

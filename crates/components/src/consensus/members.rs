@@ -1,26 +1,26 @@
-//! Who belongs to a group, and how that changes without two majorities that miss each other: by one voter at a time, or through
-//! a time in which the old group and the new one must both agree (*joint consensus*).
+//! Cluster membership. Single-server changes and *joint consensus* both keep old and new majorities from being
+//! disjoint.
 
 use super::is_server;
 use super::voters::{Voters, count, set};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// An operator has the leader change the members.
+/// The intervention that starts a membership change at the leader.
 pub const fn intervention(arguments: &'static [Argument]) -> Intervention {
     Intervention {
         key: "members",
-        name: Text::new("Change the members", "变更成员"),
+        name: Text::new("Change membership", "变更成员"),
         help: Text::new(
-            "The leader makes these servers the members, in the way that is set.",
-            "领导者按设定的方式，把成员变更为这些服务器。",
+            "The leader reconfigures the cluster to this range of servers, using the selected algorithm.",
+            "Leader 按所选的变更方式，把集群成员改为这个范围内的服务器。",
         ),
         applies: is_server,
         arguments,
     }
 }
 
-/// The first and the last of the new members.
+/// The first and last server of the new configuration.
 pub const fn arguments(servers_max: u8) -> [Argument; 2] {
     [
         Argument::number("from", "from server", "起始编号", 1..=servers_max as u32),
@@ -30,22 +30,23 @@ pub const fn arguments(servers_max: u8) -> [Argument; 2] {
 
 pub const TERM: Term = term(
     "members",
-    Text::new("members", "变更成员"),
-    Text::new("An operator has the leader change the members.", "人工让领导者变更成员。"),
+    Text::new("reconfigure", "变更成员"),
+    Text::new("An operator starts a membership change at the leader.", "运维人员在 Leader 上发起成员变更。"),
 );
 
+/// A cluster configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Members {
     pub voters: NodeSet,
-    /// The voters before a change that is under way: a majority of them must agree too.
+    /// The old voters (C_old) during joint consensus, whose majority is also required.
     pub outgoing: NodeSet,
-    /// They get the log and have no vote.
+    /// Members that receive the log but don't vote.
     pub learners: NodeSet,
-    /// Those who will only learn as soon as the change is over.
+    /// Outgoing voters that become learners when joint consensus ends.
     pub demoted: NodeSet,
 }
 
-/// One server's part in a change.
+/// A change to one server: make it a voter, make it a learner, or remove it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     Vote(NodeId),
@@ -53,16 +54,16 @@ pub enum Change {
     Leave(NodeId),
 }
 
-/// Why a change is refused.
+/// The reason that a change is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// Nobody would have a vote.
+    /// No voter would remain.
     NoVoters,
-    /// With more than one voter changed at once, two majorities could miss each other.
+    /// Changing several voters at once could create disjoint majorities.
     SeveralVoters,
-    /// Another change is under way.
+    /// The configuration is already joint.
     AlreadyJoint,
-    /// No change is under way.
+    /// The configuration is not joint.
     NotJoint,
 }
 
@@ -71,22 +72,22 @@ impl Members {
         Members { voters, ..Members::default() }
     }
 
-    /// Who must agree.
+    /// The quorum rule, where `needed` gives the quorum size of a set of voters.
     pub fn deciding(&self, needed: fn(usize) -> usize) -> Voters {
         Voters { groups: [self.voters, self.outgoing], needed }
     }
 
-    /// Whether a change is under way.
+    /// Whether this is a joint configuration (C_old,new).
     pub fn is_joint(&self) -> bool {
         self.outgoing != 0
     }
 
-    /// All that get the log.
+    /// All members, including learners.
     pub fn all(&self) -> NodeSet {
         self.voters | self.outgoing | self.learners
     }
 
-    /// At most one voter more, less or other.
+    /// Applies a single-server change, which adds or removes at most one voter.
     pub fn changed(self, changes: &[Change]) -> Result<Members, Refusal> {
         if self.is_joint() {
             return Err(Refusal::AlreadyJoint);
@@ -95,7 +96,7 @@ impl Members {
         if count(self.voters ^ after.voters) > 1 { Err(Refusal::SeveralVoters) } else { Ok(after) }
     }
 
-    /// Any change: until it is over, the voters of before must agree too.
+    /// Enters joint consensus, which allows any change.
     pub fn joint(self, changes: &[Change]) -> Result<Members, Refusal> {
         if self.is_joint() {
             return Err(Refusal::AlreadyJoint);
@@ -103,7 +104,7 @@ impl Members {
         Members { outgoing: self.voters, ..self }.apply(changes)
     }
 
-    /// The change is over.
+    /// Leaves joint consensus.
     pub fn settled(self) -> Result<Members, Refusal> {
         let settled = Members { outgoing: 0, demoted: 0, learners: self.learners | self.demoted, ..self };
         if self.is_joint() { Ok(settled) } else { Err(Refusal::NotJoint) }

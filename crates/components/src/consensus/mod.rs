@@ -1,5 +1,5 @@
-//! What consensus protocols share: who is a majority, how a group changes its members, the clients with the counter that they
-//! use, and the network and disks that all of them meet.
+//! Components shared by the consensus protocols: quorums, membership, the replicated counter and its clients, and
+//! common parameters and measures.
 
 pub mod cards;
 pub mod client;
@@ -23,17 +23,17 @@ pub use voters::{Tally, Voters};
 use faultline_protocol::prelude::*;
 use faultline_sim::topology::NodeSpec;
 
-/// The smallest number of servers of which any two groups have one in common.
+/// The majority quorum size: any two sets of this many servers overlap.
 pub const fn majority(servers: usize) -> usize {
     servers / 2 + 1
 }
 
-/// Whether that node is a server of the group.
+/// Whether the node is a server rather than a client.
 pub fn is_server(node: NodeId, topology: &Topology) -> bool {
     matches!(topology.nodes[node.index()].position, Position::Decider | Position::Service(_))
 }
 
-/// A server of the group, by its number from 1. The first stands where others have one that decides.
+/// The server with this number, starting at 1. Server 1 takes the position of other protocols' coordinator.
 pub fn server<R: Role>(number: u8, name: fn(NodeId) -> &'static str, disk: Distribution, setup: &R::Setup) -> NodeSpec {
     let position = if number == 1 { Position::Decider } else { Position::Service(number) };
     node::<R>(name(NodeId(number)), Text::new("Server", "服务器"), position, disk, setup)

@@ -1,17 +1,17 @@
-//! The numbers of proposals, as all kinds of Paxos have them.
+//! Paxos proposal numbers.
 
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-/// A proposal's number: the round, then whose it is. So no two proposers ever have the same, and nobody's are always highest.
+/// A proposal number (ballot), ordered by round and then proposer. It is unique, and any proposer can outbid another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Number {
     pub round: u32,
-    /// From 1: p1 or s1, p2 or s2, and so on.
+    /// The proposer's number, starting at 1.
     pub proposer: u8,
 }
 
-/// As people write it: `2.1` is the second round of the first.
+/// `2.1` is round 2 of proposer 1.
 impl fmt::Display for Number {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}.{}", self.round, self.proposer)
@@ -26,7 +26,7 @@ impl About for Number {
 }
 
 impl Number {
-    /// The number that a link means.
+    /// Decodes the form used in links.
     pub fn of(subject: Subject) -> Number {
         Number { round: subject.0 / 10, proposer: (subject.0 % 10) as u8 }
     }

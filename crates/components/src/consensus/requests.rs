@@ -1,4 +1,4 @@
-//! What clients asked and were told, read from the trace: histories and measures are made of the same requests.
+//! Client requests extracted from a trace, the input of both histories and measures.
 
 use super::client::{Answer, Asks};
 use faultline_check::linearizable::{self, Call, CounterCall, SequentialSpecification};
@@ -7,7 +7,7 @@ use faultline_sim::name::MessageName;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{StepIndex, Trace};
 
-/// A request, from the first time that its client asks, whomever, to the first answer that it takes.
+/// A request, from its first attempt at any server to its first response.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<C, A> {
     pub client: NodeId,
@@ -17,19 +17,19 @@ pub struct Asked<C, A> {
 }
 
 impl<C, A: Copy> Asked<C, A> {
-    /// When it was called, and when it was answered or the run ended.
+    /// When it was invoked, and when it completed or the run ended.
     pub fn times(&self, trace: &Trace) -> (Instant, Instant) {
         let at = |step: StepIndex| trace.steps[step as usize].at;
         (at(self.called), self.answer.map_or(trace.end(), |(step, _)| at(step)))
     }
 }
 
-/// How many steps a run has taken up to and with this moment.
+/// The number of steps up to and including this moment.
 pub fn steps_until(moment: &Moment) -> usize {
     moment.trace.events[moment.event as usize] as usize + moment.trace.steps_of(moment.event).len()
 }
 
-/// Requests as the judge of linearizability takes them.
+/// Converts requests to a history for the linearizability checker.
 pub fn recorded<S: SequentialSpecification>(requests: Vec<Asked<S::Call, S::Answer>>) -> linearizable::History<S> {
     let call = |Asked { client, call, called, answer }: Asked<S::Call, S::Answer>| Call {
         process: client.0.into(),
@@ -41,39 +41,40 @@ pub fn recorded<S: SequentialSpecification>(requests: Vec<Asked<S::Call, S::Answ
     linearizable::History::of(requests.into_iter().map(call).collect())
 }
 
-/// What clients that say `M` have asked of the counter within so many steps.
+/// The requests that clients of `M` made in the first `steps` steps.
 pub fn requests<M: Asks>(trace: &Trace, steps: usize) -> Vec<Asked<CounterCall, u32>> {
     let [adds, reads] = [false, true].map(|reads| M::ask(0, reads).kind());
     let mut requests: Vec<Asked<CounterCall, u32>> = Vec::new();
-    // What each client asked last, and the place of that request.
+    // Each client's latest request: its serial number and its index in `requests`.
     let mut last: SortedMap<NodeId, (Subject, usize)> = SortedMap::new();
-    // A client that starts again repeats its commands, and they count once. Its reads are new ones.
+    // A restarted client repeats its commands, which count once. Its reads are new requests.
     let mut commands: SortedMap<(NodeId, Subject), usize> = SortedMap::new();
     for (index, step) in (0..).zip(&trace.steps[..steps]) {
         let client = step.node;
-        let place_of = |subject| last.get(&client).filter(|(last, _)| *last == subject).map(|(_, place)| *place);
+        let position_of =
+            |subject| last.get(&client).filter(|(last, _)| *last == subject).map(|(_, position)| *position);
         match step.kind {
             StepKind::Start => _ = last.remove(&client),
             StepKind::Send(message) => {
                 let MessageName { kind, subject, .. } = trace.message(message).name;
-                if ![adds, reads].contains(&kind) || place_of(subject).is_some() {
+                if ![adds, reads].contains(&kind) || position_of(subject).is_some() {
                     continue;
                 }
-                let (call, place) = match kind == adds {
+                let (call, position) = match kind == adds {
                     true => (CounterCall::Add, *commands.entry((client, subject)).or_insert(requests.len())),
                     false => (CounterCall::Read, requests.len()),
                 };
-                if place == requests.len() {
+                if position == requests.len() {
                     requests.push(Asked { client, call, called: index, answer: None });
                 }
-                last.insert(client, (subject, place));
+                last.insert(client, (subject, position));
             }
             StepKind::Deliver(message) => {
                 let message = trace.message(message);
                 if let Some(Answer::Value { value, .. }) = message.payload.get().and_then(M::answer)
-                    && let Some(place) = place_of(message.name.subject)
+                    && let Some(position) = position_of(message.name.subject)
                 {
-                    requests[place].answer.get_or_insert((index, value));
+                    requests[position].answer.get_or_insert((index, value));
                 }
             }
             _ => {}

@@ -1,4 +1,4 @@
-//! Majorities and changes of members, held to published values (`tests/vectors/consensus`).
+//! Tests of quorums and membership changes against the vectors in `tests/vectors/consensus`.
 
 use super::{Change, Members, Refusal, Tally, Voters, majority, voters};
 use faultline_sim::network::NodeSet;
@@ -6,14 +6,16 @@ use faultline_sim::trace::NodeId;
 use faultline_testkit::rows;
 use serde_json::Value;
 
-/// `1 2 3`; what is no number names nobody.
+/// Parses `1 2 3`, skipping anything that is not a number.
 fn group(text: &str) -> NodeSet {
     text.split(' ').filter_map(|name| name.parse().ok()).fold(0, |set: NodeSet, number: u8| set | 1 << number)
 }
 
-/// `1:y 2:-`, by number.
-fn said(text: &'static str) -> impl Iterator<Item = (u8, &'static str)> {
-    text.split(' ').filter_map(|one| one.split_once(':')).map(|(node, said)| (node.parse().expect("a number"), said))
+/// Parses `1:y 2:-` into server numbers and responses.
+fn responses(text: &'static str) -> impl Iterator<Item = (u8, &'static str)> {
+    text.split(' ')
+        .filter_map(|one| one.split_once(':'))
+        .map(|(node, response)| (node.parse().expect("a number"), response))
 }
 
 fn deciding(row: &[&str]) -> Voters {
@@ -21,28 +23,30 @@ fn deciding(row: &[&str]) -> Voters {
 }
 
 #[test]
-fn votes_are_won_lost_or_pending_as_published() {
+fn vote_tallies_match_the_vectors() {
     let mut count = 0;
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_quorum_vote.csv")) {
-        let who = |what: &str| said(row[2]).filter(|(_, said)| *said == what).fold(0, |set, (node, _)| set | 1 << node);
+        let servers = |what: &str| {
+            responses(row[2]).filter(|(_, response)| *response == what).fold(0, |set, (node, _)| set | 1 << node)
+        };
         let expected = match row[3] {
             "won" => Tally::Won,
             "lost" => Tally::Lost,
             _ => Tally::Pending,
         };
-        assert_eq!(deciding(&row).tally(who("y"), who("n")), expected, "{row:?}");
+        assert_eq!(deciding(&row).tally(servers("y"), servers("n")), expected, "{row:?}");
         count += 1;
     }
     assert!(count > 20, "only {count} rows");
 }
 
 #[test]
-fn entries_are_committed_as_published() {
+fn quorum_commit_indexes_match_the_vectors() {
     let mut count = 0;
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_quorum_commit.csv")) {
         let reached = |node: NodeId| {
-            let said = said(row[2]).find(|(other, _)| *other == node.0);
-            said.and_then(|(_, index)| index.parse().ok()).unwrap_or(0)
+            let response = responses(row[2]).find(|(other, _)| *other == node.0);
+            response.and_then(|(_, index)| index.parse().ok()).unwrap_or(0)
         };
         let expected = if row[3] == "all" { u32::MAX } else { row[3].parse().expect("an index") };
         assert_eq!(deciding(&row).reached(reached), expected, "{row:?}");
@@ -51,18 +55,18 @@ fn entries_are_committed_as_published() {
     assert!(count > 20, "only {count} rows");
 }
 
-/// Whether some majority of one group has nobody in common with some majority of the other.
-fn can_miss(one: NodeSet, other: NodeSet) -> bool {
+/// Whether some majority of one set is disjoint from some majority of the other.
+fn can_be_disjoint(one: NodeSet, other: NodeSet) -> bool {
     let all = one | other;
-    let wins = |who: NodeSet, group: NodeSet| Voters::of(group).tally(who, 0) == Tally::Won;
-    (0..=all).filter(|who| who & !one == 0 && wins(*who, one)).any(|who| wins(other & !who, other))
+    let wins = |servers: NodeSet, group: NodeSet| Voters::of(group).tally(servers, 0) == Tally::Won;
+    (0..=all).filter(|servers| servers & !one == 0 && wins(*servers, one)).any(|servers| wins(other & !servers, other))
 }
 
 #[test]
-fn majorities_miss_each_other_only_if_more_than_one_voter_changes() {
+fn majorities_are_disjoint_only_if_several_voters_change() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_quorum_overlap.csv")) {
         let (old, new) = (group(row[0]), group(row[1]));
-        assert_eq!(can_miss(old, new), row[3] == "yes", "{row:?}");
+        assert_eq!(can_be_disjoint(old, new), row[3] == "yes", "{row:?}");
         assert_eq!(voters::count(old ^ new) == 1, row[2] == "yes", "{row:?}");
         if let Some(example) = row.get(5).filter(|example| !example.is_empty()) {
             let joint = Voters { groups: [old, new], needed: majority };
@@ -72,7 +76,7 @@ fn majorities_miss_each_other_only_if_more_than_one_voter_changes() {
     }
 }
 
-/// `v1 l2 r3 u4`.
+/// Parses `v1 l2 r3 u4`.
 fn changes(text: &str) -> Vec<Change> {
     let change = |word: &str| {
         let (kind, node) = word.split_at(1);
@@ -89,7 +93,7 @@ fn changes(text: &str) -> Vec<Change> {
 }
 
 #[test]
-fn members_change_as_published() {
+fn configuration_changes_match_the_vectors() {
     let text = include_str!("../../../../tests/vectors/consensus/raft_confchange.json");
     let table: Value = serde_json::from_str(text).expect("JSON");
     let cases = table["cases"].as_array().expect("cases");

@@ -1,28 +1,28 @@
-//! Who must agree: a majority of one group or, while its members change, of the old one and of the new one.
+//! Quorums: a majority of one configuration, or of both configurations during joint consensus.
 
 use super::majority;
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// One group or two. A group without servers agrees to everything.
+/// A quorum rule over one or two sets of voters. An empty set is ignored.
 #[derive(Clone, Copy, Debug)]
 pub struct Voters {
     pub groups: [NodeSet; 2],
-    /// How many of so many servers must agree.
+    /// The quorum size for a set of this many voters.
     pub needed: fn(usize) -> usize,
 }
 
-/// How a vote stands.
+/// The result of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tally {
     Won,
-    /// Too many have refused: it cannot be won any more.
+    /// Too many voters refused for a quorum to be possible.
     Lost,
     Pending,
 }
 
 impl Voters {
-    /// A majority of these.
+    /// A simple majority of `servers`.
     pub fn of(servers: NodeSet) -> Voters {
         Voters { groups: [servers, 0], needed: majority }
     }
@@ -31,9 +31,9 @@ impl Voters {
         self.groups.into_iter().filter(|group| *group != 0)
     }
 
-    /// How a vote stands in which these have agreed and these have refused.
+    /// The result of a vote, given the responses so far.
     pub fn tally(&self, agreed: NodeSet, refused: NodeSet) -> Tally {
-        let stands = |group: NodeSet| {
+        let result = |group: NodeSet| {
             let needed = (self.needed)(count(group));
             match () {
                 () if count(group & agreed) >= needed => Tally::Won,
@@ -41,23 +41,23 @@ impl Voters {
                 () => Tally::Pending,
             }
         };
-        let all: Vec<Tally> = self.groups().map(stands).collect();
-        let first = |tally| all.iter().copied().find(|stands| *stands == tally);
+        let all: Vec<Tally> = self.groups().map(result).collect();
+        let first = |tally| all.iter().copied().find(|result| *result == tally);
         first(Tally::Lost).or(first(Tally::Pending)).unwrap_or(Tally::Won)
     }
 
-    /// How far enough of them have come.
+    /// The highest value, such as a matchIndex, that a quorum has reached.
     pub fn reached(&self, by: impl Fn(NodeId) -> u32) -> u32 {
         let in_group = |group: NodeSet| {
             let mut all: Vec<u32> = nodes(group).map(&by).collect();
             all.sort_unstable_by(|one, other| other.cmp(one));
-            (self.needed)(count(group)).checked_sub(1).and_then(|place| all.get(place)).copied().unwrap_or(0)
+            (self.needed)(count(group)).checked_sub(1).and_then(|rank| all.get(rank)).copied().unwrap_or(0)
         };
         self.groups().map(in_group).min().unwrap_or(u32::MAX)
     }
 }
 
-/// How many nodes a set has.
+/// The number of nodes in a set.
 pub fn count(set: NodeSet) -> usize {
     set.count_ones() as usize
 }
@@ -67,7 +67,7 @@ pub fn nodes(set: NodeSet) -> impl Iterator<Item = NodeId> {
     (0..64).map(NodeId).filter(move |node| set >> node.0 & 1 == 1)
 }
 
-/// The servers with the numbers from `first` to `last`, as far as there are any.
+/// Servers `first` to `last`, limited to those that exist.
 pub fn numbered(first: u32, last: u32, servers: u8) -> NodeSet {
     (1..=servers).filter(|server| (first..=last).contains(&u32::from(*server))).fold(0, |all, server| all | 1 << server)
 }

@@ -1,11 +1,11 @@
-//! What one decision is to those who ask for it: a register that is written once.
+//! A write-once register: the sequential specification of single-decree consensus.
 
 use faultline_check::linearizable::SequentialSpecification;
 use std::fmt::Debug;
 use std::hash::Hash;
 use std::marker::PhantomData;
 
-/// Empty at first. A call proposes a value: the first one stays, and every call is answered with it.
+/// Initially empty. The first proposed value is chosen, and every call returns it.
 pub struct WriteOnce<V>(pub PhantomData<V>);
 
 impl<V: Copy + Eq + Hash + Debug> SequentialSpecification for WriteOnce<V> {
@@ -19,8 +19,8 @@ impl<V: Copy + Eq + Hash + Debug> SequentialSpecification for WriteOnce<V> {
     }
 
     fn after(&self, state: &Option<V>, proposed: &V, answer: Option<&V>) -> Option<Option<V>> {
-        let holds = state.unwrap_or(*proposed);
-        answer.is_none_or(|told| *told == holds).then_some(Some(holds))
+        let chosen = state.unwrap_or(*proposed);
+        answer.is_none_or(|returned| *returned == chosen).then_some(Some(chosen))
     }
 
     fn key(&self, _proposed: &V) {}
