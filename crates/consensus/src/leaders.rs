@@ -1,4 +1,4 @@
-//! Ways to have one leader, side by side: servers that elect one, and clients of which one holds a lock.
+//! A comparison of leader election by consensus and by distributed lock.
 
 use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
 use faultline_protocol::prelude::*;
@@ -7,15 +7,17 @@ pub static LEADERS: Comparison = Comparison {
     id: "leaders",
     family: Family::Consensus,
     question: Text::new(
-        "The leader dies or is cut off. How soon is there a new one, and can two lead at once?",
-        "领导者宕机或断网：多久才有新的？会不会同时有两个？",
+        "The leader crashes or is partitioned. How long is the failover, and can there be two leaders?",
+        "Leader 宕机或被网络隔离：多久能完成切换？会不会同时有两个 Leader？",
     ),
     about: Text::new(
-        "Raft and Multi-Paxos elect one of three servers. With Redis and ZooKeeper two clients want a lock, and who has it leads. \
-         All keep their usual time-outs: 150 to 300 ms without a heartbeat, a lease of 30 s in Redis, a session of 40 s in \
-         ZooKeeper. Each number is the median over the seeds, and opens the run it comes from.",
-        "Raft 和 Multi-Paxos 从三台服务器中选出一个；Redis 和 ZooKeeper 则是两个客户端抢锁，谁拿到谁领导。超时都取常用值：心跳超时 150 到 300 ms，\
-         Redis 租期 30 s，ZooKeeper 会话 40 s。每个数字都是多次运行的中位数，点击可打开对应的那次运行。",
+        "Raft and Multi-Paxos elect one of three servers. With Redis and ZooKeeper, two clients compete for a lock, \
+         and the holder is the leader. Timeouts are typical: a 150 to 300 ms election timeout, a 30 s Redis lease \
+         and a 40 s ZooKeeper session. Each number is the median over the seeds, and links to its run.",
+        "Raft 和 Multi-Paxos 从三台服务器中选出 Leader；\
+         Redis 和 ZooKeeper 则是两个客户端抢锁，持锁者就是 Leader。\
+         超时都取常用值：选举超时 150 到 300 ms，Redis 租期 30 s，ZooKeeper 会话 40 s。\
+         每个数字都是多次运行的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
         "Any of these can have two nodes that both believe they are the leader (split brain). In Raft and Paxos the old leader can't \
@@ -23,21 +25,26 @@ pub static LEADERS: Comparison = Comparison {
         "哪种方案都可能出现两个节点同时自认为是 Leader（脑裂）。在 Raft 和 Paxos 里，旧 Leader 得不到多数派确认，无法提交；用锁时只能由资源方拒绝它：要加 fencing token。",
     ),
     ways: &[
-        way(Text::new("Raft with CheckQuorum", "Raft，开启 CheckQuorum"), "raft", &[], SERVER_FAULTS),
-        way(Text::new("Raft without CheckQuorum", "Raft，关闭 CheckQuorum"), "raft", &["step-down=off"], SERVER_FAULTS),
-        way(
+        strategy(Text::new("Raft with CheckQuorum", "Raft，开启 CheckQuorum"), "raft", &[], SERVER_FAULTS),
+        strategy(
+            Text::new("Raft without CheckQuorum", "Raft，关闭 CheckQuorum"),
+            "raft",
+            &["step-down=off"],
+            SERVER_FAULTS,
+        ),
+        strategy(
             Text::same("Multi-Paxos"),
             "multi-paxos",
             &["heartbeat=50ms", "election=150ms", "spread=150ms"],
             SERVER_FAULTS,
         ),
-        way(
+        strategy(
             Text::new("Redis lock, replica and Sentinel", "Redis 锁，从库加 Sentinel"),
             "redis-lock",
             &["watchdog=on", "replica=on", "work=1h", "think=0ms"],
             &[&["crash=c1@5s"], &["cut=c1/c2,m,r,s@5s"], &["crash=m@after:ok.1:c1", "do=s@30s:fail-over"]],
         ),
-        way(
+        strategy(
             Text::new("ZooKeeper lock, three servers", "ZooKeeper 锁，三台服务器"),
             "zookeeper-lock",
             &["servers=3", "work=1h", "think=0ms"],
@@ -58,13 +65,13 @@ pub static LEADERS: Comparison = Comparison {
              锁要等租期或会话过期才会易主，被隔离的持锁者可能毫不知情。Redis 主库若在把锁复制到从库之前宕机，Sentinel 提升的新主库会再次授予这把锁。",
         ),
         loads: &[
-            Load { name: Text::new("leader crashes", "Leader 宕机"), link: MINUTES, accident: Some(0) },
+            Load { name: Text::new("leader crashes", "Leader 宕机"), link: RUN_LENGTH, accident: Some(0) },
             Load {
-                name: Text::new("leader is partitioned", "Leader 被网络隔离"), link: MINUTES, accident: Some(1)
+                name: Text::new("leader is partitioned", "Leader 被网络隔离"), link: RUN_LENGTH, accident: Some(1)
             },
             Load {
                 name: Text::new("follower or lock server crashes", "Follower 或锁服务节点宕机"),
-                link: MINUTES,
+                link: RUN_LENGTH,
                 accident: Some(2),
             },
         ],
@@ -72,13 +79,13 @@ pub static LEADERS: Comparison = Comparison {
     }],
 };
 
-/// Longer than any session.
-const MINUTES: &[&str] = &["until=100s"];
+/// Longer than any lease or session timeout.
+const RUN_LENGTH: &[&str] = &["until=100s"];
 
 /// Of three servers, s1 is the leader and s2 a follower.
 const SERVER_FAULTS: &[&[&str]] = &[&["crash=s1@5s"], &["cut=s1/s2,s3@5s"], &["crash=s2@5s"]];
 
-const fn way(
+const fn strategy(
     name: Text,
     protocol: &'static str,
     parameters: &'static [&'static str],

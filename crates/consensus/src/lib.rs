@@ -1,4 +1,4 @@
-//! Consensus: several servers decide one thing, or one order of things, and stay with it whoever fails.
+//! Consensus protocols: single-decree Paxos, Multi-Paxos and Raft.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;

@@ -2,7 +2,7 @@
 
 use super::log::{Command, Disk, Log};
 use super::message::{Append, Message};
-use super::server::{Server, Standing};
+use super::server::{RaftState, Server};
 use super::settings::Settings;
 use faultline_components::consensus::Members;
 use faultline_components::consensus::cards::{
@@ -59,13 +59,13 @@ fn voters(members: Members) -> String {
     if members.is_joint() { format!("{} & {voters}", server_numbers(members.outgoing)) } else { voters }
 }
 
-fn leads(server: &Server) -> bool {
+fn is_leader(server: &Server) -> bool {
     server.leadership().is_some()
 }
 
 fn with_band(card: Card, node: NodeId, server: &Server, servers: &[&Server], lease: Option<Lease>) -> Card {
     let (term, members) = (server.term(), server.members);
-    // The configuration is only worth its room once it has changed somewhere.
+    // Show the configuration only once it has changed on some server.
     let has_changed = servers.iter().any(|other| other.has_changed_members());
     let numbers = voters(members);
     let configuration = say!("voters {numbers}", "投票成员 {numbers}");
@@ -75,20 +75,20 @@ fn with_band(card: Card, node: NodeId, server: &Server, servers: &[&Server], lea
     };
     let plain = |kind, text: Text| Some(Band::new(kind, text.clone(), text));
     let band = match server.standing {
-        Standing::Leader(_) => {
-            let is_stale = servers.iter().any(|other| leads(other) && other.term() > term);
+        RaftState::Leader(_) => {
+            let is_stale = servers.iter().any(|other| is_leader(other) && other.term() > term);
             return with_leader_band(card, &detail, &format!("t{term}"), is_stale, lease);
         }
-        Standing::Candidate { .. } => {
+        RaftState::Candidate { .. } => {
             let label = say!("Candidate, {detail}", "Candidate，{}", detail.zh);
             Some(Band::new(BandKind::Waiting, label, Text::same("Candidate")))
         }
-        Standing::PreCandidate { .. } => plain(BandKind::Waiting, Text::new("PreVote", "预投票")),
-        Standing::Follower if members.learners & set(node) != 0 => plain(BandKind::Waiting, Text::same("Learner")),
-        Standing::Follower if has_changed && server.has_vote(node) => {
+        RaftState::PreCandidate { .. } => plain(BandKind::Waiting, Text::new("PreVote", "预投票")),
+        RaftState::Follower if members.learners & set(node) != 0 => plain(BandKind::Waiting, Text::same("Learner")),
+        RaftState::Follower if has_changed && server.has_vote(node) => {
             Some(Band::new(BandKind::Value, configuration, literal(numbers)))
         }
-        Standing::Follower => None,
+        RaftState::Follower => None,
     };
     card.band(band)
 }
@@ -98,12 +98,13 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
     servers.iter().filter(|other| !std::ptr::eq(**other, server)).find_map(|other| {
         let agreed = server.written.log.agrees_up_to(&other.written.log);
         let (own, theirs) = (committed(server) > agreed, committed(other) > agreed);
-        if leads(server) && leads(other) && server.term() == other.term() {
+        if is_leader(server) && is_leader(other) && server.term() == other.term() {
             Some(Text::new("Split brain", "脑裂"))
-        } else if leads(server) && server.term() >= other.term() && theirs && !own {
+        } else if is_leader(server) && server.term() >= other.term() && theirs && !own {
             Some(Text::new("Lost entry", "条目丢失"))
         } else {
-            (leads(other) && other.term() >= server.term() && own && theirs).then(|| Text::new("Diverged", "日志分叉"))
+            (is_leader(other) && other.term() >= server.term() && own && theirs)
+                .then(|| Text::new("Diverged", "日志分叉"))
         }
     })
 }

@@ -1,13 +1,13 @@
-//! Logs that the Raft paper prints: what years of accidents may leave behind.
+//! The initial logs of Figure 7 in the Raft paper.
 
 use super::log::{Command, Entry, Record};
 use faultline_protocol::prelude::*;
 
-/// The term of the newest leader whom a server has heard, and of each entry of its log.
-type Past = (u32, &'static [u32]);
+/// A server's currentTerm, and the term of each entry in its log.
+type InitialState = (u32, &'static [u32]);
 
-/// Figure 7: the server that is about to lead term 8, and the followers a to f.
-const SEVEN: [Past; 7] = [
+/// The future leader of term 8, then followers (a) to (f).
+const FIGURE_7: [InitialState; 7] = [
     (7, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]),
     (6, &[1, 1, 1, 4, 4, 5, 5, 6, 6]),
     (4, &[1, 1, 1, 4]),
@@ -17,9 +17,9 @@ const SEVEN: [Past; 7] = [
     (3, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
 ];
 
-/// What that server's disk holds.
-pub fn seven(server: NodeId) -> Vec<Record> {
-    let Some((term, terms)) = server.index().checked_sub(1).and_then(|place| SEVEN.get(place)) else {
+/// The records that put the server's disk in its initial state.
+pub fn figure_7(server: NodeId) -> Vec<Record> {
+    let Some((term, terms)) = server.index().checked_sub(1).and_then(|row| FIGURE_7.get(row)) else {
         return Vec::new();
     };
     let entries = terms.iter().map(|term| Entry { term: *term, command: Command::Nothing }).collect();

@@ -1,26 +1,26 @@
-//! The replicated log, and the rules by which its copies are compared and repaired. None of this knows a server.
+//! The replicated log, and a server's persistent state.
 
 use faultline_components::consensus::{Counter, Members, Request};
 use faultline_protocol::prelude::*;
 
-/// What names an entry. Two logs that have the same one are equal up to it. In order it is what elections compare: the
-/// later term wins, then the longer log.
+/// An entry's term and index. Two logs that contain the same ID are identical up to it (Log Matching). The ordering is
+/// the up-to-date rule of elections: the higher term wins, then the longer log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct EntryId {
     pub term: u32,
-    /// From 1; 0 before the first entry.
+    /// Starts at 1; 0 is the position before the first entry.
     pub index: u32,
 }
 
-/// What an entry does to the state that all servers keep.
+/// A state machine command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
-    /// A new leader's first entry: it commits all before it.
+    /// A no-op. A new leader appends one to commit the entries of earlier terms.
     Nothing,
     Add(Request),
-    /// A read that takes its place in the order.
+    /// A read that is ordered through the log.
     Read(Request),
-    /// From here on these are the members, whether this is committed or not.
+    /// A configuration entry. It takes effect when it is appended, not when it is committed.
     Members(Members),
 }
 
@@ -30,16 +30,16 @@ pub struct Entry {
     pub command: Command,
 }
 
-/// The state after all entries up to `last`, which need not be kept then.
+/// The state machine after applying all entries up to `last` (lastIncludedIndex and lastIncludedTerm).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Snapshot {
     pub last: EntryId,
     pub counter: Counter,
-    /// None as long as they are those of the start.
+    /// The latest configuration, or `None` for the initial one.
     pub members: Option<Members>,
 }
 
-/// Entries behind a snapshot, which at first is that of an empty log.
+/// A snapshot, initially empty, and the entries that follow it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Log {
     pub snapshot: Snapshot,
@@ -52,13 +52,13 @@ impl Log {
         self.entries.last().map_or(self.snapshot.last, |entry| EntryId { term: entry.term, index })
     }
 
-    /// None where there is no such entry, or only in the snapshot.
+    /// `None` if the entry doesn't exist or has been compacted.
     pub fn get(&self, index: u32) -> Option<&Entry> {
-        let behind = index.checked_sub(self.snapshot.last.index + 1)?;
-        self.entries.get(behind as usize)
+        let offset = index.checked_sub(self.snapshot.last.index + 1)?;
+        self.entries.get(offset as usize)
     }
 
-    /// The name of what stands there, if that is known: of the snapshot only its last entry is.
+    /// The ID of the entry at `index`. Of the compacted entries, only the last is known.
     pub fn id_at(&self, index: u32) -> Option<EntryId> {
         if index == self.snapshot.last.index {
             return Some(self.snapshot.last);
@@ -66,53 +66,53 @@ impl Log {
         self.get(index).map(|entry| EntryId { term: entry.term, index })
     }
 
-    /// Whether it has that entry. What a snapshot covers was committed, so it is equal everywhere.
+    /// The AppendEntries consistency check. Compacted entries are committed, so they always match.
     pub fn has(&self, id: EntryId) -> bool {
         id.index <= self.snapshot.last.index || self.id_at(id.index) == Some(id)
     }
 
-    /// At most so many entries from that index on.
-    pub fn from(&self, index: u32, most: u32) -> Vec<Entry> {
+    /// Up to `limit` entries, starting at `index`.
+    pub fn from(&self, index: u32, limit: u32) -> Vec<Entry> {
         let skipped = index.saturating_sub(self.snapshot.last.index + 1);
-        self.entries.iter().skip(skipped as usize).take(most as usize).copied().collect()
+        self.entries.iter().skip(skipped as usize).take(limit as usize).copied().collect()
     }
 
-    /// How many of these entries, which follow that index, it has already. Those after them conflict, or are new.
+    /// How many of `entries`, which follow index `previous`, the log already has. The rest conflict or are new.
     pub fn known(&self, previous: u32, entries: &[Entry]) -> usize {
         let has = |(index, entry): &(u32, &Entry)| self.has(EntryId { term: entry.term, index: *index });
         (previous + 1..).zip(entries).take_while(has).count()
     }
 
-    /// Its last entry, up to that one's index, whose term is not later. If another log lacks what was asked for, this is where
-    /// the two may be equal again: all between is of terms that only one of them has.
-    pub fn nearest(&self, asked: EntryId) -> EntryId {
+    /// The fast backtracking hint: the last entry whose index and term are at most those of `rejected`. The entries in
+    /// between cannot match, because their terms are only in one of the two logs.
+    pub fn nearest(&self, rejected: EntryId) -> EntryId {
         let from = self.snapshot.last.index;
-        let up_to = asked.index.min(self.last().index).max(from);
-        let is_early = |id: &EntryId| id.term <= asked.term;
-        (from..=up_to).rev().filter_map(|index| self.id_at(index)).find(is_early).unwrap_or(self.snapshot.last)
+        let up_to = rejected.index.min(self.last().index).max(from);
+        let may_match = |id: &EntryId| id.term <= rejected.term;
+        (from..=up_to).rev().filter_map(|index| self.id_at(index)).find(may_match).unwrap_or(self.snapshot.last)
     }
 
-    /// The last entry up to which another log is equal.
+    /// The last index up to which the two logs are identical.
     pub fn agrees_up_to(&self, other: &Log) -> u32 {
         let shared = self.last().index.min(other.last().index);
         let covered = self.snapshot.last.index.max(other.snapshot.last.index);
         (covered..=shared).rev().find(|index| self.id_at(*index) == other.id_at(*index)).unwrap_or(covered.min(shared))
     }
 
-    /// Puts these entries from that index on, in place of whatever stood there.
+    /// Truncates the log at `first` and appends `entries`.
     pub fn replace(&mut self, first: u32, entries: &[Entry]) {
         self.entries.truncate(first.saturating_sub(self.snapshot.last.index + 1) as usize);
         self.entries.extend(entries);
     }
 
-    /// Begins with that snapshot. What stands behind it stays if the log has the snapshot's last entry, otherwise nothing of it.
+    /// Installs a snapshot. Later entries are retained only if the log contains the snapshot's last entry.
     pub fn begin_with(&mut self, snapshot: &Snapshot) {
         let last = snapshot.last;
         self.entries = if self.has(last) { self.from(last.index + 1, u32::MAX) } else { Vec::new() };
         self.snapshot = snapshot.clone();
     }
 
-    /// The newest change of members in it, with the index of its entry.
+    /// The latest configuration, with the index of its entry.
     pub fn members(&self) -> Option<(u32, Members)> {
         let change = |(id, entry): (EntryId, &Entry)| match entry.command {
             Command::Members(members) => Some((id.index, members)),
@@ -122,15 +122,15 @@ impl Log {
         newest.or(self.snapshot.members.map(|members| (self.snapshot.last.index, members)))
     }
 
-    /// Its entries behind the snapshot, with their names.
+    /// The entries after the snapshot, with their IDs.
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = (EntryId, &Entry)> {
         let first = self.snapshot.last.index + 1;
         let entries = self.entries.iter().enumerate();
-        entries.map(move |(place, entry)| (EntryId { term: entry.term, index: first + place as u32 }, entry))
+        entries.map(move |(offset, entry)| (EntryId { term: entry.term, index: first + offset as u32 }, entry))
     }
 }
 
-/// What of a server survives: its term, its vote in that term, and its log.
+/// The persistent state of Figure 2: `currentTerm`, `votedFor` and `log[]`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Disk {
     pub term: u32,
@@ -138,17 +138,17 @@ pub struct Disk {
     pub log: Log,
 }
 
-/// What is written to a disk.
+/// An update to the persistent state.
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record {
-    /// A new term, or a vote in it.
-    #[word("term", "任期（term）", "新的任期，或在该任期投出的一票。")]
+    /// An update to currentTerm and votedFor.
+    #[word("term", "任期（term）", "持久化 currentTerm 和 votedFor。")]
     Term { term: u32, vote: Option<NodeId> },
-    /// Entries from that index on, in place of whatever stood there.
-    #[word("entries", "日志条目（entries）", "从该位置起写入的日志条目，替换原有内容。")]
+    /// Log entries, replacing any existing ones from their first index on.
+    #[word("entries", "日志条目（entries）", "从指定位置起写入日志，覆盖原有条目。")]
     Entries { first: u32, entries: Vec<Entry> },
-    /// The state so far: the entries behind it need not be kept.
-    #[word("state", "快照（state）", "当前状态的快照，此前的条目不必再保留。")]
+    /// A snapshot of the state machine. The entries that it covers are discarded.
+    #[word("state" = "snapshot", "快照（snapshot）", "状态机的快照，它包含的日志可以删除。")]
     #[about]
     State(Snapshot),
 }
@@ -156,14 +156,14 @@ pub enum Record {
 impl Durable for Disk {
     type Record = Record;
 
-    /// The disk forgets its last entry.
+    /// `forget` drops the last entry.
     fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
         let last = self.log.last().index;
-        let has_one = key == "forget" && last > self.log.snapshot.last.index;
-        if has_one {
+        let applies = key == "forget" && last > self.log.snapshot.last.index;
+        if applies {
             self.log.replace(last, &[]);
         }
-        has_one
+        applies
     }
 
     fn apply(&mut self, record: &Record) {

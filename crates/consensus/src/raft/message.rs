@@ -1,24 +1,24 @@
-//! What servers and clients say to each other, and what they wait for. What comes from a server begins with its term.
+//! Raft's RPCs, client messages and timers. The variants' doc comments are the glossary shown on the page.
 
 use super::log::{Entry, EntryId, Snapshot};
 use faultline_components::consensus::Request;
 use faultline_components::consensus::client::{Answer, Asks};
 use faultline_protocol::prelude::*;
 
-/// Entries, or none: a heartbeat obeys the same rules.
+/// The arguments of AppendEntries. A heartbeat has no entries and follows the same rules.
 #[derive(Clone, Debug, Serialize)]
 pub struct Append {
     pub term: u32,
-    /// The entry before those that are sent: the receiver must have it.
+    /// prevLogIndex and prevLogTerm.
     pub previous: EntryId,
     pub entries: Vec<Entry>,
-    /// Up to where the leader knows the log to be committed.
+    /// leaderCommit.
     pub commit: u32,
-    /// Answers repeat it, so that the leader knows since when it is still followed.
+    /// The heartbeat round. Responses echo it, which confirms leadership for ReadIndex and leases.
     pub round: u32,
 }
 
-/// It is about the first entry that it carries.
+/// Links identify an AppendEntries by the index of its first entry.
 impl About for Append {
     fn subject(&self) -> Subject {
         Subject(self.previous.index + 1)
@@ -27,65 +27,70 @@ impl About for Append {
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// Would you vote for me? Nobody changes its term or votes yet.
-    #[request("pre-vote", "预投票（pre-vote）", "如果我参选，你会投给我吗？双方都不改变任期，也不真正投票。")]
+    /// PreVote asks whether the sender could win an election. No term or vote changes.
+    #[request("pre-vote" = "PreVote", "PreVote", "预投票：试探自己能否当选，双方都不改变任期，也不真正投票。")]
     PreVote { term: u32, last: EntryId },
-    /// Whether it would vote so.
-    #[word("pre-voted", "预投票答复（pre-voted）", "会不会投给它。")]
+    /// The response to PreVote: whether the server would grant its vote.
+    #[word("pre-voted" = "PreVote response", "PreVote 响应", "是否会投票给对方。")]
     PreVoted { term: u32, granted: bool },
-    /// Vote for me in this term: my log ends there.
-    #[request("vote", "请求投票（vote）", "请在这个任期投我一票，附上我的日志末尾。")]
-    Vote { term: u32, last: EntryId, by_request: bool },
-    /// Whether it has the vote. One that is given is on disk.
-    #[word("voted", "投票答复（voted）", "是否投给它；投出的票已经落盘。")]
+    /// RequestVote asks for a vote in the candidate's term, with its lastLogIndex and lastLogTerm.
+    #[request("vote" = "RequestVote", "RequestVote", "Candidate 请求投票，带上任期、lastLogIndex 和 lastLogTerm。")]
+    Vote {
+        term: u32,
+        last: EntryId,
+        /// The election is part of a leadership transfer, so it overrides leader stickiness.
+        by_request: bool,
+    },
+    /// The response to RequestVote: granted or denied. A vote is persisted before it is granted.
+    #[word("voted" = "RequestVote response", "RequestVote 响应", "同意或拒绝投票；同意之前先把选票落盘。")]
     Voted { term: u32, granted: bool },
-    /// Put these entries into your log.
-    #[request("append", "追加（append）", "把这些条目追加到日志。")]
+    /// AppendEntries replicates log entries, with prevLogIndex, prevLogTerm and leaderCommit.
+    #[request("append" = "AppendEntries", "AppendEntries", "Leader 复制日志，带上 prevLogIndex、prevLogTerm 和 leaderCommit。")]
     Append(Append),
-    /// I am still your leader: the log ends here.
-    #[request("heartbeat", "心跳（heartbeat）", "我还是领导者，日志到此为止。")]
+    /// An AppendEntries without entries. It resets the follower's election timer.
+    #[request("heartbeat", "心跳（heartbeat）", "不带日志的 AppendEntries，会重置 Follower 的选举计时器。")]
     #[about]
     Heartbeat(Append),
-    /// My log is yours up to there, and on disk.
-    #[word("appended", "已追加（appended）", "我的日志到此处与你一致，并已落盘。")]
+    /// AppendEntries succeeded: the log matches the leader's up to this index, and is on disk.
+    #[word("appended" = "ack", "确认（ack）", "AppendEntries 成功：日志到此位置与 Leader 一致，并已落盘。")]
     #[about(matched)]
     Appended { term: u32, matched: u32, round: u32 },
-    /// I lack the entry before these, or I know of a later term.
-    #[abort("refused", "拒绝追加（refused）", "前一条对不上，或者我见过更高的任期。")]
+    /// AppendEntries failed: the log doesn't match at prevLogIndex, or the leader's term is stale.
+    #[abort("refused" = "rejection", "拒绝（rejection）", "AppendEntries 失败：prevLogIndex 处的日志不匹配，或 Leader 的任期已过期。")]
     #[about(asked)]
     Refused { term: u32, asked: u32, nearest: EntryId, round: u32 },
-    /// Take this state: the entries behind it are gone.
-    #[request("snapshot", "快照（snapshot）", "直接采用这个状态，之前的条目已经清理掉了。")]
+    /// InstallSnapshot sends a snapshot to a follower that needs entries the leader has compacted.
+    #[request("snapshot" = "InstallSnapshot", "InstallSnapshot", "Follower 需要的日志已被压缩，Leader 改发快照。")]
     #[about]
     Snapshot { term: u32, snapshot: Snapshot, round: u32 },
-    /// Stand for election at once: I hand over to you.
-    #[request("lead", "接任（lead）", "请立刻参选：我把领导权交给你。")]
+    /// TimeoutNow makes the target of a leadership transfer start an election immediately.
+    #[request("lead" = "TimeoutNow", "TimeoutNow", "转移 Leader 时，让目标节点立即发起选举。")]
     #[about]
     Lead { term: u32 },
-    /// Add one to the counter.
-    #[request("add", "加一（add）", "给计数器加一。")]
+    /// A client request to increment the counter.
+    #[request("add", "加一（add）", "客户端请求给计数器加一。")]
     Add { number: u32 },
-    /// What does the counter show?
-    #[request("read", "读取（read）", "计数器现在是多少？")]
+    /// A client request to read the counter.
+    #[request("read", "读取（read）", "客户端请求读取计数器。")]
     Read { number: u32 },
-    /// What the counter shows.
-    #[word("value", "结果（value）", "计数器的值。")]
+    /// The response to a client: the counter's value.
+    #[word("value" = "response", "响应（response）", "返回给客户端的计数器值。")]
     Value { number: u32, value: u32 },
-    /// Ask the leader, if I know one.
-    #[word("elsewhere", "请找领导者（elsewhere）", "我不是领导者；知道是谁就告诉你。")]
+    /// NotLeader redirects a client to the leader, if the server knows it.
+    #[word("elsewhere" = "NotLeader", "NotLeader", "本节点不是 Leader；如果知道 Leader 是谁，就让客户端重定向。")]
     Elsewhere { number: u32, leader: Option<NodeId> },
-    /// A client reads here: how much must I have applied?
-    #[request("ask-index", "询问提交位置（ask-index）", "有客户端来我这里读取：我至少要应用到哪一条？")]
+    /// ReadIndex asks the leader for its commitIndex, so that a follower can serve a read.
+    #[request("ask-index" = "ReadIndex", "ReadIndex", "Follower 处理读请求前，向 Leader 获取 commitIndex。")]
     #[about]
     AskIndex { term: u32, request: Request },
-    /// So much was committed when you asked, and I still led.
-    #[word("index", "提交位置（index）", "你来问时日志已提交到这里，而且我仍是领导者。")]
+    /// The response to ReadIndex: the index that the follower must apply before it serves the read.
+    #[word("index" = "ReadIndex response", "ReadIndex 响应", "Follower 应用到这个位置后才能返回读结果。")]
     #[about(index)]
     Index { term: u32, request: Request, index: u32 },
 }
 
 impl Message {
-    /// The term of the server that says it; none of a client.
+    /// The sender's term; `None` for client requests and their responses.
     pub fn term(&self) -> Option<u32> {
         match self {
             Message::PreVote { term, .. }
@@ -104,8 +109,8 @@ impl Message {
         }
     }
 
-    /// Whether its term is only a question: what would be if there were an election.
-    pub fn is_trial(&self) -> bool {
+    /// Whether the term is a PreVote's proposed term, which the receiver must not adopt.
+    pub fn has_proposed_term(&self) -> bool {
         matches!(self, Message::PreVote { .. } | Message::PreVoted { granted: true, .. })
     }
 }
@@ -128,23 +133,31 @@ impl Asks for Message {
     }
 }
 
-/// What a node waits for.
+/// The timers of servers and clients.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Timer {
-    /// No leader was heard for so long that this server stands for election.
-    #[word("election" = "election timeout", "选举超时", "太久没有领导者的消息，该参选了。")]
+    /// The server hasn't heard from a leader in time, and starts an election.
+    #[word("election" = "election timeout", "选举超时", "一直没有收到 Leader 的心跳，发起选举。")]
     Election,
-    /// The leader shows that it is there.
-    #[word("beat" = "heartbeat due", "心跳到期", "领导者该发心跳了。")]
+    /// The leader's next heartbeat is due.
+    #[word("beat" = "heartbeat due", "心跳到期", "Leader 该发送下一次心跳了。")]
     Beat,
-    /// The one to whom the leader hands over has not taken over.
-    #[word("handover" = "transfer timeout", "移交超时", "对方迟迟没有接任。")]
+    /// The leadership transfer didn't finish in time.
+    #[word("handover" = "transfer timeout", "转移超时", "Leader 转移没有按时完成。")]
     HandOver,
-    /// The client has something new to ask.
-    #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]
+    /// The client sends its next request.
+    #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
-    /// The client has waited long enough for an answer.
-    #[word("patience" = "request timeout", "请求超时", "客户端等不到答复，去问另一台。")]
+    /// The request timed out, and the client retries at another server.
+    #[word("patience" = "request timeout", "请求超时", "请求超时，客户端换一台服务器重试。")]
     Patience,
+}
+
+impl Message {
+    #[deprecated = "renamed to `has_proposed_term`"]
+    #[doc(hidden)]
+    pub fn is_trial(&self) -> bool {
+        self.has_proposed_term()
+    }
 }

@@ -1,20 +1,22 @@
 //! # Raft
 //!
-//! **The problem.** Several servers shall behave as one that never fails: whatever a client was told stays true although any of
-//! them may crash, and messages may be lost or late. For that they must carry out the same commands in the same order.
+//! **The problem.** State machine replication: several servers must behave as one reliable server although any of them
+//! may crash and messages may be dropped or delayed. To do so, they must apply the same commands in the same order.
 //!
-//! **The idea.** One *leader* puts all commands into its log and copies that to the others. An entry is *committed*, with all
-//! entries before it, once the leader that created it has replicated it to a majority; then it is applied, and the client gets
-//! its response. An entry from an earlier term is never committed by counting replicas. If the leader fails, another server stands
-//! for election in a new *term*. It needs a majority's votes, and servers vote only for a log that is at least as new as their
-//! own. Any two majorities share a server, so a new leader has all that was ever committed.
+//! **The idea.** A *leader* appends commands to its log and replicates them with AppendEntries. An entry is
+//! *committed*, with all entries before it, once the leader that created it has replicated it to a majority; then it is
+//! applied, and the client gets its response. An entry from an earlier term is never committed by counting replicas. If
+//! the leader fails, a follower times out, starts a new *term* and sends RequestVote. It needs votes from a majority,
+//! and a server votes only for a log that is at least as up to date as its own. Any two majorities overlap, so a new
+//! leader has every committed entry.
 //!
-//! **What can go wrong.** Nothing that loses a committed entry, as long as disks keep what they confirmed. With less than a
-//! majority everything stops, and with a network that is half broken it may: see the options for elections. What clients see can
-//! still be wrong if reads are answered without asking, or commands are repeated without sessions.
+//! **What can go wrong.** No committed entry is lost as long as disks keep what they acknowledged. The cluster is
+//! unavailable without a majority, and can be under a partial partition unless it has PreVote and CheckQuorum. Clients
+//! can still see stale reads if the leader reads locally, and duplicate commands if there are no sessions.
 //!
-//! **Where to read.** [`log`] has the rules for copies of a log; [`server`] has one function for each thing that can happen to a
-//! server, with elections, replication and reads in files of their own; [`settings`] has what can be varied, and the mistakes.
+//! **Where to read.** [`server`] is the paper's Figure 2, with leader election, log replication, reads and membership
+//! changes in separate files. [`message`] has the RPCs, [`log`] the persistent state, [`progress`] nextIndex and
+//! matchIndex, and [`settings`] the parameters and mistakes.
 //!
 //! **Sources.** D. Ongaro, J. Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014. ·
 //! D. Ongaro, *Consensus: Bridging Theory and Practice*, 2014. · H. Howard, I. Abraham, *Raft does not Guarantee Liveness in the
@@ -48,17 +50,17 @@ use message::Message;
 use server::Server;
 use settings::Settings;
 
-/// The protocol of this folder.
+/// The Raft consensus algorithm.
 pub struct Raft;
 
 faultline_protocol::scenarios!(Raft, "raft");
 
-/// By node: the client that adds, then the servers. A client that reads stands behind the last of them.
-const NAMES: [&str; 1 + settings::SERVERS_MAX as usize] = ["c1", "s1", "s2", "s3", "s4", "s5", "s6", "s7"];
+/// Node IDs by index: the writing client, then the servers. The reading client, if any, follows the last server.
+const NODE_IDS: [&str; 1 + settings::SERVERS_MAX as usize] = ["c1", "s1", "s2", "s3", "s4", "s5", "s6", "s7"];
 
-/// A server's name.
-fn name(server: NodeId) -> &'static str {
-    NAMES.get(server.index()).copied().unwrap_or("?")
+/// A server's ID in links.
+fn node_id(server: NodeId) -> &'static str {
+    NODE_IDS.get(server.index()).copied().unwrap_or("?")
 }
 
 const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);
@@ -66,41 +68,38 @@ const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "stand",
-        name: Text::new("Stand for election", "立即参选"),
-        help: Text::new(
-            "The server waits for a leader no longer, and asks for votes.",
-            "服务器不再等待领导者，马上请求投票。",
-        ),
+        name: Text::new("Start an election", "发起选举"),
+        help: Text::new("The server's election timeout fires immediately.", "服务器立即选举超时，发起选举。"),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "write",
-        name: Text::new("The leader writes an entry", "领导者写入一条"),
+        name: Text::new("Append an entry", "追加一条日志"),
         help: Text::new(
-            "The leader adds an entry that does nothing, and sends it to the others.",
-            "领导者追加一条空条目，并发给其他服务器。",
+            "The leader appends a no-op entry and replicates it.",
+            "Leader 追加一条空日志（no-op），并复制给 Follower。",
         ),
         applies: is_server,
         arguments: &[],
     },
     Intervention {
         key: "hand-over",
-        name: Text::new("The leader hands over", "移交领导权"),
+        name: Text::new("Transfer leadership", "转移 Leader"),
         help: Text::new(
-            "The leader takes no more commands, brings the other's log up to date and has it stand for election.",
-            "领导者暂停接受命令，等对方日志补齐后，让它立刻参选。",
+            "The leader stops accepting requests, brings the target's log up to date and sends it TimeoutNow.",
+            "Leader 暂停接受请求，补齐目标节点的日志后向它发送 TimeoutNow。",
         ),
         applies: is_server,
-        arguments: &[Argument::number("to", "to server", "接任者编号", 1..=settings::SERVERS_MAX as u32)],
+        arguments: &[Argument::number("to", "to server", "目标编号", 1..=settings::SERVERS_MAX as u32)],
     },
     members::intervention(MEMBERS),
     Intervention {
         key: "forget",
-        name: Text::new("The disk forgets its last entry", "磁盘丢失最后一条"),
+        name: Text::new("Lose the last entry on disk", "磁盘丢失最后一条日志"),
         help: Text::new(
-            "The newest entry is gone from the disk; the server notices at its next start.",
-            "磁盘上最新的一条日志丢失；服务器要到下次启动才会发现。",
+            "The disk loses its last log entry. This takes effect when the server restarts.",
+            "磁盘丢失最后一条日志，服务器重启后生效。",
         ),
         applies: is_server,
         arguments: &[],
@@ -134,8 +133,8 @@ impl Definition for Raft {
             node::<Client<Message>>(name, client_title(reads), position, disk(settings.fsync, false), &setup)
         };
         let server =
-            |number| server::<Server>(number, name, disk(settings.fsync, settings.slow_disk == number), settings);
-        let mut nodes = vec![client(NAMES[0], Position::Initiator, false)];
+            |number| server::<Server>(number, node_id, disk(settings.fsync, settings.slow_disk == number), settings);
+        let mut nodes = vec![client(NODE_IDS[0], Position::Initiator, false)];
         nodes.extend((1..=settings.servers).map(server));
         if settings.queries > 0 {
             nodes.push(client("c2", Position::Store, true));
@@ -148,15 +147,15 @@ impl Definition for Raft {
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        property.id != properties::LEASE_ENDS.id || settings.reads == settings::Reads::Lease
+        property.id != properties::LEASE_REVOCATION.id || settings.reads == settings::Reads::Lease
     }
 
     fn holds_without_timing(settings: &Settings, property: &Property) -> bool {
-        let leans_on_clocks = match property.id {
+        let depends_on_clocks = match property.id {
             id if id == properties::LINEARIZABLE.id => settings.reads == settings::Reads::Lease,
-            id => id == properties::HEALTHY_LEADER_STAYS.id,
+            id => id == properties::LEADER_STABILITY.id,
         };
-        property.kind == PropertyKind::Always && !leans_on_clocks
+        property.kind == PropertyKind::Always && !depends_on_clocks
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
@@ -164,9 +163,10 @@ impl Definition for Raft {
     }
 
     fn shown_by(property: &str) -> ShownBy {
-        let of_logs = [properties::COMMITTED_STAYS.id, properties::LOGS_MATCH.id, properties::SAME_ORDER.id];
+        let log_properties =
+            [properties::LEADER_COMPLETENESS.id, properties::LOG_MATCHING.id, properties::STATE_MACHINE_SAFETY.id];
         match property {
-            _ if of_logs.contains(&property) => ShownBy::Logs,
+            _ if log_properties.contains(&property) => ShownBy::Logs,
             _ if property == properties::LINEARIZABLE.id => ShownBy::History,
             _ => ShownBy::Messages,
         }

@@ -1,8 +1,8 @@
-//! What the servers' logs let one see, and which of their entries a majority has.
+//! The log panel, with its quorums, and the client history panel.
 
 use super::log::{Disk, EntryId, Log};
 use super::message::Message;
-use super::server::{Server, Standing};
+use super::server::{RaftState, Server};
 use super::settings::Settings;
 use faultline_components::consensus::history::history;
 use faultline_components::consensus::voters::set;
@@ -11,15 +11,15 @@ use faultline_protocol::prelude::*;
 use faultline_sim::clock::Clock;
 use faultline_sim::network::NodeSet;
 
-/// A server and its disk.
-struct Site<'a> {
+/// A server, if it is up, and its disk.
+struct Replica<'a> {
     node: NodeId,
     server: Option<&'a Server>,
     disk: &'a Disk,
 }
 
-impl Site<'_> {
-    /// Its log with what is being written; of one that is down what its disk has.
+impl Replica<'_> {
+    /// The log including unsynced writes, or the log on disk if the server is down.
     fn log(&self) -> &Log {
         self.server.map_or(&self.disk.log, |server| &server.written.log)
     }
@@ -30,152 +30,154 @@ impl Site<'_> {
 }
 
 pub fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
-    let sites: Vec<Site> = (0..)
+    let replicas: Vec<Replica> = (0..)
         .zip(world.nodes())
         .filter_map(|(index, node)| {
             let (server, disk) = look::<Server>(&**node)?;
-            Some(Site { node: NodeId(index), server, disk })
+            Some(Replica { node: NodeId(index), server, disk })
         })
         .collect();
-    let leads = |site: &&Site| site.server.is_some_and(|server| server.leadership().is_some());
-    let leader = sites.iter().filter(leads).max_by_key(|site| site.term());
+    let is_leader = |replica: &&Replica| replica.server.is_some_and(|server| server.leadership().is_some());
+    let leader = replicas.iter().filter(is_leader).max_by_key(|replica| replica.term());
     let before = moment.before.get(moment.step().node.index()).and_then(|node| look::<Server>(&**node));
-    let (had, at) = (before.and_then(|(server, _)| server).map(|server| server.written.log.last()), moment.step().node);
+    let (previous_last, at) =
+        (before.and_then(|(server, _)| server).map(|server| server.written.log.last()), moment.step().node);
     let logs = Panel::Logs(Logs {
-        title: Text::new("The servers' logs", "各服务器的日志"),
+        title: Text::new("Server logs", "各服务器的日志"),
         epochs: Text::new("term", "任期"),
-        servers: sites
+        servers: replicas
             .iter()
-            .map(|site| server_log(site, leader, had.filter(|_| site.node == at), settings, moment))
+            .map(|replica| server_log(replica, leader, previous_last.filter(|_| replica.node == at), settings, moment))
             .collect(),
-        quorums: quorums(&sites, leader),
-        broken: broken(&sites),
+        quorums: quorums(&replicas, leader, moment),
+        broken: first_violation(&replicas),
     });
-    let asks = settings.commands + settings.queries > 0;
-    let told = asks.then(|| Panel::History(history::<Message>(moment)));
-    [Some(logs), told].into_iter().flatten().collect()
+    let has_clients = settings.commands + settings.queries > 0;
+    let history = has_clients.then(|| Panel::History(history::<Message>(moment)));
+    [Some(logs), history].into_iter().flatten().collect()
 }
 
-/// One server's row. `had` is where its log ended before this event, if that happened here.
+/// One server's row. `previous_last` is its last entry before this event, if the event happened here.
 fn server_log(
-    site: &Site,
-    leader: Option<&Site>,
-    had: Option<EntryId>,
+    replica: &Replica,
+    leader: Option<&Replica>,
+    previous_last: Option<EntryId>,
     settings: &Settings,
     moment: &Moment,
 ) -> ServerLog {
-    let log = site.log();
+    let log = replica.log();
     let conflict = leader.map(|leader| leader.log().agrees_up_to(log)).filter(|agreed| {
-        // What stands behind the leader's end does not conflict with anything yet.
+        // Entries beyond the leader's last one don't conflict yet.
         leader.is_some_and(|leader| leader.log().last().index > *agreed)
     });
-    let commit = site.server.map_or(0, |server| server.commit);
+    let commit = replica.server.map_or(0, |server| server.commit);
     let entry = |(id, _): (EntryId, _)| {
         let state = match () {
             () if conflict.is_some_and(|agreed| id.index > agreed) => EntryState::Conflicting,
             () if id.index <= commit => EntryState::Decided,
-            () if site.disk.log.has(id) => EntryState::OnDisk,
+            () if replica.disk.log.has(id) => EntryState::OnDisk,
             () => EntryState::InMemory,
         };
-        let is_new = had.is_some_and(|had| id.index > had.index || id.term > had.term);
+        let is_new =
+            previous_last.is_some_and(|previous_last| id.index > previous_last.index || id.term > previous_last.term);
         Some(LogEntry { epoch: Epoch::of(id.term), value: None, state, is_new })
     };
     let members =
-        leader.or(Some(site)).and_then(|site| site.server).map_or(Members::default(), |server| server.members);
+        leader.or(Some(replica)).and_then(|replica| replica.server).map_or(Members::default(), |server| server.members);
     ServerLog {
-        node: site.node,
-        place: match site.server.map(|server| &server.standing) {
+        node: replica.node,
+        place: match replica.server.map(|server| &server.standing) {
             None => Place::Down,
-            _ if members.all() >> site.node.0 & 1 == 0 => Place::Left,
-            _ if members.learners >> site.node.0 & 1 == 1 => Place::Learns,
-            Some(Standing::Follower) => Place::Follows,
-            Some(Standing::PreCandidate { .. } | Standing::Candidate { .. }) => Place::Asks,
-            Some(Standing::Leader(_)) => Place::Leads,
+            _ if members.all() >> replica.node.0 & 1 == 0 => Place::Left,
+            _ if members.learners >> replica.node.0 & 1 == 1 => Place::Learns,
+            Some(RaftState::Follower) => Place::Follows,
+            Some(RaftState::PreCandidate { .. } | RaftState::Candidate { .. }) => Place::Asks,
+            Some(RaftState::Leader(_)) => Place::Leads,
         },
-        epoch: Epoch::of(site.term()),
+        epoch: Epoch::of(replica.term()),
         snapshot: log.snapshot.last.index,
         entries: log.entries().map(entry).collect(),
-        applied: site.server.map_or(0, |server| server.applied),
-        lease: lease(site, settings, moment),
+        applied: replica.server.map_or(0, |server| server.applied),
+        lease: lease(replica, settings, moment),
     }
 }
 
-/// How long it may still answer reads alone, by its own clock.
-fn lease(site: &Site, settings: &Settings, moment: &Moment) -> Option<Lease> {
-    let ends = site.server?.lease()?;
+/// The server's unexpired read lease, in simulation time.
+fn lease(replica: &Replica, settings: &Settings, moment: &Moment) -> Option<Lease> {
+    let ends = replica.server?.lease()?;
     let at = moment.step().at;
     let clocks = moment.trace.clocks.iter().rev();
-    let mut clocks = clocks.filter(|(since, node, _)| *node == site.node && *since <= at).map(|(.., clock)| clock);
+    let mut clocks = clocks.filter(|(since, node, _)| *node == replica.node && *since <= at).map(|(.., clock)| clock);
     let ends = clocks.next().map_or(Clock::default(), Clock::clone).instant_of(ends);
     (ends > at).then_some(Lease { ends, length: settings.lease })
 }
 
-fn members(sites: &[Site], votes: NodeSet) -> Vec<NodeId> {
-    sites.iter().map(|site| site.node).filter(|node| votes >> node.0 & 1 == 1).collect()
+fn members(replicas: &[Replica], votes: NodeSet) -> Vec<NodeId> {
+    replicas.iter().map(|replica| replica.node).filter(|node| votes >> node.0 & 1 == 1).collect()
 }
 
-/// Who voted, and which entries a majority has: those decide if the newest of them is of the leader's own term.
-fn quorums(sites: &[Site], leader: Option<&Site>) -> Vec<Quorum> {
-    let newest = leader.or(sites.iter().max_by_key(|site| site.term())).and_then(|site| site.server);
-    let group = newest.map_or(Members::default(), |server| server.members);
-    let voters = group.voters | group.outgoing;
+/// The votes of each candidate and leader, and the last entry on a majority, which commits only in its own term.
+fn quorums(replicas: &[Replica], leader: Option<&Replica>, moment: &Moment) -> Vec<Quorum> {
+    let newest = leader.or(replicas.iter().max_by_key(|replica| replica.term())).and_then(|replica| replica.server);
+    let configuration = newest.map_or(Members::default(), |server| server.members);
+    let voters = configuration.voters | configuration.outgoing;
     let servers = voters.count_ones();
     let mut quorums = Vec::new();
-    for site in sites {
-        let Some((votes, decides)) = site.server.and_then(|server| match &server.standing {
-            Standing::Candidate { votes, .. } => Some((*votes, false)),
-            Standing::Leader(leadership) => Some((leadership.votes, true)),
+    for replica in replicas {
+        let Some((votes, decides)) = replica.server.and_then(|server| match &server.standing {
+            RaftState::Candidate { votes, .. } => Some((*votes, false)),
+            RaftState::Leader(leadership) => Some((leadership.votes, true)),
             _ => None,
         }) else {
             continue;
         };
-        if decides && leader.is_some_and(|leader| leader.node != site.node) {
+        if decides && leader.is_some_and(|leader| leader.node != replica.node) {
             continue;
         }
-        let (voters, who) = (members(sites, votes), super::name(site.node));
+        let (voters, name) = (members(replicas, votes), moment.display_name(replica.node));
         let count = voters.len();
         let says = match decides {
-            // The group may have grown since.
+            // The cluster may have grown since the election.
             true if count < majority(servers as usize) => {
-                say!("{who} elected with {count} votes", "{who} 以 {count} 票当选")
+                say!("{name} won with {count}", "{name:#}以 {count} 票当选")
             }
-            true => say!("{who} elected by {count} of {servers}", "{who} 以 {count}/{servers} 票当选"),
-            false => say!("{count} of {servers} for {who}", "{who} 得 {count}/{servers} 票"),
+            true => say!("{name} won {count} of {servers}", "{name:#}当选 {count}/{servers}"),
+            false => say!("{name}: {count} of {servers}", "{name:#}得 {count}/{servers} 票"),
         };
         quorums.push(Quorum { on: QuorumOn::Epoch, servers: voters, decides, says });
     }
     let Some(leader) = leader else { return quorums };
     let log = leader.log();
-    let having = |id: EntryId| -> Vec<NodeId> {
-        let has = |site: &&Site| site.disk.log.has(id) && site.disk.log.last().index >= id.index;
-        sites.iter().filter(has).map(|site| site.node).filter(|node| voters >> node.0 & 1 == 1).collect()
+    let stored_on = |id: EntryId| -> Vec<NodeId> {
+        let has = |replica: &&Replica| replica.disk.log.has(id) && replica.disk.log.last().index >= id.index;
+        replicas.iter().filter(has).map(|replica| replica.node).filter(|node| voters >> node.0 & 1 == 1).collect()
     };
-    let is_on_enough = |id: &EntryId| {
-        let disks = having(*id).into_iter().fold(0, |all, node| all | set(node));
-        group.deciding(majority).tally(disks, 0) == Tally::Won
+    let is_on_majority = |id: &EntryId| {
+        let disks = stored_on(*id).into_iter().fold(0, |all, node| all | set(node));
+        configuration.deciding(majority).tally(disks, 0) == Tally::Won
     };
-    let newest = log.entries().rev().map(|(id, _)| id).find(is_on_enough);
+    let newest = log.entries().rev().map(|(id, _)| id).find(is_on_majority);
     let commit = leader.server.map_or(0, |server| server.commit);
     let committed =
         newest.filter(|id| id.term == leader.term()).or_else(|| log.id_at(commit).filter(|id| id.index > 0));
     if let Some(id) = committed {
-        let by = having(id);
+        let by = stored_on(id);
         let count = by.len();
         let says = say!("committed: on {count} of {servers}", "已提交：{count}/{servers} 台");
         quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: true, says });
     }
     if let Some(id) = newest.filter(|id| committed.is_none_or(|committed| committed.index < id.index)) {
-        let by = having(id);
+        let by = stored_on(id);
         let count = by.len();
-        let says = say!("on {count} of {servers}, of an older term", "{count}/{servers} 台，但属于旧任期");
+        let says = say!("on {count} of {servers}, older term", "{count}/{servers} 台，但属于旧任期");
         quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: false, says });
     }
     quorums
 }
 
-/// The first entry that one server takes for committed and the newest leader, or another server that committed it, lacks.
-fn broken(sites: &[Site]) -> Option<u32> {
-    let servers: Vec<&Server> = sites.iter().filter_map(|site| site.server).collect();
+/// The first committed index that the latest leader lacks, or at which two servers committed different entries.
+fn first_violation(replicas: &[Replica]) -> Option<u32> {
+    let servers: Vec<&Server> = replicas.iter().filter_map(|replica| replica.server).collect();
     let newest = servers.iter().filter(|server| server.leadership().is_some()).max_by_key(|server| server.term());
     let mut found: Option<u32> = None;
     for one in &servers {

@@ -1,32 +1,32 @@
-//! What a leader knows of one follower's log, and where it sends on: functions of numbers alone.
+//! A leader's replication state for one follower: nextIndex, matchIndex and flow control.
 
 use faultline_protocol::prelude::*;
 
-/// How far a follower has come, as its leader knows.
+/// A follower's progress, as in etcd's `Progress`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Progress {
-    /// Its log is the leader's up to there.
+    /// matchIndex: the highest entry known to be replicated on the follower.
     pub matched: u32,
-    /// What is sent next.
+    /// nextIndex: the next entry to send.
     pub next: u32,
     pub sending: Sending,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Sending {
-    /// Looks for where the logs are equal: one question at a time.
+    /// Searching for the last matching entry, with one request in flight.
     Probe { is_asked: bool },
-    /// Sends on without waiting for answers.
+    /// Pipelining entries without waiting for acknowledgements (etcd's `StateReplicate`).
     Stream,
 }
 
 impl Progress {
-    /// Of a new leader, which knows nothing yet and begins at the end of its own log.
+    /// The state after an election: nextIndex follows the leader's last entry.
     pub fn new(last: u32) -> Progress {
         Progress { matched: 0, next: last + 1, sending: Sending::Probe { is_asked: false } }
     }
 
-    /// So many entries leave for the follower.
+    /// Records that this many entries were sent.
     pub fn sent(&mut self, entries: u32) {
         match &mut self.sending {
             Sending::Probe { is_asked } => *is_asked = true,
@@ -34,8 +34,8 @@ impl Progress {
         }
     }
 
-    /// The follower has all up to there.
-    pub fn has(&mut self, matched: u32) {
+    /// Handles an acknowledgement of all entries up to `matched`.
+    pub fn on_ack(&mut self, matched: u32) {
         if matched > self.matched || matches!(self.sending, Sending::Probe { .. }) {
             self.sending = Sending::Stream;
         }
@@ -43,13 +43,13 @@ impl Progress {
         self.next = self.next.max(self.matched + 1);
     }
 
-    /// The follower lacks `asked`, and may have `nearest`. Whether that is news: an old refusal is none, nor is that of a
-    /// server whose disk lost what it had confirmed.
-    pub fn lacks(&mut self, asked: u32, nearest: u32) -> bool {
+    /// Handles a rejection at index `rejected`, with the follower's `hint`, and returns whether it backtracked. It
+    /// ignores a stale rejection, and one from a follower whose disk lost acknowledged entries.
+    pub fn on_reject(&mut self, rejected: u32, hint: u32) -> bool {
         let next = match self.sending {
-            Sending::Stream if asked > self.matched => self.matched + 1,
-            Sending::Probe { .. } if asked + 1 == self.next && asked > self.matched => {
-                asked.min(nearest + 1).max(self.matched + 1)
+            Sending::Stream if rejected > self.matched => self.matched + 1,
+            Sending::Probe { .. } if rejected + 1 == self.next && rejected > self.matched => {
+                rejected.min(hint + 1).max(self.matched + 1)
             }
             _ => return false,
         };
@@ -57,8 +57,22 @@ impl Progress {
         true
     }
 
-    /// Looks anew for where the logs are equal, with that entry first.
+    /// Sets nextIndex and starts probing again.
     pub fn go_back(&mut self, next: u32) {
         (self.next, self.sending) = (next, Sending::Probe { is_asked: false });
+    }
+}
+
+impl Progress {
+    #[deprecated = "renamed to `on_ack`"]
+    #[doc(hidden)]
+    pub fn has(&mut self, matched: u32) {
+        self.on_ack(matched);
+    }
+
+    #[deprecated = "renamed to `on_reject`"]
+    #[doc(hidden)]
+    pub fn lacks(&mut self, rejected: u32, hint: u32) -> bool {
+        self.on_reject(rejected, hint)
     }
 }

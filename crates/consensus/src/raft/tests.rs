@@ -1,18 +1,18 @@
-//! The rules for logs, votes and leases, held to published values (`tests/vectors/consensus`).
+//! Tests of the log, vote and lease rules against the vectors in `tests/vectors/consensus`.
 
-mod broken_networks;
+mod cluster;
 mod figure_8;
-mod group;
 mod histories;
 mod mistakes;
-mod published_runs;
+mod partial_partitions;
 mod reads;
+mod reference_traces;
 mod split_votes;
 
 use super::log::{Command, Disk, Entry, EntryId, Log, Snapshot};
 use super::progress::{Progress, Sending};
-use super::properties::begins_elsewhere;
-use super::server::{Leadership, committed, is_as_new};
+use super::properties::find_log_mismatch;
+use super::server::{Leadership, committed, is_up_to_date};
 use super::settings::Mistake;
 use faultline_components::consensus::{Tally, Voters};
 use faultline_protocol::prelude::*;
@@ -37,28 +37,27 @@ fn log(text: &str) -> Log {
     log
 }
 
-fn written(log: &Log) -> String {
+fn log_terms(log: &Log) -> String {
     log.entries().map(|(id, _)| id.term.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// Logs and votes as published: who is at least as new gets the vote, if it is free.
 #[test]
-fn votes_go_to_logs_that_are_as_new() {
+fn a_vote_requires_an_up_to_date_log() {
     let mut count = 0;
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_vote.csv")) {
         let own = EntryId { index: number(row[4]), term: number(row[5]) };
         let candidate = EntryId { index: number(row[8]), term: number(row[9]) };
         let is_free = row[3] == "-" || row[3] == row[6] || number(row[7]) > number(row[2]);
-        let granted = is_free && is_as_new(candidate, own, Mistake::None);
+        let granted = is_free && is_up_to_date(candidate, own, Mistake::None);
         assert_eq!(granted, row[10] == "grant", "{row:?}");
         count += 1;
     }
     assert!(count > 20, "only {count} rows");
 }
 
-/// Entries that are sent: whether they fit, what the log is then, and how far it is known to be committed.
+/// Checks the result, the log and commitIndex after each AppendEntries.
 #[test]
-fn followers_take_in_what_fits_and_cut_only_what_conflicts() {
+fn append_entries_truncates_only_on_conflict() {
     let mut count = 0;
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_append.csv")) {
         let mut log = log(row[1]);
@@ -66,7 +65,7 @@ fn followers_take_in_what_fits_and_cut_only_what_conflicts() {
         let sent = entries(&terms(row[5]));
         assert_eq!(log.has(previous), row[7] == "accept", "{row:?}");
         if row[7] != "accept" {
-            assert_eq!(written(&log), row[8], "{row:?}");
+            assert_eq!(log_terms(&log), row[8], "{row:?}");
             continue;
         }
         let known = log.known(previous.index, &sent);
@@ -75,63 +74,63 @@ fn followers_take_in_what_fits_and_cut_only_what_conflicts() {
         }
         let matched = previous.index + sent.len() as u32;
         let commit = number(row[2]).max(matched.min(number(row[6])));
-        assert_eq!((written(&log).as_str(), commit, matched), (row[8], number(row[9]), number(row[10])), "{row:?}");
+        assert_eq!((log_terms(&log).as_str(), commit, matched), (row[8], number(row[9]), number(row[10])), "{row:?}");
         count += 1;
     }
     assert!(count > 15, "only {count} rows");
 }
 
 #[test]
-fn leaders_commit_by_entries_of_their_own_term() {
+fn only_current_term_entries_commit_by_counting_replicas() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_leader_commit.csv")) {
         let copies = terms(row[1]);
         let voters = Voters::of((1 << copies.len()) - 1);
         let reached = |server: NodeId| copies[server.index()];
         let commit = committed(reached, &voters, &log(row[2]), number(row[3]), Mistake::None);
-        // What an earlier leader of the same log had committed stays so.
+        // commitIndex never decreases.
         let before = if row[5].contains("committed before") { 1 } else { 0 };
         assert_eq!(commit.max(before), number(row[4]), "{row:?}");
     }
 }
 
 #[test]
-fn leaders_know_how_far_followers_are() {
+fn responses_update_next_index_and_match_index() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_progress.csv")) {
         let sending = if row[3] == "probe" { Sending::Probe { is_asked: true } } else { Sending::Stream };
         let mut progress = Progress { matched: number(row[1]), next: number(row[2]), sending };
         let before = progress;
         let used = match row[0] {
             "ack" => {
-                progress.has(number(row[4]));
+                progress.on_ack(number(row[4]));
                 progress != before
             }
-            _ => progress.lacks(number(row[4]), number(row[5])),
+            _ => progress.on_reject(number(row[4]), number(row[5])),
         };
         assert_eq!((progress.matched, progress.next), (number(row[6]), number(row[7])), "{row:?}");
         assert_eq!(used, row[8] == "yes", "{row:?}");
     }
 }
 
-/// How often a follower refuses before both logs are known to be equal up to there, with hints or going back one by one.
-fn refusals(leader: &Log, follower: &Log, hints: bool) -> (u32, u32) {
+/// The number of rejections before the logs match, and the index at which they do.
+fn rejections(leader: &Log, follower: &Log, hints: bool) -> (u32, u32) {
     let mut progress = Progress::new(leader.last().index);
-    let mut refusals = 0;
+    let mut rejections = 0;
     loop {
         let previous = leader.id_at(progress.next - 1).expect("an entry or the beginning");
         if follower.has(previous) {
-            return (refusals, previous.index);
+            return (rejections, previous.index);
         }
-        refusals += 1;
+        rejections += 1;
         let nearest = match hints {
             true => leader.nearest(follower.nearest(previous)).index,
             false => previous.index - 1,
         };
-        assert!(progress.lacks(previous.index, nearest), "it goes back");
+        assert!(progress.on_reject(previous.index, nearest), "nextIndex decreases");
     }
 }
 
 #[test]
-fn logs_that_differ_are_repaired_as_published() {
+fn backtracking_finds_the_last_matching_entry() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_backtrack.csv")) {
         let (leader, follower) = (log(row[0]), log(row[1]));
         let asked = EntryId { index: number(row[2]), term: number(row[3]) };
@@ -139,25 +138,24 @@ fn logs_that_differ_are_repaired_as_published() {
         assert_eq!((hint.index, hint.term), (number(row[4]), number(row[5])), "{row:?}");
         let next = leader.nearest(hint);
         assert_eq!((next.index, next.term), (number(row[6]), number(row[7])), "{row:?}");
-        assert_eq!(refusals(&leader, &follower, false).0, number(row[8]), "{row:?}");
-        assert_eq!(refusals(&leader, &follower, true).0, number(row[9]), "{row:?}");
+        assert_eq!(rejections(&leader, &follower, false).0, number(row[8]), "{row:?}");
+        assert_eq!(rejections(&leader, &follower, true).0, number(row[9]), "{row:?}");
     }
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_figure7.csv")) {
         let (leader, follower) = (log(row[1]), log(row[3]));
-        let vote = is_as_new(leader.last(), follower.last(), Mistake::None);
+        let vote = is_up_to_date(leader.last(), follower.last(), Mistake::None);
         assert_eq!(vote, row[4] == "grant", "{row:?}");
-        let (one_by_one, agreed) = refusals(&leader, &follower, false);
+        let (one_by_one, agreed) = rejections(&leader, &follower, false);
         assert_eq!((one_by_one, agreed), (number(row[5]), number(row[6])), "{row:?}");
-        assert_eq!(refusals(&leader, &follower, true), (number(row[7]), number(row[6])), "{row:?}");
+        assert_eq!(rejections(&leader, &follower, true), (number(row[7]), number(row[6])), "{row:?}");
         assert_eq!(leader.last().index - agreed, number(row[9]), "{row:?}");
     }
 }
 
-/// A snapshot replaces a log that lacks its last entry, and otherwise only what it covers.
 #[test]
-fn snapshots_replace_what_does_not_fit() {
+fn a_snapshot_discards_the_log_unless_its_last_entry_matches() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_snapshot.csv")) {
-        // Commas stand within quotation marks in the first and last column only.
+        // Only the first and last columns contain quoted commas.
         let at = row.iter().position(|cell| cell.parse::<u32>().is_ok()).expect("numbers");
         let row = &row[at..];
         let after = number(row[0]);
@@ -169,27 +167,27 @@ fn snapshots_replace_what_does_not_fit() {
         assert_eq!(is_used, row[5] != "ignored", "{row:?}");
         let had_it = log.id_at(last.index) == Some(last);
         assert_eq!(is_used && had_it, row[5] == "covered", "{row:?}");
-        let behind: Vec<u32> = log.entries().filter(|(id, _)| id.index > last.index).map(|(id, _)| id.term).collect();
+        let retained: Vec<u32> = log.entries().filter(|(id, _)| id.index > last.index).map(|(id, _)| id.term).collect();
         if is_used {
             log.begin_with(&Snapshot { last, ..Snapshot::default() });
             let kept: Vec<u32> = log.entries().map(|(id, _)| id.term).collect();
-            assert_eq!(kept, if had_it { behind } else { Vec::new() }, "{row:?}");
+            assert_eq!(kept, if had_it { retained } else { Vec::new() }, "{row:?}");
         }
     }
 }
 
 #[test]
-fn logs_that_cannot_exist_side_by_side_contradict_each_other() {
+fn the_log_matching_monitor_rejects_impossible_pairs() {
     let mut count = 0;
     for line in include_str!("../../../../tests/vectors/consensus/raft_log_pairs.csv").lines().skip(1) {
-        // Commas stand within quotation marks in the first column.
+        // Only the first column contains quoted commas.
         let mut cells = line.rsplit(',');
         let mut next = || cells.next().expect("four columns");
         let (can_exist, other, one) = (next(), next(), next());
         let mut before = SortedMap::new();
         let contradiction = [one, other].into_iter().find_map(|terms| {
             let log = log(terms);
-            begins_elsewhere(&mut before, &log, 1..log.last().index + 1)
+            find_log_mismatch(&mut before, &log, 1..log.last().index + 1)
         });
         assert_eq!(contradiction.is_none(), can_exist == "yes", "{line}");
         count += 1;
@@ -198,14 +196,14 @@ fn logs_that_cannot_exist_side_by_side_contradict_each_other() {
 }
 
 #[test]
-fn candidates_lead_with_a_majority_and_give_up_without() {
+fn a_candidate_wins_with_a_majority_and_loses_once_none_is_possible() {
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_one_round.csv")) {
         let [servers, granted, refused] = [row[0], row[1], row[2]].map(number);
         let voters = Voters::of((1 << servers) - 1);
         // The candidate votes for itself.
         let votes = (1 << (granted + 1)) - 1;
-        let refusals = ((1 << refused) - 1) << (granted + 1);
-        let becomes = match voters.tally(votes, refusals) {
+        let rejections = ((1 << refused) - 1) << (granted + 1);
+        let becomes = match voters.tally(votes, rejections) {
             Tally::Won => "leader",
             Tally::Lost => "follower",
             Tally::Pending => "candidate",
@@ -214,9 +212,9 @@ fn candidates_lead_with_a_majority_and_give_up_without() {
     }
 }
 
-/// A lease counts from when a round left, not from its answers, and ends with a hand-over.
+/// A lease starts when its round is sent, not at the responses, and a leadership transfer revokes it.
 #[test]
-fn leases_hold_as_long_as_published() {
+fn lease_expiry_matches_the_vectors() {
     let at = |text: &str| LocalTime::default().after(Span::millis(number(text).into()));
     for row in rows(include_str!("../../../../tests/vectors/consensus/raft_lease.csv")) {
         let rate: f64 = row[2].parse().expect("a rate");
@@ -224,15 +222,15 @@ fn leases_hold_as_long_as_published() {
         let servers = number(row[0]) as u8;
         let voters = Voters::of((1 << servers) - 1);
         let mut leadership = Leadership::new(NodeId(0), 0);
-        leadership.meet((1..servers).map(NodeId), 0, LocalTime::default());
+        leadership.add_followers((1..servers).map(NodeId), 0, LocalTime::default());
         let mut asked: Vec<(&str, u8)> = row[3]
             .split(' ')
             .zip(1..)
             .map(|(round, server)| (round.split('>').next().unwrap_or(round), server))
             .collect();
-        asked.sort_by_key(|(left, _)| number(left));
-        for (left, server) in asked {
-            let round = leadership.ask_all(at(left));
+        asked.sort_by_key(|(sent_at, _)| number(sent_at));
+        for (sent_at, server) in asked {
+            let round = leadership.start_round(at(sent_at));
             leadership.followers.get_mut(&NodeId(server)).expect("a follower").round = round;
         }
         leadership.has_handed_over = row[4] == "yes";
@@ -242,10 +240,10 @@ fn leases_hold_as_long_as_published() {
 }
 
 #[test]
-fn a_disk_knows_its_log_by_its_records() {
+fn replaying_records_rebuilds_the_log() {
     use faultline_sim::role::Durable;
     let mut disk = Disk::default();
     disk.apply(&super::log::Record::Entries { first: 1, entries: entries(&[1, 1, 2]) });
     disk.apply(&super::log::Record::Entries { first: 2, entries: entries(&[3]) });
-    assert_eq!(written(&disk.log), "1 3");
+    assert_eq!(log_terms(&disk.log), "1 3");
 }

@@ -1,4 +1,4 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! Raft's summary, scope and glossary.
 
 use faultline_components::consensus::members;
 use faultline_protocol::prelude::*;
@@ -11,38 +11,36 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "Elections with pre-vote, leaders that step down and votes that are ignored while a leader is heard, each of which can \
-         be switched off.",
-        "选举：预投票、领导者主动退位、有领导者时不理会投票请求，三者可分别关闭。",
+        "Leader election, with optional PreVote, CheckQuorum and leader stickiness.",
+        "Leader 选举；PreVote、CheckQuorum 和 Leader 粘性可分别关闭。",
     ),
     Text::new(
-        "Logs that are copied, repaired and replaced by snapshots; terms, votes and entries on disk before any answer.",
-        "日志的复制、修复与快照；任期、选票和条目先落盘再答复。",
+        "Log replication, log repair and snapshots. Terms, votes and entries are persisted before any response.",
+        "日志复制、日志修复与快照；任期、选票和日志先落盘再响应。",
     ),
     Text::new(
-        "Members that join and leave: one by one, or through joint consensus; new servers learn first.",
-        "成员变更：逐台变更，或通过联合共识；新服务器先学习日志。",
+        "Membership changes, one server at a time or by joint consensus. New servers join as learners.",
+        "成员变更：单节点变更或联合共识；新节点先作为 Learner 加入。",
     ),
     Text::new(
-        "Reads by asking a majority, under a lease, through the log, or at once, at followers too; clients with sessions; handing over.",
-        "读取：问过多数派、凭租约、写入日志，或直接读本地，也可以在跟随者上读；客户端会话；领导权移交。",
+        "ReadIndex, lease, log and local reads, also at followers; client sessions; leadership transfer.",
+        "ReadIndex、租约读、日志读、本地读，以及 Follower 读；客户端会话；Leader 转移。",
     ),
 ];
 
-pub static NOT_MODELLED: &[Text] =
-    &[Text::new("Snapshots in pieces, and sessions that end.", "分块传输的快照，以及会话过期。")];
+pub static NOT_MODELLED: &[Text] = &[Text::new("Chunked snapshots and session expiry.", "快照分块传输、会话过期。")];
 
 const INTERVENTIONS: &[Term] = &[
     term(
         "hand-over",
-        Text::new("hand-over", "移交领导权"),
-        Text::new("An operator has the leader hand over.", "人工让领导者移交领导权。"),
+        Text::new("transfer", "转移 Leader"),
+        Text::new("An operator transfers leadership to another server.", "运维人员把 Leader 转移到另一台服务器。"),
     ),
     members::TERM,
     term(
         "forget",
-        Text::new("forget", "丢失条目"),
-        Text::new("The disk has lost its newest entry.", "磁盘丢了最新的一条日志。"),
+        Text::new("entry lost", "丢失条目"),
+        Text::new("The disk loses its last log entry.", "磁盘丢失最后一条日志。"),
     ),
 ];
 

@@ -1,84 +1,88 @@
-//! Why a server is for a candidate, or not.
+//! Narration of PreVote, RequestVote and their responses.
 
 use super::super::log::EntryId;
 use super::super::message::Message;
-use super::super::name;
-use super::super::server::{Server, Standing};
+use super::super::server::{RaftState, Server};
 use faultline_protocol::prelude::*;
 
-pub fn asked_before(moment: &Moment, from: &str, term: u32, last: EntryId, before: &Server) -> Option<Text> {
-    let me = name(moment.step().node);
-    match moment.sent::<Message>().map(|(_, answer)| answer).next() {
+pub fn pre_vote(moment: &Moment, from: &Text, term: u32, last: EntryId, before: &Server) -> Option<Text> {
+    let me = &moment.display_name(moment.step().node);
+    match moment.sent::<Message>().map(|(_, response)| response).next() {
         Some(Message::PreVoted { granted: true, .. }) => {
-            Some(say!("{me} would vote for {from}", "{me} 愿意投给 {from}"))
+            Some(say!("{me} grants {from}'s PreVote", "{me:#}同意{from:#}的 PreVote"))
         }
-        Some(_) if last < before.written.log.last() => Some(newer(me, from)),
-        Some(_) => Some(say!("{me} would not vote for {from}", "{me} 不会投给 {from}")),
+        Some(_) if last < before.written.log.last() => Some(log_is_behind(me, from)),
+        Some(_) => Some(say!("{me} denies {from}'s PreVote", "{me:#}拒绝{from:#}的 PreVote")),
         None if term < before.term() && before.leader.is_none() => Some(say!(
-            "{from} asks about a term that is over: {me} does not answer, so {from} never learns that",
-            "{from} 问的任期已经过去：{me} 不答复，{from} 也就无从得知"
+            "{me} ignores a PreVote with a stale term, so {from} never learns the current term",
+            "{me:#}忽略了任期过期的 PreVote，{from:#}无从得知当前任期"
         )),
-        None => Some(led(me, from)),
+        None => Some(ignored(me, from)),
     }
 }
 
-pub fn asked_for_vote(
+pub fn request_vote(
     moment: &Moment,
     from: NodeId,
     term: u32,
     last: EntryId,
-    seen: (&Server, &Server),
+    states: (&Server, &Server),
 ) -> Option<Text> {
-    let (me, candidate, (before, after)) = (name(moment.step().node), name(from), seen);
-    let had = before.written.vote.filter(|_| before.term() == term);
+    let (me, candidate) = (&moment.display_name(moment.step().node), &moment.display_name(from));
+    let (before, after) = states;
+    let previous_vote = before.written.vote.filter(|_| before.term() == term);
     if after.term() < term {
-        return Some(led(me, candidate));
+        return Some(ignored(me, candidate));
     }
-    match (after.written.vote, had) {
+    match (after.written.vote, previous_vote) {
         (Some(vote), _) if vote == from && before.would_vote(last) => {
-            Some(say!("{me} votes for {candidate} in term {term}", "{me} 在第 {term} 任期投给 {candidate}"))
+            Some(say!("{me} votes for {candidate} in term {term}", "{me:#}在任期 {term} 投票给{candidate:#}"))
         }
         (Some(kept), None) if before.term() < term => {
-            let kept = name(kept);
+            let kept = moment.display_name(kept);
             Some(say!(
-                "{me} refuses: it still keeps its vote for {kept}, which was of an earlier term",
-                "{me} 拒绝：它还留着以前的任期投给 {kept} 的那一票"
+                "{me} denies the vote: it still has its vote for {kept} from an earlier term",
+                "{me:#}拒绝投票：它还保留着旧任期投给{kept:#}的票"
             ))
         }
-        (_, Some(other)) if other == moment.step().node => {
-            Some(say!("{me} has voted for itself in term {term}", "{me} 在第 {term} 任期已经投给了自己"))
-        }
+        (_, Some(other)) if other == moment.step().node => Some(say!(
+            "{me} denies the vote: it voted for itself in term {term}",
+            "{me:#}拒绝投票：它在任期 {term} 已投给自己"
+        )),
         (_, Some(other)) => {
-            let other = name(other);
-            Some(say!("{me} has voted for {other} in term {term} already", "{me} 在第 {term} 任期已经投给了 {other}"))
+            let other = moment.display_name(other);
+            Some(say!("{me} has already voted for {other} in term {term}", "{me:#}在任期 {term} 已投给{other:#}"))
         }
-        _ if last < before.written.log.last() => Some(newer(me, candidate)),
+        _ if last < before.written.log.last() => Some(log_is_behind(me, candidate)),
         _ if last == before.written.log.last() && after.term() == term => Some(say!(
-            "{me} refuses, although the log of {candidate} is as new as its own",
-            "{candidate} 的日志和 {me} 的一样新，{me} 却拒绝了"
+            "{me} denies the vote, although {candidate}'s log is as up to date as its own",
+            "{candidate:#}的日志和{me:#}的一样新，却被拒绝投票"
         )),
         _ => None,
     }
 }
 
-fn led(me: &str, from: &str) -> Text {
-    say!("{me} still hears its leader: it takes no notice of {from}", "{me} 仍能收到领导者的消息，不理会 {from}")
+fn ignored(me: &Text, from: &Text) -> Text {
+    say!(
+        "{me} ignores {from}'s vote request because it still hears from the leader",
+        "{me:#}仍能收到 Leader 的消息，忽略{from:#}的投票请求"
+    )
 }
 
-fn newer(me: &str, from: &str) -> Text {
-    say!("{me} refuses: its own log is newer than that of {from}", "{me} 拒绝：自己的日志比 {from} 的新")
+fn log_is_behind(me: &Text, from: &Text) -> Text {
+    say!("{me} denies the vote: its log is more up to date than {from}'s", "{me:#}拒绝投票：它的日志比{from:#}的新")
 }
 
-/// An answer that makes nobody a leader.
-pub fn voted(me: &str, from: &str, granted: bool, before: &Server, after: &Server) -> Text {
+/// A response that doesn't decide the election.
+pub fn vote_response(me: &Text, from: &Text, granted: bool, before: &Server, after: &Server) -> Text {
     match (granted, &before.standing, &after.standing) {
-        (true, Standing::PreCandidate { .. }, Standing::Candidate { .. }) => {
-            say!("{me} would win: it stands for election", "{me} 能够当选，于是参选")
+        (true, RaftState::PreCandidate { .. }, RaftState::Candidate { .. }) => {
+            say!("{me} wins the PreVote and becomes a candidate", "{me:#}通过 PreVote，成为 Candidate")
         }
-        (true, _, Standing::Leader(_)) => {
-            say!("{from} is for {me} as well, which leads already", "{from} 也支持 {me}，而它已经当选")
+        (true, _, RaftState::Leader(_)) => {
+            say!("{me} is already the leader when {from}'s vote arrives", "{me:#}收到{from:#}的选票时已经当选")
         }
-        (true, ..) => say!("{from} is for {me}", "{from} 支持 {me}"),
-        (false, ..) => say!("{from} is not for {me}", "{from} 不支持 {me}"),
+        (true, ..) => say!("{me} receives {from}'s vote", "{me:#}收到{from:#}的赞成票"),
+        (false, ..) => say!("{me} learns that {from} denied the vote", "{me:#}得知{from:#}拒绝投票"),
     }
 }

@@ -1,171 +1,174 @@
-//! What progress rests on. That a client is answered in the end no search refutes here: a run that is stuck draws new time-outs
-//! and counts terms or rounds, so it does not go round, and correct Raft is stuck too without a majority. These are the steps by
-//! which a group gets stuck although it could go on. Correct Raft takes none of them, whatever is lost or late.
+//! Safety properties that stand in for liveness. A search cannot refute "every request gets a response": a stuck run
+//! never repeats a state, because timeouts are random and terms grow, and correct Raft is also stuck without a
+//! majority. These monitors instead flag the steps that stall a cluster needlessly. Correct Raft takes none of them
+//! under any fault.
 
 use super::super::message::{Message, Timer};
 use super::super::progress::Progress;
-use super::super::server::{Server, Standing};
-use super::here;
+use super::super::server::{RaftState, Server};
+use super::current_server;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What is remembered of a server's part in elections.
+/// The election monitor's state for one server.
 #[derive(Clone, Default, Serialize)]
-pub struct Elector {
-    /// The latest term in which it has stood, or was asked by a candidate whose log is new enough.
+pub struct ElectionState {
+    /// The latest term in which it was a candidate, or got a RequestVote with an up-to-date log.
     spoken_for: u32,
     leads: bool,
     duty: Option<Duty>,
-    /// The term in which it stands, and how long it will wait.
+    /// The term of its candidacy, and its election timeout.
     waits: Option<(u32, Span)>,
-    /// The latest term in which another candidate waited exactly as long.
+    /// The latest term in which another candidate had the same timeout.
     in_step: Option<u32>,
 }
 
-/// What the request that a server has just heard calls for.
+/// What a server must do about the vote request that it just received.
 #[derive(Clone, Copy, Serialize)]
 enum Duty {
-    /// It is about a term that is over: whoever asks must learn so.
+    /// The request has a stale term: the sender must be told the current one.
     TellTerm(NodeId),
-    /// It comes with an older log: the server's own election stays due.
+    /// The sender's log is behind: the election timer must not be reset.
     KeepTimer(NodeId),
 }
 
-impl Elector {
-    /// Something happens at the server, which is as that leaves it. Says what is wrong, if anything is.
-    fn event(&mut self, server: &Server, view: &View) -> Option<Text> {
-        let led = std::mem::replace(&mut self.leads, server.leadership().is_some());
-        if self.leads || stands(server) {
+impl ElectionState {
+    /// Checks an event, given the server's state after it. Returns the violation, if any.
+    fn on_event(&mut self, server: &Server, view: &View) -> Option<Text> {
+        let was_leader = std::mem::replace(&mut self.leads, server.leadership().is_some());
+        if self.leads || is_candidate(server) {
             self.spoken_for = self.spoken_for.max(server.term());
         }
-        // A fault may have cut an answer off.
-        let goes_on = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_));
+        // A fault may have prevented the response.
+        let could_respond = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_));
         let me = view.step.node.0;
-        if let Some(Duty::TellTerm(asker)) = self.duty.take().filter(|_| goes_on) {
-            let asker = asker.0;
+        if let Some(Duty::TellTerm(sender)) = self.duty.take().filter(|_| could_respond) {
+            let sender = sender.0;
             return Some(say!(
-                "Server {asker} sent a request with a stale term, and Server {me} did not reject it",
-                "服务器 {asker} 问的任期已经过去，服务器 {me} 却没有告诉它"
+                "Server {sender} sent a request with a stale term, and Server {me} did not reject it",
+                "服务器 {sender} 的请求带着过期的任期，服务器 {me} 却没有拒绝"
             ));
         }
-        let (from, request) = view.delivered().and_then(|heard| Some((heard.name.from, heard.payload.get()?)))?;
+        let (from, request) = view.delivered().and_then(|message| Some((message.name.from, message.payload.get()?)))?;
         let (&Message::PreVote { term, last } | &Message::Vote { term, last, .. }) = request else { return None };
-        let (is_new_enough, has_vote) = (last >= server.written.log.last(), server.written.vote == Some(from));
-        // Who has a leader may take no notice. A leader that is deposed begins to wait, and so does whoever gives its vote.
-        let is_free = server.leader.is_none();
-        self.duty = match is_free && term < server.term() {
+        let (is_up_to_date, has_vote) = (last >= server.written.log.last(), server.written.vote == Some(from));
+        // A server with a leader may ignore the request. Stepping down and granting a vote both reset the timer.
+        let has_no_leader = server.leader.is_none();
+        self.duty = match has_no_leader && term < server.term() {
             true => Some(Duty::TellTerm(from)),
-            false => (!is_new_enough && !led && !has_vote).then_some(Duty::KeepTimer(from)),
+            false => (!is_up_to_date && !was_leader && !has_vote).then_some(Duty::KeepTimer(from)),
         };
-        if !is_new_enough || request.is_trial() || term != server.term() || term <= self.spoken_for {
+        if !is_up_to_date || request.has_proposed_term() || term != server.term() || term <= self.spoken_for {
             return None;
         }
         self.spoken_for = term;
         let candidate = from.0;
-        (is_free && !has_vote).then(|| {
+        (has_no_leader && !has_vote).then(|| {
             say!(
                 "Server {me} has not voted in term {term}, but rejects Server {candidate}, whose log is up to date",
-                "服务器 {me} 在第 {term} 任期还没投过票，却拒绝了日志足够新的服务器 {candidate}"
+                "服务器 {me} 在任期 {term} 还没投过票，却拒绝了日志足够新的服务器 {candidate}"
             )
         })
     }
 
-    /// It sets its election timer.
-    fn wait(&mut self, long: Span, server: &Server, me: u8) -> Option<Text> {
-        self.waits = stands(server).then_some((server.term(), long));
-        let Some(Duty::KeepTimer(asker)) = self.duty else { return None };
-        let asker = asker.0;
+    /// Checks a reset of the election timer.
+    fn on_timer_reset(&mut self, timeout: Span, server: &Server, me: u8) -> Option<Text> {
+        self.waits = is_candidate(server).then_some((server.term(), timeout));
+        let Some(Duty::KeepTimer(sender)) = self.duty else { return None };
+        let sender = sender.0;
         Some(say!(
-            "Server {me} resets its election timer for Server {asker}, whose log is older",
-            "服务器 {asker} 的日志更旧，服务器 {me} 却因为它推迟了自己的参选"
+            "Server {me} resets its election timer for Server {sender}, whose log is older",
+            "服务器 {sender} 的日志更旧，服务器 {me} 却因它重置了选举计时器"
         ))
     }
 }
 
-fn stands(server: &Server) -> bool {
-    matches!(server.standing, Standing::Candidate { .. })
+fn is_candidate(server: &Server) -> bool {
+    matches!(server.standing, RaftState::Candidate { .. })
 }
 
-pub fn elections_go_on(electors: &mut SortedMap<NodeId, Elector>, view: &View) -> Judgement {
-    let Some((server, _)) = here(view) else { return Judgement::Unchanged };
+pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &View) -> Judgement {
+    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
     let me = view.step.node;
-    let elector = electors.entry(me).or_default();
-    let broken = match view.step.kind {
-        // It answers, or will when its disk is done.
+    let state = states.entry(me).or_default();
+    let violation = match view.step.kind {
+        // It responds, now or after the fsync.
         StepKind::Send(_) | StepKind::Fsync => {
-            elector.duty = None;
+            state.duty = None;
             None
         }
         StepKind::Set(timer) if matches!(view.trace.local(timer).payload.get(), Some(Timer::Election)) => {
-            let long = view.trace.local(timer).due.since(view.step.at);
-            elector.wait(long, server, me.0).or_else(|| in_step(electors, me))
+            let timeout = view.trace.local(timer).due.since(view.step.at);
+            state.on_timer_reset(timeout, server, me.0).or_else(|| check_lockstep(states, me))
         }
-        kind if kind.is_event() => elector.event(server, view),
+        kind if kind.is_event() => state.on_event(server, view),
         _ => None,
     };
-    broken.map_or(Judgement::Unchanged, Judgement::Broken)
+    violation.map_or(Judgement::Unchanged, Judgement::Broken)
 }
 
-/// Rivals that wait equally long meet again. Drawn to the microsecond, two terms of that in a row are no chance.
-fn in_step(electors: &mut SortedMap<NodeId, Elector>, me: NodeId) -> Option<Text> {
-    let waits = electors.get(&me)?.waits;
+/// Candidates with equal timeouts split the vote again. Timeouts are random to the microsecond, so two such terms in a
+/// row are not a coincidence.
+fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, me: NodeId) -> Option<Text> {
+    let waits = states.get(&me)?.waits;
     let (term, _) = waits?;
-    let (rival, _) = electors.iter().find(|(other, elector)| **other != me && elector.waits == waits)?;
+    let (rival, _) = states.iter().find(|(other, state)| **other != me && state.waits == waits)?;
     let rival = rival.0;
-    let before = electors.get_mut(&me)?.in_step.replace(term);
+    let before = states.get_mut(&me)?.in_step.replace(term);
     let me = me.0;
     (before == Some(term - 1)).then(|| {
         say!(
             "Server {rival} and Server {me} are both candidates in term {term}, again with the same election timeout",
-            "服务器 {rival} 和服务器 {me} 都在第 {term} 任期参选，等待的时间又一次完全相同"
+            "服务器 {rival} 和服务器 {me} 都在任期 {term} 发起选举，选举超时再次完全相同"
         )
     })
 }
 
-/// Of each follower the term in which it has last confirmed entries, and up to which.
-pub fn replication_goes_on(confirmed: &mut SortedMap<NodeId, (u32, u32)>, view: &View) -> Judgement {
+/// `acknowledged` is the term and index of each follower's highest acknowledgement.
+pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, view: &View) -> Judgement {
     let Some(message) = view.sent().or_else(|| view.delivered()) else { return Judgement::Unchanged };
-    let Some((server, _)) = here(view) else { return Judgement::Unchanged };
+    let Some((server, _)) = current_server(view) else { return Judgement::Unchanged };
     let (node, sends) = (view.step.node, view.sent().is_some());
     let peer = if sends { message.name.to } else { message.name.from };
     let (me, other) = (node.0, peer.0);
-    let broken = match (message.payload.get(), sends) {
+    let violation = match (message.payload.get(), sends) {
         (Some(&Message::Appended { term, matched, .. }), true) => {
-            let most = confirmed.entry(node).or_default();
-            *most = (*most).max((term, matched));
+            let highest = acknowledged.entry(node).or_default();
+            *highest = (*highest).max((term, matched));
             None
         }
         (Some(Message::Append(append) | Message::Heartbeat(append)), false) => {
             let index = append.previous.index;
-            let has_confirmed = confirmed.get(&node).is_some_and(|(term, most)| *term == append.term && index <= *most);
-            (has_confirmed && append.term == server.term() && !server.written.log.has(append.previous)).then(|| {
+            let has_acknowledged =
+                acknowledged.get(&node).is_some_and(|(term, last)| *term == append.term && index <= *last);
+            (has_acknowledged && append.term == server.term() && !server.written.log.has(append.previous)).then(|| {
                 say!(
-                    "Server {me} has confirmed entry {index} to Server {other}, and now lacks it",
-                    "服务器 {me} 已向服务器 {other} 确认过条目 {index}，现在却没有它"
+                    "Server {me} acknowledged entry {index} to Server {other}, but doesn't have it",
+                    "服务器 {me} 已向服务器 {other} 确认过日志 {index}，现在却没有这条日志"
                 )
             })
         }
-        (Some(&Message::Refused { term, asked, .. }), false) if term == server.term() => {
+        (Some(&Message::Refused { term, asked: rejected, .. }), false) if term == server.term() => {
             let follower = server.leadership().and_then(|leadership| leadership.followers.get(&peer));
-            follower.and_then(|follower| after_refusal(follower.progress, asked, me, other))
+            follower.and_then(|follower| check_backtracking(follower.progress, rejected, me, other))
         }
         _ => None,
     };
-    broken.map_or(Judgement::Unchanged, Judgement::Broken)
+    violation.map_or(Judgement::Unchanged, Judgement::Broken)
 }
 
-/// A leader goes back from what was refused, and not as far as what was confirmed.
-fn after_refusal(Progress { matched, next, .. }: Progress, asked: u32, me: u8, other: u8) -> Option<Text> {
+/// After a rejection, nextIndex must be at most the rejected index, and above matchIndex.
+fn check_backtracking(Progress { matched, next, .. }: Progress, rejected: u32, me: u8, other: u8) -> Option<Text> {
     if next <= matched {
         return Some(say!(
-            "Server {me} goes back to entry {next}, which Server {other} has confirmed",
-            "服务器 {other} 已经确认过条目 {next}，服务器 {me} 却又退回到那里"
+            "Server {me} lowers nextIndex to {next}, although Server {other} has acknowledged that entry",
+            "服务器 {other} 已确认日志 {next}，服务器 {me} 却把 nextIndex 回退到这里"
         ));
     }
-    (matched < asked && next == asked + 1).then(|| {
+    (matched < rejected && next == rejected + 1).then(|| {
         say!(
-            "Server {other} lacks entry {asked}, and Server {me} will go on sending only what follows it",
-            "服务器 {other} 缺少条目 {asked}，服务器 {me} 却仍然只发它之后的条目"
+            "Server {other} is missing entry {rejected}, but Server {me} keeps sending only later entries",
+            "服务器 {other} 缺少日志 {rejected}，服务器 {me} 却仍只发送之后的日志"
         )
     })
 }

@@ -1,16 +1,16 @@
-//! How a leader is chosen: at most one in a term, and only one who has all that is committed.
+//! Leader election (§5.2, §5.4.1), with PreVote, leader stickiness and leadership transfer from the dissertation.
 
 use super::super::log::{Command, EntryId, Record};
 use super::super::message::{Message, Timer};
 use super::super::settings::{Mistake, PreVote};
-use super::{Leadership, Server, Standing};
+use super::{Leadership, RaftState, Server};
 use faultline_components::consensus::Tally;
 use faultline_components::consensus::voters::set;
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// Whether a candidate's log is at least as new as the voter's own.
-pub fn is_as_new(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
+/// The election restriction: whether the candidate's log is at least as up to date as the voter's.
+pub fn is_up_to_date(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
     match mistake {
         Mistake::LogsNotCompared => true,
         Mistake::LengthOnly => candidate.index >= own.index,
@@ -21,78 +21,76 @@ pub fn is_as_new(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
 }
 
 impl Server {
-    /// Waits for a leader, each time for another while: so two rarely stand for election at once.
-    pub(super) fn wait_for_leader(&self, turn: &mut Turn<Server>) {
+    /// The timeout is randomized to make split votes rare.
+    pub(super) fn reset_election_timer(&self, turn: &mut Turn<Server>) {
         let spread = self.settings.spread.as_micros();
-        let draw = turn.draw("election", &[u64::from(turn.me().0), turn.now().as_micros()]);
-        let more = faultline_sim::random::one_of(draw, spread + 1);
-        turn.set(Timer::Election, Span::micros(self.settings.election.as_micros() + more));
+        let random = turn.draw("election", &[u64::from(turn.me().0), turn.now().as_micros()]);
+        let jitter = faultline_sim::random::one_of(random, spread + 1);
+        turn.set(Timer::Election, Span::micros(self.settings.election.as_micros() + jitter));
     }
 
-    /// Whether it leads, or has heard from a leader so lately that nobody else can want to lead.
-    fn is_led(&self, now: LocalTime) -> bool {
+    /// Whether it is the leader, or has heard from one within the minimum election timeout.
+    fn has_recent_leader(&self, now: LocalTime) -> bool {
         let has_heard = |heard: LocalTime| now.since(heard) < self.settings.election;
         self.leadership().is_some() || (self.leader.is_some() && self.heard.is_some_and(has_heard))
     }
 
-    /// Whether it takes no notice of who would lead, not even of the term. Who was asked to take over is heard.
-    pub(super) fn ignores(&self, message: &Message, turn: &Turn<Server>) -> bool {
-        let is_unasked = matches!(message, Message::PreVote { .. } | Message::Vote { by_request: false, .. });
-        is_unasked && self.settings.ignores_votes && self.is_led(turn.now())
+    /// Leader stickiness: a vote request is ignored, term included, unless it is part of a leadership transfer.
+    pub(super) fn ignores_vote_request(&self, message: &Message, turn: &Turn<Server>) -> bool {
+        let is_disruptive = matches!(message, Message::PreVote { .. } | Message::Vote { by_request: false, .. });
+        is_disruptive && self.settings.ignores_votes && self.has_recent_leader(turn.now())
     }
 
-    /// No leader was heard for too long.
-    pub(super) fn stand_for_election(&mut self, turn: &mut Turn<Server>) {
+    pub(super) fn on_election_timeout(&mut self, turn: &mut Turn<Server>) {
         if !self.has_vote(turn.me()) {
             self.leader = None;
             return;
         }
         if self.settings.pre_vote == PreVote::Off {
-            return self.campaign(false, turn);
+            return self.start_election(false, turn);
         }
-        self.follow(None, turn);
-        self.standing = Standing::PreCandidate { votes: set(turn.me()) };
-        self.wait_for_leader(turn);
-        self.settle(turn);
+        self.become_follower(None, turn);
+        self.standing = RaftState::PreCandidate { votes: set(turn.me()) };
+        self.reset_election_timer(turn);
+        self.sync_if_dirty(turn);
         let (term, last) = (self.term() + 1, self.written.log.last());
-        self.others(turn.me()).for_each(|server| turn.send(server, Message::PreVote { term, last }));
+        self.peers(turn.me()).for_each(|server| turn.send(server, Message::PreVote { term, last }));
         self.count_pre_votes(turn);
     }
 
-    /// Begins a term and votes for itself in it, on disk, before it asks anybody.
-    pub(super) fn campaign(&mut self, by_request: bool, turn: &mut Turn<Server>) {
+    /// Increments currentTerm, persists a vote for itself, and sends RequestVote.
+    pub(super) fn start_election(&mut self, is_transfer: bool, turn: &mut Turn<Server>) {
         let (me, term) = (turn.me(), self.term() + 1);
-        self.follow(None, turn);
+        self.become_follower(None, turn);
         self.write(Record::Term { term, vote: Some(me) }, turn);
-        self.standing = Standing::Candidate { votes: set(me), refused: 0 };
-        self.wait_for_leader(turn);
+        self.standing = RaftState::Candidate { votes: set(me), refused: 0 };
+        self.reset_election_timer(turn);
         turn.fsync();
         let last = self.written.log.last();
-        self.others(me).for_each(|server| turn.send(server, Message::Vote { term, last, by_request }));
+        self.peers(me).for_each(|server| turn.send(server, Message::Vote { term, last, by_request: is_transfer }));
         self.count_votes(turn);
     }
 
-    /// Whether a log that ends there is new enough for its vote.
+    /// Whether a log that ends at `last` passes the election restriction.
     pub fn would_vote(&self, last: EntryId) -> bool {
-        is_as_new(last, self.written.log.last(), self.settings.mistake)
+        is_up_to_date(last, self.written.log.last(), self.settings.mistake)
     }
 
-    /// Somebody asks whether it would win in that term.
-    pub(super) fn hear_pre_vote(&mut self, from: NodeId, term: u32, last: EntryId, turn: &mut Turn<Server>) {
-        if term < self.term() && self.is(Mistake::OldPreVotesDropped) {
+    pub(super) fn on_pre_vote(&mut self, from: NodeId, term: u32, last: EntryId, turn: &mut Turn<Server>) {
+        if term < self.term() && self.has_mistake(Mistake::OldPreVotesDropped) {
             return;
         }
-        let is_free = self.settings.pre_vote == PreVote::LogsOnly || !self.is_led(turn.now());
-        let granted = term > self.term() && is_free && self.would_vote(last);
-        self.settle(turn);
-        // A refusal carries the own term: who asks may be behind, and must learn so.
+        let may_vote = self.settings.pre_vote == PreVote::LogsOnly || !self.has_recent_leader(turn.now());
+        let granted = term > self.term() && may_vote && self.would_vote(last);
+        self.sync_if_dirty(turn);
+        // A rejection carries currentTerm, so that a sender with a stale term catches up.
         turn.send(from, Message::PreVoted { term: if granted { term } else { self.term() }, granted });
     }
 
-    pub(super) fn hear_pre_voted(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
-        let is_asked = granted && term == self.term() + 1;
-        if let Standing::PreCandidate { votes } = &mut self.standing
-            && is_asked
+    pub(super) fn on_pre_vote_response(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
+        let counts = granted && term == self.term() + 1;
+        if let RaftState::PreCandidate { votes } = &mut self.standing
+            && counts
         {
             *votes |= set(from);
             self.count_pre_votes(turn);
@@ -100,35 +98,35 @@ impl Server {
     }
 
     fn count_pre_votes(&mut self, turn: &mut Turn<Server>) {
-        if let Standing::PreCandidate { votes } = self.standing
+        if let RaftState::PreCandidate { votes } = self.standing
             && self.voters().tally(votes, 0) == Tally::Won
         {
-            self.campaign(false, turn);
+            self.start_election(false, turn);
         }
     }
 
-    /// Somebody wants this server's vote. It has one in each term.
-    pub(super) fn hear_vote(&mut self, from: NodeId, term: u32, last: EntryId, turn: &mut Turn<Server>) {
-        let is_free = self.written.vote.is_none_or(|other| other == from) || self.is(Mistake::VotesTwice);
-        let granted = term == self.term() && is_free && self.would_vote(last);
+    /// The RequestVote receiver: at most one vote per term, persisted before the response.
+    pub(super) fn on_request_vote(&mut self, from: NodeId, term: u32, last: EntryId, turn: &mut Turn<Server>) {
+        let may_vote = self.written.vote.is_none_or(|other| other == from) || self.has_mistake(Mistake::VotesTwice);
+        let granted = term == self.term() && may_vote && self.would_vote(last);
         if granted {
-            self.wait_for_leader(turn);
+            self.reset_election_timer(turn);
         }
-        let answer = Message::Voted { term: self.term(), granted };
+        let response = Message::Voted { term: self.term(), granted };
         if granted && self.written.vote != Some(from) {
             self.write(Record::Term { term, vote: Some(from) }, turn);
         }
-        if self.is(Mistake::VoteNotOnDisk) {
-            turn.send(from, answer);
-            return self.settle(turn);
+        if self.has_mistake(Mistake::VoteNotOnDisk) {
+            turn.send(from, response);
+            return self.sync_if_dirty(turn);
         }
-        self.settle(turn);
-        turn.send(from, answer);
+        self.sync_if_dirty(turn);
+        turn.send(from, response);
     }
 
-    pub(super) fn hear_voted(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
-        let is_current = term == self.term() || self.is(Mistake::OldVotesCounted);
-        if let Standing::Candidate { votes, refused } = &mut self.standing
+    pub(super) fn on_request_vote_response(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
+        let is_current = term == self.term() || self.has_mistake(Mistake::OldVotesCounted);
+        if let RaftState::Candidate { votes, refused } = &mut self.standing
             && is_current
         {
             *(if granted { votes } else { refused }) |= set(from);
@@ -137,33 +135,32 @@ impl Server {
     }
 
     fn count_votes(&mut self, turn: &mut Turn<Server>) {
-        let Standing::Candidate { votes, refused } = self.standing else { return };
+        let RaftState::Candidate { votes, refused } = self.standing else { return };
         match self.voters().tally(votes, refused) {
-            Tally::Won => self.lead(votes, turn),
-            Tally::Lost => self.follow(None, turn),
+            Tally::Won => self.become_leader(votes, turn),
+            Tally::Lost => self.become_follower(None, turn),
             Tally::Pending => {}
         }
     }
 
-    /// It has a majority's votes.
-    fn lead(&mut self, votes: NodeSet, turn: &mut Turn<Server>) {
+    fn become_leader(&mut self, votes: NodeSet, turn: &mut Turn<Server>) {
         let me = turn.me();
         let mut leadership = Leadership::new(me, votes);
-        leadership.meet(self.others(me), self.written.log.last().index, turn.now());
-        (self.standing, self.leader) = (Standing::Leader(leadership), Some(me));
+        leadership.add_followers(self.peers(me), self.written.log.last().index, turn.now());
+        (self.standing, self.leader) = (RaftState::Leader(leadership), Some(me));
         turn.cancel(Timer::Election);
         turn.set(Timer::Beat, self.settings.beat);
         match self.settings.no_op {
             true => _ = self.propose(Command::Nothing, turn),
-            false => self.ask_all(turn),
+            false => self.broadcast_heartbeat(turn),
         }
     }
 
-    /// An operator has this leader hand over to the server of that number, or keep its place if that is its own. Says whether
-    /// that changes anything.
-    pub(super) fn hand_over(&mut self, to: u32, turn: &mut Turn<Server>) -> bool {
-        let successor = self.others(turn.me()).find(|server| u32::from(server.0) == to && self.has_vote(*server));
-        let Standing::Leader(leadership) = &mut self.standing else { return false };
+    /// Starts a leadership transfer to server `to`, or cancels one if `to` is the leader. Returns whether anything
+    /// changed.
+    pub(super) fn transfer_leadership(&mut self, to: u32, turn: &mut Turn<Server>) -> bool {
+        let successor = self.peers(turn.me()).find(|server| u32::from(server.0) == to && self.has_vote(*server));
+        let RaftState::Leader(leadership) = &mut self.standing else { return false };
         if to == u32::from(turn.me().0) {
             turn.cancel(Timer::HandOver);
             return leadership.successor.take().is_some();
@@ -171,14 +168,14 @@ impl Server {
         let Some(successor) = successor.filter(|_| successor != leadership.successor) else { return false };
         (leadership.successor, leadership.has_handed_over) = (Some(successor), true);
         turn.set(Timer::HandOver, self.settings.election);
-        if !self.hand_over_if_ready(turn) {
+        if !self.send_timeout_now_if_ready(turn) {
             self.send_append(successor, turn);
         }
         true
     }
 
-    /// The successor stands for election as soon as it has the whole log. Says whether it was told so.
-    pub(super) fn hand_over_if_ready(&self, turn: &mut Turn<Server>) -> bool {
+    /// Sends TimeoutNow if the target's log is up to date, and returns whether it did.
+    pub(super) fn send_timeout_now_if_ready(&self, turn: &mut Turn<Server>) -> bool {
         let (term, last) = (self.term(), self.written.log.last().index);
         let successor = self.leadership().and_then(|leadership| {
             let successor = leadership.successor?;
@@ -191,10 +188,10 @@ impl Server {
         successor.is_some()
     }
 
-    /// Nobody took over: it takes commands again.
-    pub(super) fn keep_leading(&mut self) {
-        let trusts_lease = self.is(Mistake::LeaseAfterHandOver);
-        if let Standing::Leader(leadership) = &mut self.standing {
+    /// The leader accepts requests again. Its lease stays revoked, because TimeoutNow may still be in flight.
+    pub(super) fn abort_transfer(&mut self) {
+        let trusts_lease = self.has_mistake(Mistake::LeaseAfterHandOver);
+        if let RaftState::Leader(leadership) = &mut self.standing {
             leadership.successor = None;
             leadership.has_handed_over &= !trusts_lease;
         }

@@ -1,4 +1,4 @@
-//! What a leader knows while it leads: how far each follower has come, and since when it is still followed.
+//! Volatile state on leaders: follower progress, heartbeat rounds, pending reads and the lease.
 
 use super::super::progress::Progress;
 use faultline_components::consensus::voters::set;
@@ -7,44 +7,45 @@ use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 use faultline_sim::sorted::SortedMap;
 
-/// A follower, as its leader knows it.
+/// The leader's view of one follower.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Follower {
     pub progress: Progress,
-    /// When it last answered.
+    /// When it last responded.
     pub heard: LocalTime,
-    /// The newest round that it answered.
+    /// The latest heartbeat round that it responded to.
     pub round: u32,
 }
 
-/// A read that waits until its leader knows that it still leads.
+/// A ReadIndex request, waiting for a quorum to confirm leadership.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PendingRead {
     pub request: Request,
-    /// The follower that was asked and will answer, if it isn't the leader itself.
+    /// The follower that will serve the read, or `None` for the leader.
     pub follower: Option<NodeId>,
-    /// Confirmed when a majority has answered this round.
+    /// The heartbeat round that a quorum must respond to.
     pub round: u32,
-    /// So much must be applied; none as long as it isn't known what was committed before this leader's time.
+    /// The read index; `None` until the leader has committed an entry in its own term.
     pub index: Option<u32>,
 }
 
-/// One server's time as a leader.
+/// A leader's state, reinitialized after each election.
 #[derive(Clone, Debug, Serialize)]
 pub struct Leadership {
     me: NodeId,
-    /// Who voted for it.
+    /// The servers that elected it.
     pub votes: NodeSet,
     pub followers: SortedMap<NodeId, Follower>,
-    /// Each time that it asks all whether they still follow is a round; here is when each that still matters left.
+    /// The current heartbeat round.
     round: u32,
+    /// When each round since the last confirmed one was sent.
     left: SortedMap<u32, LocalTime>,
     pub reads: Vec<PendingRead>,
-    /// Who is to have a vote, if that is being changed.
+    /// The target voters of a membership change.
     pub wanted: Option<NodeSet>,
-    /// To whom it hands over: it takes no commands meanwhile.
+    /// The target of a leadership transfer. The leader accepts no requests meanwhile.
     pub successor: Option<NodeId>,
-    /// Whoever may have been told to take over may still do so: leases count no more.
+    /// A transfer was started in this term. TimeoutNow may arrive at any time, so the lease is revoked.
     pub has_handed_over: bool,
 }
 
@@ -63,8 +64,8 @@ impl Leadership {
         }
     }
 
-    /// Knows from now on of these, whose logs may be equal up to there.
-    pub fn meet(&mut self, followers: impl Iterator<Item = NodeId>, last: u32, now: LocalTime) {
+    /// Starts tracking any new followers, with nextIndex at `last + 1`.
+    pub fn add_followers(&mut self, followers: impl Iterator<Item = NodeId>, last: u32, now: LocalTime) {
         let follower = Follower { progress: Progress::new(last), heard: now, round: 0 };
         for server in followers {
             if !self.followers.contains_key(&server) {
@@ -77,35 +78,49 @@ impl Leadership {
         self.round
     }
 
-    /// Begins another round.
-    pub fn ask_all(&mut self, now: LocalTime) -> u32 {
+    /// Starts a heartbeat round and returns its number.
+    pub fn start_round(&mut self, now: LocalTime) -> u32 {
         self.round += 1;
         self.left.insert(self.round, now);
         self.round
     }
 
-    /// The newest round that a majority has answered, with the leader itself.
+    /// The latest round that a quorum, including the leader, has responded to.
     pub fn confirmed(&self, voters: &Voters) -> u32 {
         let round = |server: NodeId| self.followers.get(&server).map_or(0, |follower| follower.round);
         voters.reached(|server| if server == self.me { self.round } else { round(server) }).min(self.round)
     }
 
-    /// Rounds before the confirmed one don't matter any more.
+    /// Discards the rounds before the confirmed one.
     pub fn forget_rounds(&mut self, voters: &Voters) {
         let confirmed = self.confirmed(voters);
         self.left.retain(|round, _| *round >= confirmed);
     }
 
-    /// Until when nobody else can have been elected. It counts from the sending: the answer may have taken long.
+    /// When the lease expires. It starts when the round was sent, since the responses may have been delayed.
     pub fn lease(&self, voters: &Voters, length: Span) -> Option<LocalTime> {
-        let left = self.left.get(&self.confirmed(voters))?;
-        (!self.has_handed_over).then(|| left.after(length))
+        let sent = self.left.get(&self.confirmed(voters))?;
+        (!self.has_handed_over).then(|| sent.after(length))
     }
 
-    /// Whether a majority has answered, with the leader itself, within that time.
+    /// CheckQuorum: whether a quorum, including the leader, has responded `within` this time.
     pub fn is_followed(&self, voters: &Voters, within: Span, now: LocalTime) -> bool {
-        let answered = self.followers.iter().filter(|(_, follower)| now.since(follower.heard) <= within);
-        let answered = answered.fold(set(self.me), |all, (server, _)| all | set(*server));
-        voters.tally(answered, 0) == Tally::Won
+        let active = self.followers.iter().filter(|(_, follower)| now.since(follower.heard) <= within);
+        let active = active.fold(set(self.me), |all, (server, _)| all | set(*server));
+        voters.tally(active, 0) == Tally::Won
+    }
+}
+
+impl Leadership {
+    #[deprecated = "renamed to `add_followers`"]
+    #[doc(hidden)]
+    pub fn meet(&mut self, followers: impl Iterator<Item = NodeId>, last: u32, now: LocalTime) {
+        self.add_followers(followers, last, now);
+    }
+
+    #[deprecated = "renamed to `start_round`"]
+    #[doc(hidden)]
+    pub fn ask_all(&mut self, now: LocalTime) -> u32 {
+        self.start_round(now)
     }
 }

@@ -1,58 +1,58 @@
-//! How the group changes its members. Each step is an entry of the log, and counts as soon as a server has written it.
+//! Cluster membership changes. Each step is a configuration entry, which takes effect as soon as it is appended.
 
 use super::super::log::Command;
 use super::super::settings::ChangeOfMembers;
-use super::{Server, Standing};
+use super::{RaftState, Server};
 use faultline_components::consensus::voters::{nodes, numbered, set};
 use faultline_components::consensus::{Change, Members};
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
 impl Server {
-    /// An operator wants the servers of these numbers to be the voters. Says whether this one can see to that.
+    /// Makes servers `first` to `last` the target voters. Returns whether the request was accepted.
     pub(super) fn change_members(&mut self, first: u32, last: u32, turn: &mut Turn<Server>) -> bool {
         let wanted = numbered(first, last, self.settings.servers);
-        let Standing::Leader(leadership) = &mut self.standing else { return false };
+        let RaftState::Leader(leadership) = &mut self.standing else { return false };
         leadership.wanted = Some(wanted).filter(|wanted| *wanted != 0);
-        self.go_on_changing(turn);
+        self.advance_membership_change(turn);
         wanted != 0
     }
 
-    /// Takes the next step towards the members that are wanted, once the last one is committed.
-    pub(super) fn go_on_changing(&mut self, turn: &mut Turn<Server>) {
+    /// Proposes the next configuration once the previous one is committed.
+    pub(super) fn advance_membership_change(&mut self, turn: &mut Turn<Server>) {
         if self.leadership().is_none() || self.changed_at > self.commit {
             return;
         }
         let members = self.members;
         if self.changed_at > 0 && (members.voters | members.outgoing) & set(turn.me()) == 0 {
-            // It has seen its own leave through.
-            return self.follow(None, turn);
+            // The entry that removes this leader is committed.
+            return self.become_follower(None, turn);
         }
-        let may_begin = self.knows_commits() || !self.settings.own_entry_first;
+        let may_begin = self.has_committed_in_term() || !self.settings.own_entry_first;
         let wanted = self.leadership().and_then(|leadership| leadership.wanted).filter(|_| may_begin);
-        if let Some(next) = wanted.and_then(|wanted| self.next_members(wanted)) {
+        if let Some(next) = wanted.and_then(|wanted| self.next_configuration(wanted)) {
             self.propose(Command::Members(next), turn);
         }
     }
 
-    /// None if nothing is left to change, or a new server is still learning.
-    fn next_members(&self, wanted: NodeSet) -> Option<Members> {
+    /// `None` if the change is complete, or a learner is still catching up.
+    fn next_configuration(&self, wanted: NodeSet) -> Option<Members> {
         let members = self.members;
         if members.is_joint() {
             return members.settled().ok();
         }
         let new = wanted & !members.voters;
         let last = self.written.log.last().index;
-        let has_all = |server: &NodeId| {
+        let is_caught_up = |server: &NodeId| {
             let follower = self.leadership().and_then(|leadership| leadership.followers.get(server));
             follower.is_some_and(|follower| follower.progress.matched >= last)
         };
         if self.settings.learners && new != 0 {
-            let strangers: Vec<Change> = nodes(new & !members.learners).map(Change::Learn).collect();
-            if !strangers.is_empty() {
-                return members.changed(&strangers).ok();
+            let new_learners: Vec<Change> = nodes(new & !members.learners).map(Change::Learn).collect();
+            if !new_learners.is_empty() {
+                return members.changed(&new_learners).ok();
             }
-            if !nodes(new).all(|server| has_all(&server)) {
+            if !nodes(new).all(|server| is_caught_up(&server)) {
                 return None;
             }
         }

@@ -1,13 +1,12 @@
-//! A server: what it remembers, and one function for each thing that can happen to it. How leaders are chosen, how logs are
-//! copied and how reads are answered stand in files of their own.
+//! A Raft server: the state and the rules for all servers from Figure 2 of the paper.
 
 mod election;
 mod leadership;
 mod membership;
-mod reading;
+mod reads;
 mod replication;
 
-pub use election::is_as_new;
+pub use election::is_up_to_date;
 pub use leadership::{Follower, Leadership};
 pub use replication::committed;
 
@@ -20,15 +19,15 @@ use faultline_components::consensus::{Counter, Members, Request, Voters, majorit
 use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 
-/// What a server is to the others in its term.
+/// A server's state in its current term.
 #[derive(Clone, Debug, Serialize)]
-pub enum Standing {
+pub enum RaftState {
     Follower,
-    /// Asks whether it would win an election, and who said yes.
+    /// Running a PreVote round.
     PreCandidate {
         votes: NodeSet,
     },
-    /// Stands for election; who voted for it, and who refused.
+    /// Running an election.
     Candidate {
         votes: NodeSet,
         refused: NodeSet,
@@ -36,15 +35,15 @@ pub enum Standing {
     Leader(Leadership),
 }
 
-/// Who belongs to the group by that disk, and by which entry of it; or as it began.
+/// The latest configuration and the index of its entry, or the initial configuration and 0.
 fn members(disk: &Disk, settings: &Settings) -> (u32, Members) {
-    let at_start = || (1..=settings.members()).map(NodeId).fold(0, |all, server| all | set(server));
-    disk.log.members().unwrap_or_else(|| (0, Members::of(at_start())))
+    let initial = || (1..=settings.members()).map(NodeId).fold(0, |all, server| all | set(server));
+    disk.log.members().unwrap_or_else(|| (0, Members::of(initial())))
 }
 
-/// A client that waits for its entry to be committed.
+/// A client request whose entry is not applied yet.
 #[derive(Clone, Copy, Debug, Serialize)]
-struct Waiting {
+struct PendingCommand {
     entry: EntryId,
     request: Request,
 }
@@ -53,28 +52,29 @@ struct Waiting {
 pub struct Server {
     #[serde(skip)]
     settings: Settings,
-    /// What it has written, whether durable already or not.
+    /// currentTerm, votedFor and the log, including writes that are not durable yet.
     pub written: Disk,
-    /// Who belongs to the group, by the newest entry of its own log that says so.
+    /// The latest configuration in the log, committed or not.
     pub members: Members,
-    /// The index of that entry; 0 if there is none.
+    /// The index of that configuration's entry; 0 if there is none.
     changed_at: u32,
-    pub standing: Standing,
-    /// Whom it follows in this term.
+    pub standing: RaftState,
+    /// The leader of the current term, if known.
     pub leader: Option<NodeId>,
-    /// When it last heard from its leader.
+    /// When it last heard from the leader.
     heard: Option<LocalTime>,
-    /// So many entries are committed, as far as it knows, and so many have changed its state.
+    /// commitIndex.
     pub commit: u32,
+    /// lastApplied.
     pub applied: u32,
     pub counter: Counter,
-    waiting: Vec<Waiting>,
-    /// Reads that a leader has confirmed to it, each with how much must be applied first.
+    waiting: Vec<PendingCommand>,
+    /// Follower reads, each waiting for lastApplied to reach its read index.
     reads: Vec<(Request, u32)>,
 }
 
 impl Server {
-    fn is(&self, mistake: Mistake) -> bool {
+    fn has_mistake(&self, mistake: Mistake) -> bool {
         self.settings.mistake == mistake
     }
 
@@ -88,28 +88,28 @@ impl Server {
     }
 
     pub fn leadership(&self) -> Option<&Leadership> {
-        if let Standing::Leader(leadership) = &self.standing { Some(leadership) } else { None }
+        if let RaftState::Leader(leadership) = &self.standing { Some(leadership) } else { None }
     }
 
-    /// Whether it leads, a majority has answered it lately, and it means to go on.
+    /// Whether it is a leader with recent responses from a quorum that has not begun a leadership transfer.
     pub fn is_followed(&self, now: LocalTime) -> bool {
-        let goes_on = |leadership: &&Leadership| !leadership.has_handed_over;
-        let leadership = self.leadership().filter(goes_on);
+        let is_staying = |leadership: &&Leadership| !leadership.has_handed_over;
+        let leadership = self.leadership().filter(is_staying);
         leadership.is_some_and(|leadership| leadership.is_followed(&self.voters(), self.settings.election, now))
     }
 
-    /// Where a lease stands by which this server answers reads alone, if it has one.
+    /// When the leader's read lease expires, if it has one.
     pub fn lease(&self) -> Option<LocalTime> {
         let leadership = self.leadership().filter(|_| self.settings.reads == Reads::Lease)?;
         leadership.lease(&self.voters(), self.settings.lease)
     }
 
-    /// All that get the log but this one.
-    fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    /// The other members, including learners.
+    fn peers(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         nodes(self.members.all() & !set(me))
     }
 
-    /// Who must agree to a leader and to an entry.
+    /// The quorum rule for elections and commits.
     fn voters(&self) -> Voters {
         let Members { voters, outgoing, .. } = self.members;
         match self.settings.mistake {
@@ -135,25 +135,25 @@ impl Server {
         turn.write(record);
     }
 
-    /// What follows leaves only when all that was written is durable.
-    fn settle(&self, turn: &mut Turn<Server>) {
-        let mark = |disk: &Disk| (disk.term, disk.vote, disk.log.last(), disk.log.snapshot.last);
-        if mark(&self.written) != mark(turn.disk()) {
+    /// Holds back later messages until all writes are durable.
+    fn sync_if_dirty(&self, turn: &mut Turn<Server>) {
+        let summary = |disk: &Disk| (disk.term, disk.vote, disk.log.last(), disk.log.snapshot.last);
+        if summary(&self.written) != summary(turn.disk()) {
             turn.fsync();
         }
     }
 
-    /// Leads or asks to lead no more.
-    fn follow(&mut self, leader: Option<NodeId>, turn: &mut Turn<Server>) {
+    /// Converts to follower, stepping down if it is the leader.
+    fn become_follower(&mut self, leader: Option<NodeId>, turn: &mut Turn<Server>) {
         self.leader = leader;
-        if let Standing::Leader(_) = std::mem::replace(&mut self.standing, Standing::Follower) {
+        if let RaftState::Leader(_) = std::mem::replace(&mut self.standing, RaftState::Follower) {
             turn.cancel(Timer::Beat);
             turn.cancel(Timer::HandOver);
-            self.wait_for_leader(turn);
+            self.reset_election_timer(turn);
         }
     }
 
-    /// Carries out what is committed, in order, and tells whoever waits for it.
+    /// Applies committed entries to the state machine in order, and responds to their clients.
     fn apply(&mut self, turn: &mut Turn<Server>) {
         while self.applied < self.commit
             && let Some(entry) = self.written.log.get(self.applied + 1).copied()
@@ -164,25 +164,25 @@ impl Server {
                 _ => self.counter.value,
             };
             let id = EntryId { term: entry.term, index: self.applied };
-            let (here, later) = self.waiting.iter().partition(|waiting| waiting.entry.index == id.index);
-            self.waiting = later;
-            for Waiting { entry, request } in here {
+            let (done, pending) = self.waiting.iter().partition(|waiting| waiting.entry.index == id.index);
+            self.waiting = pending;
+            for PendingCommand { entry, request } in done {
                 let Request { client, number } = request;
                 let leader = self.leader;
-                // Another leader's entry stands where this one should have been.
-                let answer = match entry == id {
+                // A different ID means that another leader overwrote the request's entry.
+                let response = match entry == id {
                     true => Message::Value { number, value },
                     false => Message::Elsewhere { number, leader },
                 };
-                turn.send(client, answer);
+                turn.send(client, response);
             }
         }
-        self.answer_confirmed_reads(turn);
-        self.take_snapshot(turn);
+        self.serve_follower_reads(turn);
+        self.compact_log(turn);
     }
 
-    /// Keeps the state instead of the entries that led to it.
-    fn take_snapshot(&mut self, turn: &mut Turn<Server>) {
+    /// Compacts the log once enough entries have been applied since the last snapshot.
+    fn compact_log(&mut self, turn: &mut Turn<Server>) {
         let (every, log) = (self.settings.snapshot_every, &self.written.log);
         if every > 0
             && self.applied >= log.snapshot.last.index + every
@@ -195,23 +195,22 @@ impl Server {
         }
     }
 
-    /// Whether that server counts in the group that this one knows, or in the one that is being left.
+    /// Whether `server` is a voter in the current configuration, or in the outgoing one during joint consensus.
     pub fn has_vote(&self, server: NodeId) -> bool {
         (self.members.voters | self.members.outgoing) & set(server) != 0
     }
 
-    /// Whether it leads, and isn't handing over just now.
-    fn takes_commands(&self) -> bool {
+    /// Whether it is the leader and is not transferring leadership.
+    fn accepts_requests(&self) -> bool {
         self.leadership().is_some_and(|leadership| leadership.successor.is_none())
     }
 
-    /// A client asks for something.
-    fn serve(&mut self, command: Command, request: Request, turn: &mut Turn<Server>) {
+    fn on_client_request(&mut self, command: Command, request: Request, turn: &mut Turn<Server>) {
         let Request { client, number } = request;
         if matches!(command, Command::Read(_)) && self.read_as_follower(request, turn) {
             return;
         }
-        if !self.takes_commands() {
+        if !self.accepts_requests() {
             let leader = self.leader.filter(|leader| *leader != turn.me());
             return turn.send(client, Message::Elsewhere { number, leader });
         }
@@ -219,7 +218,7 @@ impl Server {
             Command::Read(_) if self.settings.reads != Reads::Log => self.read(request, None, turn),
             command => {
                 let entry = self.propose(command, turn);
-                self.waiting.push(Waiting { entry, request });
+                self.waiting.push(PendingCommand { entry, request });
             }
         }
     }
@@ -240,7 +239,7 @@ impl Role for Server {
             members,
             changed_at,
             written,
-            standing: Standing::Follower,
+            standing: RaftState::Follower,
             leader: None,
             heard: None,
             commit: last.index,
@@ -250,92 +249,96 @@ impl Role for Server {
             reads: Vec::new(),
         };
         let is_first_start = server.written.term == 0;
-        if server.is(Mistake::TermLost) {
+        if server.has_mistake(Mistake::TermLost) {
             (server.written.term, server.written.vote) = (0, None);
         }
         if is_first_start && settings.logs == Logs::Figure7 {
-            figures::seven(turn.me()).into_iter().for_each(|record| server.write(record, turn));
+            figures::figure_7(turn.me()).into_iter().for_each(|record| server.write(record, turn));
             turn.fsync();
         }
         match settings.first {
             first if is_first_start && first > 0 => {
-                let longer = if turn.me().0 == first { Span::ZERO } else { settings.spread };
-                turn.set(Timer::Election, settings.election + longer);
+                let delay = if turn.me().0 == first { Span::ZERO } else { settings.spread };
+                turn.set(Timer::Election, settings.election + delay);
             }
-            _ => server.wait_for_leader(turn),
+            _ => server.reset_election_timer(turn),
         }
         server
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Server>) {
-        if self.is(Mistake::TimerRestarted) && message.term().is_some() && self.leadership().is_none() {
-            self.wait_for_leader(turn);
+        if self.has_mistake(Mistake::TimerRestarted) && message.term().is_some() && self.leadership().is_none() {
+            self.reset_election_timer(turn);
         }
-        if self.ignores(message, turn) {
+        if self.ignores_vote_request(message, turn) {
             return;
         }
         let term = message.term().unwrap_or(self.term());
-        if term > self.term() && !message.is_trial() {
-            // A vote that is given at once is written with the term.
+        if term > self.term() && !message.has_proposed_term() {
+            // Persist the vote together with the new term, which saves a write.
             let vote = match message {
-                _ if self.is(Mistake::VoteKept) => self.written.vote,
+                _ if self.has_mistake(Mistake::VoteKept) => self.written.vote,
                 Message::Vote { last, .. } if self.would_vote(*last) => Some(from),
                 _ => None,
             };
             self.write(Record::Term { term, vote }, turn);
-            self.follow(None, turn);
+            self.become_follower(None, turn);
         }
         match message {
-            Message::PreVote { term, last } => self.hear_pre_vote(from, *term, *last, turn),
-            Message::PreVoted { term, granted } => self.hear_pre_voted(from, *term, *granted, turn),
-            Message::Vote { term, last, .. } => self.hear_vote(from, *term, *last, turn),
-            Message::Voted { term, granted } => self.hear_voted(from, *term, *granted, turn),
-            Message::Append(append) | Message::Heartbeat(append) => self.hear_append(from, append, turn),
-            Message::Appended { term, matched, round } => self.hear_appended(from, *term, *matched, *round, turn),
+            Message::PreVote { term, last } => self.on_pre_vote(from, *term, *last, turn),
+            Message::PreVoted { term, granted } => self.on_pre_vote_response(from, *term, *granted, turn),
+            Message::Vote { term, last, .. } => self.on_request_vote(from, *term, *last, turn),
+            Message::Voted { term, granted } => self.on_request_vote_response(from, *term, *granted, turn),
+            Message::Append(append) | Message::Heartbeat(append) => self.on_append_entries(from, append, turn),
+            Message::Appended { term, matched, round } => self.on_append_success(from, *term, *matched, *round, turn),
             Message::Refused { term, asked, nearest, round } => {
-                self.hear_refused(from, *term, *asked, *nearest, *round, turn);
+                self.on_append_rejection(from, *term, *asked, *nearest, *round, turn);
             }
-            Message::Snapshot { term, snapshot, round } => self.hear_snapshot(from, *term, snapshot, *round, turn),
-            Message::Lead { term } if *term == self.term() && self.has_vote(turn.me()) => self.campaign(true, turn),
+            Message::Snapshot { term, snapshot, round } => {
+                self.on_install_snapshot(from, *term, snapshot, *round, turn)
+            }
+            Message::Lead { term } if *term == self.term() && self.has_vote(turn.me()) => {
+                self.start_election(true, turn)
+            }
             Message::Add { number } => {
                 let request = Request { client: from, number: *number };
-                self.serve(Command::Add(request), request, turn);
+                self.on_client_request(Command::Add(request), request, turn);
             }
             Message::Read { number } => {
                 let request = Request { client: from, number: *number };
-                self.serve(Command::Read(request), request, turn);
+                self.on_client_request(Command::Read(request), request, turn);
             }
-            Message::AskIndex { request, .. } if self.takes_commands() => self.read(*request, Some(from), turn),
-            Message::Index { request, index, .. } => self.hear_index(*request, *index, turn),
+            Message::AskIndex { request, .. } if self.accepts_requests() => self.read(*request, Some(from), turn),
+            Message::Index { request, index, .. } => self.on_read_index_response(*request, *index, turn),
             Message::Lead { .. } | Message::AskIndex { .. } | Message::Value { .. } | Message::Elsewhere { .. } => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Server>) {
         match timer {
-            Timer::Election => self.stand_for_election(turn),
-            Timer::Beat => self.beat(turn),
-            Timer::HandOver => self.keep_leading(),
+            Timer::Election => self.on_election_timeout(turn),
+            Timer::Beat => self.on_heartbeat_timer(turn),
+            Timer::HandOver => self.abort_transfer(),
             Timer::Next | Timer::Patience => {}
         }
     }
 
-    /// The own copies count from now on.
+    /// The leader's own entries count towards a majority only once they are durable.
     fn synced(&mut self, turn: &mut Turn<Server>) {
-        self.count(turn);
+        self.advance_commit_index(turn);
     }
 
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
         match (key, arguments) {
             ("stand", []) if self.leadership().is_none() => {
-                self.stand_for_election(turn);
+                self.on_election_timeout(turn);
                 true
             }
-            ("write", []) if self.takes_commands() => {
+            ("write", []) if self.accepts_requests() => {
                 self.propose(Command::Nothing, turn);
                 true
             }
-            ("hand-over", [to]) => self.hand_over(*to, turn),
+            ("hand-over", [to]) => self.transfer_leadership(*to, turn),
             ("members", [first, last]) => self.change_members(*first, *last, turn),
             _ => false,
         }
@@ -348,10 +351,20 @@ impl Role for Server {
 
     fn face(&self, _disk: &Disk) -> Face {
         match self.standing {
-            Standing::Follower => Face::new("Follower", "Follower", Mood::Idle),
-            Standing::PreCandidate { .. } => Face::new("PreVote", "预投票", Mood::Waiting),
-            Standing::Candidate { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
-            Standing::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
+            RaftState::Follower => Face::new("Follower", "Follower", Mood::Idle),
+            RaftState::PreCandidate { .. } => Face::new("PreVote", "预投票", Mood::Waiting),
+            RaftState::Candidate { .. } => Face::new("Candidate", "Candidate", Mood::Waiting),
+            RaftState::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
+}
+
+#[deprecated = "renamed to `RaftState`"]
+#[doc(hidden)]
+pub type Standing = RaftState;
+
+#[deprecated = "renamed to `is_up_to_date`"]
+#[doc(hidden)]
+pub fn is_as_new(candidate: EntryId, own: EntryId, mistake: Mistake) -> bool {
+    is_up_to_date(candidate, own, mistake)
 }

@@ -1,4 +1,4 @@
-//! What clients were told in the scenarios, as the page shows it.
+//! Tests of the client history panel.
 
 use super::super::properties::LINEARIZABLE;
 use super::super::scenarios::ENTRIES;
@@ -25,7 +25,7 @@ fn at_end(id: &str) -> History {
     history(&run, run.len() - 1).unwrap_or_else(|| panic!("{id} has a history"))
 }
 
-fn says(history: &History) -> (&str, &str) {
+fn explanation(history: &History) -> (&str, &str) {
     match &history.explained {
         Explained::Not(not) => (&not.says.en, &not.says.zh),
         explained => panic!("{explained:?}"),
@@ -33,16 +33,19 @@ fn says(history: &History) -> (&str, &str) {
 }
 
 #[test]
-fn a_stale_read_is_told_with_what_excludes_it() {
+fn a_stale_read_is_explained_by_the_write_that_it_missed() {
     let history = at_end("raft-stale-read");
-    assert_eq!(says(&history), ("c2 read 1 after c1 had counted to 2.", "c1 已经加到 2，c2 之后却读到旧值 1。"));
+    assert_eq!(
+        explanation(&history),
+        ("Reader got 1 after Client had incremented to 2.", "客户端已经加到 2，读客户端之后却读到旧值 1。")
+    );
     let Explained::Not(not) = &history.explained else { unreachable!() };
     let [wrong, other] = [not.operation, not.excluded_by[0]].map(|place| &history.operations[place as usize]);
     assert!(other.answered.unwrap() < wrong.called && other.changes && !wrong.changes);
 }
 
 #[test]
-fn a_healthy_run_has_one_order() {
+fn a_correct_run_has_a_linearization() {
     for id in ["raft-read-index", "raft-lease-read", "raft-leader-dies-after-majority"] {
         let history = at_end(id);
         let Explained::InOrder(order) = &history.explained else { panic!("{id}: {:?}", history.explained) };
@@ -52,29 +55,31 @@ fn a_healthy_run_has_one_order() {
 }
 
 #[test]
-fn wherever_clients_ask_their_history_is_shown() {
+fn scenarios_about_linearizability_show_the_history() {
     let has_history = |id: &str| history(&run(id), 0).is_some();
-    assert!(!has_history("raft-figure-8"), "nobody asks there");
+    assert!(!has_history("raft-figure-8"), "it has no client requests");
     for entry in ENTRIES.iter().filter(|entry| entry.about == LINEARIZABLE.id) {
         assert!(has_history(entry.id), "{}", entry.id);
         assert_eq!(Protocol::shown_by(&super::super::Raft, entry.about), ShownBy::History);
     }
 }
 
-/// The page's picture and its verdict are never at odds: nor is the property with the specification of a counter.
+/// The panel uses the general checker and the property a specialized monitor, so this cross-checks the two.
 #[test]
-fn the_history_breaks_where_the_property_does() {
+fn the_history_and_the_property_fail_at_the_same_event() {
     for entry in ENTRIES {
         let run = run(entry.id);
         let last = run.len() - 1;
         let Some(history) = history(&run, last) else { continue };
         let judged = run.verdicts.iter().find(|judged| judged.property.id == LINEARIZABLE.id).expect("a verdict");
-        let breaks = |event| {
+        let is_violated = |event| {
             let history = self::history(&run, event).expect("a history");
             matches!(history.explained, Explained::Not(_))
         };
         match judged.verdict {
-            Verdict::Violated { at, .. } => assert!(breaks(last) && breaks(at) && !breaks(at - 1), "{}", entry.id),
+            Verdict::Violated { at, .. } => {
+                assert!(is_violated(last) && is_violated(at) && !is_violated(at - 1), "{}", entry.id)
+            }
             _ => assert!(matches!(history.explained, Explained::InOrder(_)), "{}: {:?}", entry.id, history.explained),
         }
     }

@@ -1,11 +1,12 @@
-//! Mistakes and accidents that others have written down: what they break (`raft_mistakes.csv`), and their runs step by step
+//! Tests of known bugs: the properties that they violate (`raft_mistakes.csv`), and their counterexamples
 //! (`mistake_runs.json`, `raft_membership_traces.json`).
 
 use super::super::properties::{
-    ANSWERED, COMMITTED_STAYS, ELECTIONS_GO_ON, LEASE_ENDS, LINEARIZABLE, ONE_LEADER, REPLICATION_GOES_ON, SAME_ORDER,
+    ANSWERED, ELECTION_PROGRESS, ELECTION_SAFETY, LEADER_COMPLETENESS, LEASE_REVOCATION, LINEARIZABLE,
+    REPLICATION_PROGRESS, STATE_MACHINE_SAFETY,
 };
 use super::super::scenarios::ENTRIES;
-use super::group::{Group, Read};
+use super::cluster::{Cluster, Read};
 use super::number;
 use crate::tests::{can_break, scenario};
 use faultline_check::Verdict;
@@ -18,11 +19,11 @@ use serde_json::Value as Json;
 
 const MISTAKES: &str = include_str!("../../../../../tests/vectors/consensus/raft_mistakes.csv");
 
-/// The parameter and its choice, for a mistake as the tables call it; none where it is the disk that fails.
+/// The parameter and value for a mistake named in the vectors; `None` for a disk fault.
 fn choice_of(mistake: &str) -> Option<(&'static str, &'static str)> {
     let choice = match mistake {
         "votes twice in one term" => "votes-twice",
-        // With the term its vote is lost.
+        // Losing the term also loses the vote.
         "vote lost at a restart" => "term-lost",
         "last entry lost after it was acknowledged" => return None,
         "majority taken as N/2 or more" => "half-is-enough",
@@ -34,23 +35,23 @@ fn choice_of(mistake: &str) -> Option<(&'static str, &'static str)> {
         "reply of an older term counted by a leader elected again" => "old-answers-counted",
         "read answered before an entry of its own term is committed" => "reads-too-early",
         _ if mistake.starts_with("single-server change before") => return Some(("own-entry-first", "off")),
-        other => panic!("nobody has said what {other} is"),
+        other => panic!("unknown in the vectors: {other}"),
     };
     Some(("mistake", choice))
 }
 
-fn claim_of(outcome: &str) -> Claim {
+fn property_of(outcome: &str) -> Claim {
     match outcome.split(';').next().unwrap_or(outcome) {
-        "two leaders in one term" => ONE_LEADER,
-        "committed entry lost" | "committed configuration lost" => COMMITTED_STAYS,
-        "different entries applied" => SAME_ORDER,
+        "two leaders in one term" => ELECTION_SAFETY,
+        "committed entry lost" | "committed configuration lost" => LEADER_COMPLETENESS,
+        "different entries applied" => STATE_MACHINE_SAFETY,
         "stale read" => LINEARIZABLE,
-        other => panic!("nobody has said what {other} is"),
+        other => panic!("unknown in the vectors: {other}"),
     }
 }
 
-fn verdict(run: &Run, claim: Claim) -> &Verdict {
-    &run.verdicts.iter().find(|judged| judged.property.id == claim.id).expect("it is judged").verdict
+fn verdict(run: &Run, property: Claim) -> &Verdict {
+    &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a verdict").verdict
 }
 
 /// A search for a mistake begins with the parameters of the first scenario that has it alone.
@@ -70,16 +71,16 @@ fn the_first_scenario_of_a_mistake_has_the_fewest_servers_that_show_it() {
             run.topology.nodes.iter().filter(|node| node.name.starts_with('s')).count() as u32,
             number(&servers)
         );
-        assert!(matches!(verdict(&run, claim_of(&outcome)), Verdict::Violated { .. }), "{}", entry.id);
+        assert!(matches!(verdict(&run, property_of(&outcome)), Verdict::Violated { .. }), "{}", entry.id);
     }
 }
 
 #[test]
-fn what_stops_the_group_stops_it_for_good_and_is_the_cause() {
+fn liveness_mistakes_stall_the_cluster_until_they_are_fixed() {
     let is_stuck = |entry: &&Entry| entry.id.starts_with("raft-mistake-") && entry.about == ANSWERED.id;
     let mut count = 0;
     for entry in ENTRIES.iter().filter(is_stuck) {
-        let Change::Parameter(key, value) = entry.suggestions[0].change else { panic!("{} mends nothing", entry.id) };
+        let Change::Parameter(key, value) = entry.suggestions[0].change else { panic!("{} suggests no fix", entry.id) };
         let answered =
             |more: &str| *verdict(&Run::of(scenario(&format!("1/{}?{more}", entry.id))), ANSWERED) == Verdict::Holds;
         assert!(!answered("until=10s") && answered(&format!("{key}={value}")), "{}", entry.id);
@@ -88,15 +89,15 @@ fn what_stops_the_group_stops_it_for_good_and_is_the_cause() {
     assert_eq!(count, 7);
 }
 
-/// It is a time, not a choice, so the walks of `scenario/exchanges` do not list it.
+/// Jitter is a duration, not a choice, so the search by exchanges doesn't list it as a mistake.
 #[test]
-fn a_search_finds_time_outs_without_a_random_part() {
+fn a_search_finds_election_timeouts_without_jitter() {
     let link = |spread| format!("1/raft?commands=0&pre-vote=off&candidate=0&spread={spread}&until=400ms");
-    assert!(can_break(&link("0ms"), ELECTIONS_GO_ON, "crash=1").is_some());
-    assert_eq!(can_break(&link("150ms"), ELECTIONS_GO_ON, "crash=1"), None);
+    assert!(can_break(&link("0ms"), ELECTION_PROGRESS, "crash=1").is_some());
+    assert_eq!(can_break(&link("150ms"), ELECTION_PROGRESS, "crash=1"), None);
 }
 
-/// A fault that a link could hold, among four servers.
+/// A random fault in a cluster of four, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     (0..8, 1..=4u8, 150..1_100u32, 1..300u32).prop_map(|(kind, one, at, long)| {
         let (other, back) = (one % 4 + 1, at + long);
@@ -116,25 +117,25 @@ fn any_fault() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Also where servers hear more while their disks are still busy.
+    /// Includes runs in which messages arrive during an fsync.
     #[test]
-    fn what_stops_a_correct_group_is_not_taken_for_a_mistake(
+    fn correct_raft_never_violates_the_progress_properties(
         faults in prop::collection::vec(any_fault(), 4..12),
         options in prop::sample::subsequence(
             vec!["pre-vote=off", "ignore-votes=off", "hints=off", "snapshot=2", "batch=1", "fsync=20ms", "spread=20ms", "candidate=0"],
             0..=8,
         ),
     ) {
-        let said = [&options.iter().map(ToString::to_string).collect::<Vec<_>>()[..], &faults].concat().join("&");
-        let run = Run::of(scenario(&format!("1/raft?servers=4&commands=6&interval=40ms&reads=lease&until=1500ms&{said}")));
-        for claim in [ELECTIONS_GO_ON, REPLICATION_GOES_ON, LEASE_ENDS] {
-            prop_assert_eq!(verdict(&run, claim), &Verdict::Holds);
+        let rest = [&options.iter().map(ToString::to_string).collect::<Vec<_>>()[..], &faults].concat().join("&");
+        let run = Run::of(scenario(&format!("1/raft?servers=4&commands=6&interval=40ms&reads=lease&until=1500ms&{rest}")));
+        for property in [ELECTION_PROGRESS, REPLICATION_PROGRESS, LEASE_REVOCATION] {
+            prop_assert_eq!(verdict(&run, property), &Verdict::Holds);
         }
     }
 }
 
 #[test]
-fn an_old_refusal_that_is_heeded_costs_an_append() {
+fn backtracking_on_a_stale_rejection_costs_one_append_entries() {
     let appends =
         |link| Run::of(scenario(link)).trace.messages.iter().filter(|sent| sent.name.kind == "append").count();
     assert_eq!(
@@ -143,29 +144,30 @@ fn an_old_refusal_that_is_heeded_costs_an_append() {
     );
 }
 
-/// A run in the words of `mistake_runs.json`, whose servers count from 0.
+/// A replay of steps in the notation of `mistake_runs.json`, which numbers servers from 0.
 struct Replay {
-    group: Group,
+    cluster: Cluster,
     /// Whether a server that restarts has lost its last entry.
     forgets: bool,
-    /// Who led each term, and the terms of the entries that anybody took for committed.
+    /// The leader of each term, and the terms of the entries that any server has committed.
     leaders: SortedMap<u32, NodeId>,
     committed: Vec<u32>,
-    /// The claims that were broken so far.
-    broken: Vec<&'static str>,
+    /// The properties violated so far.
+    violated: Vec<&'static str>,
 }
 
 impl Replay {
     fn of(parameters: &str) -> Replay {
-        let group = Group::of(&format!("pre-vote=off&ignore-votes=off&no-op=off&learners=off&{parameters}"));
-        Replay { group, forgets: false, leaders: SortedMap::new(), committed: Vec::new(), broken: Vec::new() }
+        let cluster = Cluster::of(&format!("pre-vote=off&ignore-votes=off&no-op=off&learners=off&{parameters}"));
+        Replay { cluster, forgets: false, leaders: SortedMap::new(), committed: Vec::new(), violated: Vec::new() }
     }
 
-    /// A heartbeat and all of these kinds that comes of it. What was sent before is lost, but for requests for votes.
-    fn ask(&mut self, leader: NodeId, follower: NodeId, kinds: &[&str]) {
-        self.group.lose_all_but("vote");
-        self.group.beat(leader);
-        self.group.talk(leader, follower, kinds);
+    /// Sends a heartbeat and delivers the resulting messages of these kinds. Earlier messages are dropped, except for
+    /// RequestVote.
+    fn exchange(&mut self, leader: NodeId, follower: NodeId, kinds: &[&str]) {
+        self.cluster.drop_all_except("vote");
+        self.cluster.fire_heartbeat(leader);
+        self.cluster.deliver_between(leader, follower, kinds);
     }
 
     fn step(&mut self, step: &str) {
@@ -173,65 +175,65 @@ impl Replay {
         let words: Vec<&str> = step.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
         let node = |word: &str| NodeId(number(word) as u8 + 1);
         match words[..] {
-            [server, "times", "out", ..] => _ = self.group.intervene(node(server), "stand", &[]),
+            [server, "times", "out", ..] => _ = self.cluster.intervene(node(server), "stand", &[]),
             [voter, "votes", "for", candidate, ..] => {
-                // Its own request for votes is another step.
+                // The voter's own RequestVote is a separate step.
                 let (voter, candidate) = (node(voter), node(candidate));
                 let (asks, answers) = ((candidate, "vote", voter), (voter, "voted", candidate));
-                self.group.arrive_if(|message| [asks, answers].contains(&(message.from, message.kind, message.to)));
+                self.cluster.deliver_if(|message| [asks, answers].contains(&(message.from, message.kind, message.to)));
             }
             [server, "restarts"] => {
                 if self.forgets {
-                    self.group.intervene(node(server), "forget", &[]);
+                    self.cluster.intervene(node(server), "forget", &[]);
                 }
-                self.group.restart(node(server));
+                self.cluster.restart(node(server));
             }
-            ["command", "to", "leader", leader] => _ = self.group.intervene(node(leader), "write", &[]),
+            ["command", "to", "leader", leader] => _ = self.cluster.intervene(node(leader), "write", &[]),
             ["leader", leader, "wants", first, "to", last] => {
-                self.group.intervene(node(leader), "members", &[first, last].map(|word| number(word) + 1));
+                self.cluster.intervene(node(leader), "members", &[first, last].map(|word| number(word) + 1));
             }
             ["leader", leader, "->", follower, .., "entries", "0", "commit", _]
             | ["leader", leader, "hears", "of", "a", "higher", "term", "from", follower] => {
-                self.ask(node(leader), node(follower), WITHOUT_ENTRIES);
+                self.exchange(node(leader), node(follower), WITHOUT_ENTRIES);
             }
             ["leader", leader, "->", follower, ..] => {
-                self.ask(node(leader), node(follower), &[WITHOUT_ENTRIES, &["append"]].concat());
+                self.exchange(node(leader), node(follower), &[WITHOUT_ENTRIES, &["append"]].concat());
             }
-            // A leader here asks about an entry that it has sent, and sends it when it has had one answer.
+            // This leader probes an entry that it has sent, and resends it after one response.
             ["leader", leader, "probes", follower, ..] => {
-                (0..2).for_each(|_| self.ask(node(leader), node(follower), WITHOUT_ENTRIES));
+                (0..2).for_each(|_| self.exchange(node(leader), node(follower), WITHOUT_ENTRIES));
             }
             ["read", "at", "leader", leader, ..] => {
-                self.group.lose_all_but("vote");
-                self.group.read(node(leader));
-                self.group.arrive_if(|message| message.kind != "vote");
+                self.cluster.drop_all_except("vote");
+                self.cluster.read(node(leader));
+                self.cluster.deliver_if(|message| message.kind != "vote");
             }
-            _ => panic!("nobody has said what {step} is"),
+            _ => panic!("unknown in the vectors: {step}"),
         }
-        self.group.arrive_if(|_| false);
-        self.judge();
+        self.cluster.deliver_if(|_| false);
+        self.check_properties();
     }
 
-    fn judge(&mut self) {
-        for id in self.group.servers() {
-            let server = self.group.server(id);
+    fn check_properties(&mut self) {
+        for id in self.cluster.servers() {
+            let server = self.cluster.server(id);
             let log: Vec<u32> = server.written.log.entries().map(|(entry, _)| entry.term).collect();
             let applied = &log[..log.len().min(server.applied as usize)];
             if applied.starts_with(&self.committed) {
                 self.committed = applied.to_vec();
             } else if !self.committed.starts_with(applied) {
-                self.broken.extend([SAME_ORDER.id, COMMITTED_STAYS.id]);
+                self.violated.extend([STATE_MACHINE_SAFETY.id, LEADER_COMPLETENESS.id]);
             }
-            if self.group.leads(id) {
+            if self.cluster.leads(id) {
                 match self.leaders.insert(server.term(), id) {
-                    Some(other) if other != id => self.broken.push(ONE_LEADER.id),
-                    None if !log.starts_with(&self.committed) => self.broken.push(COMMITTED_STAYS.id),
+                    Some(other) if other != id => self.violated.push(ELECTION_SAFETY.id),
+                    None if !log.starts_with(&self.committed) => self.violated.push(LEADER_COMPLETENESS.id),
                     _ => {}
                 }
             }
         }
-        if matches!(self.group.reads[..], [Read::Answered(index)] if (index as usize) < self.committed.len()) {
-            self.broken.push(LINEARIZABLE.id);
+        if matches!(self.cluster.reads[..], [Read::Answered(index)] if (index as usize) < self.committed.len()) {
+            self.violated.push(LINEARIZABLE.id);
         }
     }
 
@@ -247,7 +249,7 @@ fn cases(published: &str) -> Vec<Json> {
 }
 
 #[test]
-fn the_shortest_runs_do_their_damage_with_their_last_step_and_none_without_the_mistake() {
+fn minimal_counterexamples_fail_at_their_last_step_and_only_with_the_mistake() {
     let mut cases = cases(include_str!("../../../../../tests/vectors/consensus/mistake_runs.json"));
     cases.retain(|case| case["protocol"] == "raft");
     assert_eq!(cases.len(), 10);
@@ -262,15 +264,19 @@ fn the_shortest_runs_do_their_damage_with_their_last_step_and_none_without_the_m
         };
         let (before, last) = steps.split_at(steps.len() - 1);
         let mistaken = mistaken.play(before);
-        assert!(mistaken.broken.is_empty(), "{mistake} breaks {:?} earlier", mistaken.broken);
-        let Replay { broken, group, .. } = mistaken.play(last);
-        assert!(broken.contains(&claim_of(&outcome).id), "{mistake} breaks {broken:?}");
-        assert_eq!(group.servers().map(|server| group.server(server).term()).max(), Some(number(&terms)), "{mistake}");
-        assert!(Replay::of(&format!("servers={servers}")).play(&steps).broken.is_empty(), "without {mistake}");
+        assert!(mistaken.violated.is_empty(), "{mistake} breaks {:?} earlier", mistaken.violated);
+        let Replay { violated, cluster, .. } = mistaken.play(last);
+        assert!(violated.contains(&property_of(&outcome).id), "{mistake} breaks {violated:?}");
+        assert_eq!(
+            cluster.servers().map(|server| cluster.server(server).term()).max(),
+            Some(number(&terms)),
+            "{mistake}"
+        );
+        assert!(Replay::of(&format!("servers={servers}")).play(&steps).violated.is_empty(), "without {mistake}");
     }
 }
 
-/// The published 0, 1, 2 and 3 are 0, 3, 1 and 2 here: members are wanted as a range.
+/// Servers 0, 1, 2 and 3 of the vector are 0, 3, 1 and 2 here, because a configuration must be a range.
 fn two_removals() {
     let steps = [
         &["0 times out", "3 votes for 0", "1 votes for 0"][..],
@@ -279,10 +285,10 @@ fn two_removals() {
         &["leader 3 wants 1 to 3", "leader 3 -> 1"],
         &["leader 0 hears of a higher term from 2", "0 times out", "2 votes for 0"],
     ];
-    assert_eq!(Replay::of("servers=4&own-entry-first=off").play(&steps.concat()).broken, [COMMITTED_STAYS.id]);
-    let mended = Replay::of("servers=4").play(&steps[..2].concat());
-    assert_eq!(mended.group.server(NodeId(1)).written.log.last().index, 0, "the second step is refused");
-    assert!(mended.play(&steps[2..].concat()).broken.is_empty());
+    assert_eq!(Replay::of("servers=4&own-entry-first=off").play(&steps.concat()).violated, [LEADER_COMPLETENESS.id]);
+    let fixed = Replay::of("servers=4").play(&steps[..2].concat());
+    assert_eq!(fixed.cluster.server(NodeId(1)).written.log.last().index, 0, "the second step is refused");
+    assert!(fixed.play(&steps[2..].concat()).violated.is_empty());
 }
 
 /// The leader commits an entry of its own term first, which does not help.
@@ -293,28 +299,28 @@ fn three_to_five() {
         &["0 times out", "1 votes for 0"],
         &["2 restarts", "2 times out", "3 votes for 2", "4 votes for 2"],
     ];
-    let broken = |change| Replay::of(&format!("servers=5&members=3&change={change}")).play(&steps.concat()).broken;
-    assert!(broken("at-once").contains(&ONE_LEADER.id));
-    assert!(broken("one-by-one").is_empty() && broken("joint").is_empty());
+    let violated = |change| Replay::of(&format!("servers=5&members=3&change={change}")).play(&steps.concat()).violated;
+    assert!(violated("at-once").contains(&ELECTION_SAFETY.id));
+    assert!(violated("one-by-one").is_empty() && violated("joint").is_empty());
 }
 
 fn leader_removes_itself() {
     let own_entry = ["0 times out", "1 votes for 0", "command to leader 0", "leader 0 -> 1"];
     let half_way = Replay::of("servers=3").play(&own_entry).play(&["leader 0 wants 1 to 2", "leader 0 -> 1"]);
-    assert!(half_way.group.leads(NodeId(1)) && half_way.committed.len() == 1, "its own copy does not count");
+    assert!(half_way.cluster.leads(NodeId(1)) && half_way.committed.len() == 1, "its own copy does not count");
     let done = half_way.play(&["leader 0 -> 2"]);
-    assert!(!done.group.leads(NodeId(1)) && done.committed.len() == 2 && done.broken.is_empty());
+    assert!(!done.cluster.leads(NodeId(1)) && done.committed.len() == 2 && done.violated.is_empty());
 }
 
-/// Their steps are told in prose, so each is written out above.
+/// The vectors describe their steps in prose, so each is written out above.
 #[test]
-fn changes_of_members_end_as_published() {
+fn membership_traces_match_the_vectors() {
     for case in cases(include_str!("../../../../../tests/vectors/consensus/raft_membership_traces.json")) {
         match case["id"].as_str().expect("a name") {
             "two-removals-four-servers" => two_removals(),
             "direct-switch-3-to-5" => three_to_five(),
             "leader-removes-itself" => leader_removes_itself(),
-            other => panic!("nobody has written out {other}"),
+            other => panic!("unknown trace: {other}"),
         }
     }
 }

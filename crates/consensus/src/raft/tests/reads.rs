@@ -1,7 +1,7 @@
-//! When a read is answered (`raft_read_index.csv`), and that what followers answer is current.
+//! Tests of ReadIndex (`raft_read_index.csv`), leases and follower reads.
 
 use super::super::properties::{ANSWERED, LINEARIZABLE};
-use super::group::{Group, Read};
+use super::cluster::{Cluster, Read};
 use super::number;
 use crate::tests::scenario;
 use faultline_check::{Claim, Verdict};
@@ -10,51 +10,51 @@ use faultline_scenario::run::Run;
 use faultline_testkit::table;
 
 #[test]
-fn reads_are_answered_as_published() {
+fn read_index_matches_the_vectors() {
     let published = include_str!("../../../../../tests/vectors/consensus/raft_read_index.csv");
     for row in table::<6>(published) {
-        let [role, has_own_entry, is_confirmed, applied, index, what_to_do] = &row;
-        assert_eq!(applied, index, "a server here applies at once what it knows to be committed");
+        let [role, has_own_entry, is_confirmed, applied, index, action] = &row;
+        assert_eq!(applied, index, "servers apply committed entries immediately");
         let (s1, s2, has_own_entry) = (NodeId(1), NodeId(2), has_own_entry == "yes");
-        let mut group = Group::of("pre-vote=off&no-op=off");
+        let mut cluster = Cluster::of("pre-vote=off&no-op=off");
         let older = vec![1; (number(index) - u32::from(has_own_entry)) as usize];
-        group.servers().for_each(|server| group.seed(server, 1, &older));
-        group.intervene(s1, "stand", &[]);
-        group.arrive();
+        cluster.servers().for_each(|server| cluster.seed(server, 1, &older));
+        cluster.intervene(s1, "stand", &[]);
+        cluster.deliver_all();
         if has_own_entry {
-            group.intervene(s1, "write", &[]);
-            group.arrive();
+            cluster.intervene(s1, "write", &[]);
+            cluster.deliver_all();
         }
         let asked = if role == "leader" { s1 } else { s2 };
         if is_confirmed == "no" {
-            group.isolate(asked);
+            cluster.isolate(asked);
         }
         if role == "candidate" {
-            group.intervene(asked, "stand", &[]);
+            cluster.intervene(asked, "stand", &[]);
         }
-        group.read(asked);
-        group.arrive_if(|message| message.kind != "vote");
-        let expected = match what_to_do.split(':').next() {
+        cluster.read(asked);
+        cluster.deliver_if(|message| message.kind != "vote");
+        let expected = match action.split(':').next() {
             Some("answer") => Read::Answered(number(index)),
-            Some("redirect") => Read::SentElsewhere,
-            _ => Read::Waits,
+            Some("redirect") => Read::Redirected,
+            _ => Read::Pending,
         };
-        assert_eq!(group.reads, [expected], "{row:?}");
+        assert_eq!(cluster.reads, [expected], "{row:?}");
     }
 }
 
-fn holds(link: &str, claim: Claim) -> bool {
+fn holds(link: &str, property: Claim) -> bool {
     let run = Run::of(scenario(link));
-    run.verdicts.iter().any(|judged| judged.property.id == claim.id && judged.verdict == Verdict::Holds)
+    run.verdicts.iter().any(|judged| judged.property.id == property.id && judged.verdict == Verdict::Holds)
 }
 
 #[test]
-fn a_late_hand_over_does_no_harm_to_a_leader_that_has_given_up_its_lease() {
+fn a_late_timeout_now_is_safe_once_the_lease_is_revoked() {
     assert!(holds("1/raft-mistake-lease-after-hand-over?mistake=none", LINEARIZABLE));
 }
 
 #[test]
-fn a_follower_that_lags_answers_an_old_value_unless_it_asks() {
+fn a_lagging_follower_serves_stale_reads_without_read_index() {
     assert!(!holds("1/raft-follower-read?reads=local", LINEARIZABLE));
     for seed in 1..=30 {
         let (reads, at) = (["read-index", "lease"][seed % 2], 250 + 7 * seed);

@@ -1,4 +1,4 @@
-//! Servers that a test moves step by step: messages arrive and time passes only when it says so.
+//! A test harness: a cluster in which messages are delivered and time passes only on request.
 
 use super::super::Raft;
 use super::super::log::EntryId;
@@ -12,28 +12,28 @@ use faultline_sim::recorder::{Silent, Status};
 use faultline_sim::trace::FaultIndex;
 use faultline_sim::world::Action;
 
-/// Stands in the first client's place. It reads where it is told to, and plays the leaders of the past.
+/// Replaces the first client. It sends reads, and seeds logs by acting as an earlier leader.
 #[derive(Clone, Serialize)]
-struct Visitor;
+struct Driver;
 
-const VISITOR: NodeId = NodeId(0);
+const DRIVER: NodeId = NodeId(0);
 
-impl Role for Visitor {
+impl Role for Driver {
     type Message = Message;
     type Timer = Timer;
     type Durable = Diskless;
     type Setup = ();
 
-    fn start(_setup: &(), _turn: &mut Turn<Visitor>) -> Visitor {
-        Visitor
+    fn start(_setup: &(), _turn: &mut Turn<Driver>) -> Driver {
+        Driver
     }
 
-    fn receive(&mut self, _from: NodeId, _message: &Message, _turn: &mut Turn<Visitor>) {}
+    fn receive(&mut self, _from: NodeId, _message: &Message, _turn: &mut Turn<Driver>) {}
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Visitor>) -> bool {
+    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Driver>) -> bool {
         let (server, message) = match (key, arguments) {
             ("read", &[server, number]) => (server, Message::Read { number }),
-            ("past", &[server, term, ref log @ ..]) => {
+            ("seed", &[server, term, ref log @ ..]) => {
                 let entries = super::entries(log);
                 (server, Message::Append(Append { term, previous: EntryId::default(), entries, commit: 0, round: 0 }))
             }
@@ -48,34 +48,34 @@ impl Role for Visitor {
     }
 }
 
-/// What has become of a read.
+/// The status of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Read {
-    Waits,
-    SentElsewhere,
-    /// By a server that had applied so many entries.
+    Pending,
+    Redirected,
+    /// Served by a server with this lastApplied.
     Answered(u32),
 }
 
-pub struct Group {
+pub struct Cluster {
     pub world: World,
     servers: u8,
     cuts: Vec<Vec<Vec<NodeId>>>,
-    /// In the order in which they were asked for.
+    /// In the order in which they were sent.
     pub reads: Vec<Read>,
 }
 
-impl Group {
-    /// With these parameters, written as in a link.
-    pub fn of(parameters: &str) -> Group {
+impl Cluster {
+    /// `parameters` uses link syntax.
+    pub fn of(parameters: &str) -> Cluster {
         let scenario = scenario(&format!("1/raft?candidate=0&{parameters}"));
         let mut topology = Raft.topology(&scenario.values);
         topology.nodes[0] =
-            node::<Visitor>("c1", Text::same("Visitor"), Position::Initiator, disk(Span::ZERO, false), &());
+            node::<Driver>("c1", Text::same("Driver"), Position::Initiator, disk(Span::ZERO, false), &());
         let (world, servers) = (World::new(&topology, 1), topology.nodes.len() as u8 - 1);
-        let mut group = Group { world, servers, cuts: Vec::new(), reads: Vec::new() };
-        group.arrive();
-        group
+        let mut cluster = Cluster { world, servers, cuts: Vec::new(), reads: Vec::new() };
+        cluster.deliver_all();
+        cluster
     }
 
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -90,17 +90,17 @@ impl Group {
         self.world.status(server) == Status::Running && self.server(server).leadership().is_some()
     }
 
-    /// The server starts with that term on its disk, and with entries of these terms.
+    /// Restarts the server with this term and entries of these terms on its disk.
     pub fn seed(&mut self, server: NodeId, term: u32, log: &[u32]) {
-        self.intervene(VISITOR, "past", &[&[server.0.into(), term], log].concat());
-        self.arrive();
+        self.intervene(DRIVER, "seed", &[&[server.0.into(), term], log].concat());
+        self.deliver_all();
         self.restart(server);
     }
 
     pub fn restart(&mut self, server: NodeId) {
         self.world.crash_now(server, None, &mut Silent);
         self.world.restart_now(server, &mut Silent);
-        self.arrive_if(|_| false);
+        self.deliver_if(|_| false);
     }
 
     pub fn intervene(&mut self, at: NodeId, key: &'static str, arguments: &[u32]) -> bool {
@@ -108,35 +108,35 @@ impl Group {
     }
 
     pub fn read(&mut self, at: NodeId) {
-        self.intervene(VISITOR, "read", &[at.0.into(), self.reads.len() as u32]);
-        self.reads.push(Read::Waits);
+        self.intervene(DRIVER, "read", &[at.0.into(), self.reads.len() as u32]);
+        self.reads.push(Read::Pending);
     }
 
-    /// Everything but timers happens until nothing is left; of the messages only these, and the others stay under way.
-    pub fn arrive_if(&mut self, arrives: impl Fn(&MessageName) -> bool) {
+    /// Runs until only timers are left, delivering the selected messages. The others stay in flight.
+    pub fn deliver_if(&mut self, is_selected: impl Fn(&MessageName) -> bool) {
         let is_next = |world: &World, action: &Action| match action {
             Action::Fire { .. } | Action::Break { .. } => false,
-            Action::Deliver(index) => world.message_under_way(*index).is_none_or(|message| arrives(&message)),
+            Action::Deliver(index) => world.message_under_way(*index).is_none_or(|message| is_selected(&message)),
             _ => true,
         };
         while let Some(action) = self.world.enabled().into_iter().find(|action| is_next(&self.world, action)) {
             self.world.apply(action, &mut Silent);
-            self.note_answers();
+            self.record_responses();
         }
     }
 
-    pub fn arrive(&mut self) {
-        self.arrive_if(|_| true);
+    pub fn deliver_all(&mut self) {
+        self.deliver_if(|_| true);
     }
 
-    /// Only messages of these kinds arrive, between these two.
-    pub fn talk(&mut self, one: NodeId, other: NodeId, kinds: &[&str]) {
+    /// Delivers only messages of these kinds between two servers.
+    pub fn deliver_between(&mut self, one: NodeId, other: NodeId, kinds: &[&str]) {
         let is_between = |message: &MessageName| [(one, other), (other, one)].contains(&(message.from, message.to));
-        self.arrive_if(|message| is_between(message) && kinds.contains(&message.kind));
+        self.deliver_if(|message| is_between(message) && kinds.contains(&message.kind));
     }
 
-    /// All that is under way is lost, but for messages of that kind.
-    pub fn lose_all_but(&mut self, kind: &str) {
+    /// Drops all messages in flight except those of this kind.
+    pub fn drop_all_except(&mut self, kind: &str) {
         for (index, _) in self.world.datagrams() {
             if self.world.message_under_way(index).is_some_and(|message| message.kind != kind) {
                 self.world.lose_now(index, &mut Silent);
@@ -144,42 +144,42 @@ impl Group {
         }
     }
 
-    /// An answer counts as it leaves: its server may have applied more when it arrives.
-    fn note_answers(&mut self) {
-        let under_way = self.world.datagrams().into_iter().filter_map(|(index, _)| self.world.message_under_way(index));
-        for message in under_way.collect::<Vec<_>>() {
+    /// Records responses when they are sent, since the server may apply more before they arrive.
+    fn record_responses(&mut self) {
+        let in_flight = self.world.datagrams().into_iter().filter_map(|(index, _)| self.world.message_under_way(index));
+        for message in in_flight.collect::<Vec<_>>() {
             let answer = match message.kind {
                 "value" => Read::Answered(self.server(message.from).applied),
-                "elsewhere" => Read::SentElsewhere,
+                "elsewhere" => Read::Redirected,
                 _ => continue,
             };
             let read = &mut self.reads[message.subject.0 as usize];
-            if *read == Read::Waits {
+            if *read == Read::Pending {
                 *read = answer;
             }
         }
     }
 
-    /// The server's next heartbeats leave, whenever they are due.
-    pub fn beat(&mut self, at: NodeId) {
-        let is_it = |action: &Action| matches!(action, Action::Fire { node, kind: "beat", .. } if *node == at);
-        if let Some(timer) = self.world.enabled().into_iter().find(is_it) {
+    /// Fires the server's heartbeat timer, whether it is due or not.
+    pub fn fire_heartbeat(&mut self, at: NodeId) {
+        let is_heartbeat = |action: &Action| matches!(action, Action::Fire { node, kind: "beat", .. } if *node == at);
+        if let Some(timer) = self.world.enabled().into_iter().find(is_heartbeat) {
             self.world.apply(timer, &mut Silent);
         }
     }
 
-    /// So much time passes. What is due at this server happens, but for elections: followers wait longer than that.
-    pub fn quiet(&mut self, at: NodeId, time: Span) {
+    /// Advances time, firing this server's timers except for the election timeout.
+    pub fn advance_time(&mut self, at: NodeId, time: Span) {
         let until = self.world.now() + time;
-        let is_its =
+        let is_own_timer =
             |action: &Action| matches!(action, Action::Fire { node, kind, .. } if *node == at && *kind != "election");
         loop {
-            let timers = self.world.enabled().into_iter().filter(is_its);
+            let timers = self.world.enabled().into_iter().filter(is_own_timer);
             let due = timers.filter_map(|action| Some((self.world.fires_at(action)?, action)));
             let Some((due, timer)) = due.min_by_key(|(due, _)| *due).filter(|(due, _)| *due <= until) else { break };
             self.world.pass_until(due);
             self.world.apply(timer, &mut Silent);
-            self.arrive();
+            self.deliver_all();
         }
         self.world.pass_until(until);
     }
@@ -190,7 +190,7 @@ impl Group {
         self.cuts.push(sides);
     }
 
-    /// From the other servers; the visitor still reaches it.
+    /// Partitions a server from the others. The driver can still reach it.
     pub fn isolate(&mut self, alone: NodeId) {
         self.cut(alone, self.servers().filter(|other| *other != alone).collect());
     }

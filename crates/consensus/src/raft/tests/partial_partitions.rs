@@ -1,13 +1,12 @@
-//! Networks in which some servers hear some others only, and which options keep a leader there
-//! (`raft_partial_partitions.csv`).
+//! Tests of which options keep a stable leader under partial partitions (`raft_partial_partitions.csv`).
 
-use super::super::properties::{ANSWERED, HEALTHY_LEADER_STAYS};
+use super::super::properties::{ANSWERED, LEADER_STABILITY};
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_scenario::run::Run;
 
-/// The network, with what breaks once server `candidate` leads.
-fn broken(network: &str) -> &'static str {
+/// The parameters and faults of a named topology. The partition starts after `candidate` is elected.
+fn partition(network: &str) -> &'static str {
     match network.split(':').next().expect("a name") {
         "howard-1" => "servers=5&candidate=3&cut=s4/s1,s3,s5@1s&cut=s5/s1,s2@1s",
         "cloudflare" => "servers=3&candidate=3&cut=s1/s3@1s",
@@ -15,7 +14,7 @@ fn broken(network: &str) -> &'static str {
         "chain of 5, leader in the middle (1-2-3-4-5)" => {
             "servers=5&candidate=3&cut=s1/s3,s4,s5@1s&cut=s2/s4,s5@1s&cut=s3/s5@1s"
         }
-        other => panic!("nobody has said what is broken in {other}"),
+        other => panic!("unknown topology: {other}"),
     }
 }
 
@@ -28,12 +27,12 @@ fn options(name: &str) -> [bool; 3] {
         "CheckQuorum as in etcd (step down + ignore votes while led)" => [false, true, true],
         "ignore votes while led, no step down" => [false, false, true],
         "PreVote + CheckQuorum as in etcd (its server)" => [true, true, true],
-        other => panic!("nobody has said what {other} is"),
+        other => panic!("unknown in the vectors: {other}"),
     }
 }
 
 #[test]
-fn options_keep_a_leader_as_published() {
+fn leader_stability_under_partial_partitions_matches_the_vectors() {
     let table = include_str!("../../../../../tests/vectors/consensus/raft_partial_partitions.csv");
     let mut count = 0;
     for row in table.lines().skip(1) {
@@ -50,11 +49,11 @@ fn options_keep_a_leader_as_published() {
         let [pre_vote, step_down, ignore_votes] = options(set).map(|is_on| if is_on { "on" } else { "off" });
         let link = format!(
             "1/raft?{}&pre-vote={pre_vote}&step-down={step_down}&ignore-votes={ignore_votes}&commands=50&until=15s",
-            broken(network)
+            partition(network)
         );
         let run = Run::of(scenario(&link));
-        let of = |id: &str| &run.verdicts.iter().find(|judged| judged.property.id == id).expect("it is judged").verdict;
-        let (stays, answered) = (of(HEALTHY_LEADER_STAYS.id), of(ANSWERED.id));
+        let of = |id: &str| &run.verdicts.iter().find(|judged| judged.property.id == id).expect("a verdict").verdict;
+        let (stays, answered) = (of(LEADER_STABILITY.id), of(ANSWERED.id));
         match verdict {
             "stable" => assert!(*stays == Verdict::Holds && *answered == Verdict::Holds, "{row}"),
             "never a working leader" => assert_ne!(*answered, Verdict::Holds, "{row}"),
