@@ -1,9 +1,9 @@
-//! Which update knew of which, told without a clock.
+//! Causality tracking: dots, version vectors and siblings.
 //!
-//! A replica numbers its own updates, so a [`Dot`] names one update for ever. A [`VersionVector`] says which updates somebody
-//! has seen. [`Siblings`] keeps the values that nobody has replaced who had seen them.
+//! A [`Dot`] identifies one update. A [`VersionVector`] summarises a causal history. [`Siblings`] holds the concurrent
+//! values of a key.
 //!
-//! All of it rests on one rule: a replica never gives the same number twice. Its counter must be durable before a dot leaves it.
+//! A replica must never reuse a dot, so its counter must be durable before the dot is sent.
 //!
 //! Sources: Parker et al., "Detection of Mutual Inconsistency in Distributed Systems" (1983); DeCandia et al., "Dynamo" (2007),
 //! section 4.4; Almeida et al., "Scalable and Accurate Causality Tracking for Eventually Consistent Stores" (2014).

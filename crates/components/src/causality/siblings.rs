@@ -6,7 +6,7 @@ use faultline_protocol::prelude::*;
 /// A dotted version vector set, as Riak keeps one for each key: one vector for all that was seen, and with each value the dot
 /// of the write that made it. A dot that was seen and has no value was replaced, so no tombstone is needed.
 ///
-/// Replicas exchange whole sets: the vector vouches for every earlier write, which one value alone cannot.
+/// Replicas exchange whole sets, because the vector covers every earlier write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Siblings<V> {
     seen: VersionVector,
@@ -45,7 +45,7 @@ impl<V: Clone> Siblings<V> {
         self.seen.merge(&other.seen);
     }
 
-    /// The values that nobody has replaced, in the order of their dots.
+    /// The concurrent values, in dot order.
     pub fn values(&self) -> impl ExactSizeIterator<Item = &V> {
         self.versions.iter().map(|(_, value)| value)
     }
@@ -55,7 +55,7 @@ impl<V: Clone> Siblings<V> {
         &self.versions
     }
 
-    /// What a reader of all the values has seen. Give it to a client only together with them: its next write replaces them all.
+    /// The causal context. Return it to a client only with all the values: its next write replaces them all.
     pub fn context(&self) -> &VersionVector {
         &self.seen
     }

@@ -1,11 +1,11 @@
-//! Which updates somebody has seen.
+//! Version vectors.
 
 use super::Dot;
 use crate::register::Session;
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-/// How one version stands to another.
+/// The causal order of two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
     /// The other has seen all that this one has, and more.
@@ -40,7 +40,7 @@ impl VersionVector {
         other.entries().all(|dot| self.contains(dot))
     }
 
-    /// How this version stands to `other`.
+    /// The causal order of this version relative to `other`.
     pub fn compare(&self, other: &VersionVector) -> Order {
         match (self.includes(other), other.includes(self)) {
             (true, true) => Order::Equal,
@@ -50,7 +50,7 @@ impl VersionVector {
         }
     }
 
-    /// The name of this replica's next update. Only the replica itself may ask, and only a vector that holds all its updates.
+    /// This replica's next dot. Only that replica may call this, on a vector with all its updates.
     pub fn next_dot(&self, replica: NodeId) -> Dot {
         Dot { replica, counter: self.counter(replica).saturating_add(1) }
     }
@@ -103,7 +103,7 @@ impl fmt::Display for VersionVector {
     }
 }
 
-/// A client's context: all that its answers have shown it.
+/// A client's causal context: the merge of all its responses.
 impl Session for VersionVector {
     fn learn(&mut self, told: &VersionVector) {
         self.merge(told);
