@@ -83,7 +83,7 @@ fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, moment: &Mom
     }
     if let Some(replicas) = hinted(disk, moment) {
         let hint = content(&Versions::merged(disk.hints.values().map(|hint| &hint.versions)));
-        let label = say!("hint for {replicas}: {hint}", "替{} 暂存 {}", replicas.zh, hint.zh);
+        let label = say!("hint for {replicas}: {hint}", "替{replicas:#}暂存{hint:#}");
         return Some(Band::new(BandKind::Held, label, Text::same("hint")));
     }
     why_empty.map(|text| Band::new(BandKind::Waiting, text.clone(), text))

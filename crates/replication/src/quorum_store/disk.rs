@@ -1,4 +1,4 @@
-//! What is durable: a server's copy of the key, and the hints that it keeps for others.
+//! Durable state: a node's versions of the key, and its hints.
 
 use super::versions::Versions;
 use faultline_protocol::prelude::*;
@@ -32,19 +32,19 @@ pub struct Record {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]
 pub enum Change {
-    /// The server's copy, merged with a version that has come.
+    /// The local versions, merged with an incoming one.
     #[word("stored", "保存", "把收到的版本合并进本地数据。")]
     Stored,
-    /// A write that is kept for a replica which did not answer.
+    /// A hint for an unresponsive replica.
     #[word("hinted", "暂存", "替没有响应的副本暂存一次写入（hint）。")]
     Hinted,
-    /// A hint is removed: it was handed over, or is too old.
+    /// A hint is deleted after delivery or expiry.
     #[word("hint-removed" = "hint removed", "删除 hint", "hint 已经送达或过期，将它删除。")]
     HintRemoved,
-    /// A tombstone is dropped for its age.
+    /// An expired tombstone is purged.
     #[word("purged", "清除墓碑", "墓碑过了保留期，被清除。")]
     Purged,
-    /// The server goes on with an empty disk.
+    /// The node continues with an empty disk.
     #[word("emptied", "磁盘清空", "节点换上空磁盘继续运行。")]
     Emptied,
 }

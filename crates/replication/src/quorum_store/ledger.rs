@@ -1,5 +1,5 @@
-//! What only an observer of the whole run knows: which write came after which, and who had seen what. No timestamp or
-//! version vector of the store is believed here. Monitors and measures both read steps through it.
+//! Ground truth for stale reads and lost writes, from the trace rather than the store's timestamps or version vectors.
+//! Monitors and measures share it.
 
 use super::disk::Record;
 use super::message::Message;
@@ -11,7 +11,7 @@ use faultline_sim::trace::{Step, Trace};
 use std::collections::BTreeSet;
 use std::mem::replace;
 
-/// Judges reads.
+/// Detects stale reads.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Freshness {
     order: WriteOrder,
@@ -31,7 +31,7 @@ pub enum Reading {
 }
 
 impl Freshness {
-    /// Takes in one step more; says how a read stands that ends in it.
+    /// Processes a step, and classifies the read that ends in it, if any.
     pub fn see(&mut self, step: Step, trace: &Trace) -> Option<Reading> {
         match self.order.see::<Message>(step, trace)? {
             Event::Called(Verb::Read) => _ = self.owed.insert(step.node, self.newest),
@@ -49,7 +49,7 @@ impl Freshness {
     }
 }
 
-/// Judges writes. One is *kept* while a disk has it, or has a write that replaced it.
+/// Detects lost writes. A write is *kept* while a disk has it or a write that replaced it.
 ///
 /// Where clients read before each write, a write replaces just what was read. Clients that also write without reading
 /// mean to overwrite: their write replaces all that they have seen, and what a server had that took it before its
@@ -66,7 +66,7 @@ pub struct Losses {
 }
 
 impl Losses {
-    /// Takes in one step more; says whether a write may be lost in it.
+    /// Processes a step, and returns whether it may have lost a write.
     pub fn see(&mut self, step: Step, trace: &Trace, clients_overwrite: bool) -> bool {
         let event = self.order.see::<Message>(step, trace);
         let seen = self.seen.entry(step.node).or_default();

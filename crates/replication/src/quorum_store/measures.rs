@@ -1,4 +1,4 @@
-//! What a run cost, and how many of its reads were fresh.
+//! Measures: hints, repairs, lost writes and the share of fresh reads.
 
 use super::delays;
 use super::ledger::{Freshness, Losses, Reading};
@@ -20,7 +20,7 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
     let fresh = fresh_share(trace).filter(|_| sent(Verb::Delete.kind()) == 0);
     let mut all = register::measures::<Message>(trace, faults, ending, &lost(trace));
     all.extend([
-        line("hints", "Hints offered", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
+        line("hints", "Hints replayed", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
         line("repairs", "Repairs sent", "发出的修复数", Unit::Count, Some(sent("repair"))),
         line("fresh", "Share of fresh reads", "读到最新值的比例", Unit::Thousandths, fresh),
     ]);

@@ -1,18 +1,15 @@
 //! # A quorum store
 //!
-//! **The problem.** Writes shall be accepted while servers are down or cut off. So there is no leader: any server
-//! coordinates a request, and the order of writes is made up afterwards.
+//! **The problem.** Writes must succeed while nodes are down or partitioned. So replication is leaderless: any node
+//! coordinates a request, and conflicts are resolved afterwards.
 //!
-//! **The idea.** A key has N *replicas*. A write goes to all of them and is acknowledged after W have it on disk; a
-//! read is answered after R. If R + W > N, the two sets meet. Replicas that missed a write catch up in three ways: by a
-//! *hint* that another server kept for them, by *read repair*, and by *anti-entropy*, which compares all copies. Of two
-//! versions either the later timestamp wins, or version vectors tell that they are concurrent and both stay as
-//! *siblings*.
+//! **The idea.** A key has N replicas. A write goes to all of them and succeeds after W persist it; a read waits for R.
+//! If R + W > N, the quorums overlap. Stale replicas catch up by *hinted handoff*, *read repair* and *anti-entropy*.
+//! Conflicts are resolved by last write wins, or detected by version vectors and kept as *siblings*.
 //!
-//! **What can go wrong.** The sets do not meet if R + W ≤ N, if stand-ins count (a *sloppy* quorum), or if the replicas
-//! change. Where they do meet, a write under way can still be read and then not read. Timestamps make copies equal by
-//! dropping acknowledged writes. A delete is a version too, a *tombstone*: dropped before every replica has it, it lets
-//! the value come back.
+//! **What can go wrong.** Quorums need not overlap if R + W ≤ N, if fallback nodes count (a *sloppy* quorum), or if
+//! membership changes. Overlap alone does not give linearizability. Last write wins loses acknowledged writes. A
+//! *tombstone* that is purged before every replica has it lets deleted data reappear.
 //!
 //! **Where to read.** [`versions`] says which version wins. [`server`] is the one role: a replica, with a file each for
 //! coordinating writes, coordinating reads, and hints.

@@ -1,4 +1,4 @@
-//! Sentences that say more than an arrow. Each is read from what the server did in that event.
+//! Narration, derived from the node's state and effects in each event.
 
 use super::disk::{Change, Record};
 use super::message::{ClientMessage, Message, Ticket, Timer};
@@ -13,32 +13,27 @@ use faultline_protocol::prelude::*;
 /// An event at a server that is up before and after it.
 struct Scene<'a> {
     moment: &'a Moment<'a>,
-    me: &'static str,
+    me: &'a Text,
     before: &'a Server,
     after: &'a Server,
 }
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let ((before, _), (after, _)) = (moment.ran::<Server>()?, moment.runs::<Server>()?);
-    let scene = Scene { moment, me: moment.name(moment.step().node), before, after };
+    let me = &moment.display_name(moment.step().node);
+    let scene = Scene { moment, me, before, after };
     let what = match moment.step().kind {
         StepKind::Deliver(index) => scene.arrives(moment.trace.message(index).name.from, moment.delivered()?),
         StepKind::Fire(_) => scene.fires(moment.fired()?),
         StepKind::Durable(_) => Some(scene.is_durable(moment.durable()?)),
         _ => None,
     };
-    sentences([what, scene.answers(), scene.repairs()])
+    sentences([what, scene.response(), scene.repairs()])
 }
 
-/// Those that there are, one after the other.
+/// Joins the sentences that are present.
 fn sentences(all: impl IntoIterator<Item = Option<Text>>) -> Option<Text> {
     all.into_iter().flatten().reduce(|one, next| say!("{one}. {next}", "{}。{}", one.zh, next.zh))
-}
-
-/// A copy inside a Chinese sentence: digits stand between blanks.
-fn spaced(versions: &Versions) -> String {
-    let told = versions.told().zh;
-    if versions.values().is_empty() { told.into_owned() } else { format!(" {told}") }
 }
 
 impl Scene<'_> {
@@ -53,51 +48,50 @@ impl Scene<'_> {
     }
 
     fn arrives(&self, sender: NodeId, message: &Message) -> Option<Text> {
-        let (me, from) = (self.me, self.moment.name(sender));
+        let (me, from) = (self.me, &self.moment.display_name(sender));
         Some(match message {
             Message::Client(ClientMessage::Request { verb, .. }) => self.coordinates(*verb),
             Message::Hint { versions } if self.makes(Mistake::RestampedHint) && versions.stamp().is_some() => {
                 let merges = self.merges(from, versions);
-                say!("{me} gives the hint a new timestamp. {merges}", "{me} 给 hint 换上新的时间戳。{}", merges.zh)
+                say!("{me} gives the hint a new timestamp. {merges}", "{me:#}给 hint 换上新的时间戳。{merges:#}")
             }
             Message::Store { versions, .. } | Message::Repair { versions, .. } | Message::Hint { versions } => {
                 self.merges(from, versions)
             }
             Message::StandIn { replica, .. } => {
-                let replica = self.moment.name(*replica);
+                let replica = self.moment.display_name(*replica);
                 say!(
-                    "{me} stands in for {replica}, and keeps the write as a hint",
-                    "{me} 顶替 {replica}，把这次写入存成 hint"
+                    "{me} stores the write as a hint, as the fallback for {replica}",
+                    "{me:#}代替{replica:#}接收写入，存为 hint"
                 )
             }
-            Message::Ack { ticket } => self.is_confirmed(from, *ticket),
+            Message::Ack { ticket } => self.acknowledged(from, *ticket),
             Message::Fetch { .. } => {
                 let (_, Message::Copy { versions, .. }) = self.moment.sent().next()? else { return None };
                 let told = versions.told();
-                say!("{me} tells {from} that it has {told}", "{me} 告诉 {from}：本地是{}", spaced(versions))
+                say!("{me} returns {told} to {from}", "{me:#}向{from:#}返回{told:#}")
             }
             Message::Copy { ticket, versions } => match self.before.read(*ticket).map(|read| &read.stage) {
                 Some(Stage::Comparing) if self.overlooks(*ticket, versions) => {
                     let told = versions.told();
                     say!(
-                        "{from} has {told}, with the same timestamp: {me} takes the different copies for equal",
-                        "{from} 上是{}，值不同但时间戳相同，{me} 误以为副本一致",
-                        spaced(versions)
+                        "{from} has {told} with the same timestamp, so {me} misses the difference",
+                        "{from:#}上是{told:#}，值不同但时间戳相同，{me:#}误以为副本一致"
                     )
                 }
                 Some(Stage::Collecting(_) | Stage::Comparing) => {
                     let told = versions.told();
-                    say!("{me} hears that {from} has {told}", "{me} 得知 {from} 上是{}", spaced(versions))
+                    say!("{me} reads {told} from {from}", "{me:#}从{from:#}读到{told:#}")
                 }
-                _ => say!("{from}'s copy comes too late to count", "{from} 的数据来晚了，不再计入"),
+                _ => say!("The response from {from} is too late to count", "{from:#}的响应来晚了，不再计入"),
             },
             Message::Taken { .. } if self.moment.writes("hint-removed") => {
-                say!("{from} has taken the hint, and {me} removes it", "{from} 已收下 hint，{me} 把它删除")
+                say!("{from} acknowledges the hint, and {me} deletes it", "{from:#}已确认 hint，{me:#}将其删除")
             }
             Message::Up if self.moment.sends("hint") => {
-                say!("{me} hears that {from} is back, and offers its hint", "{me} 得知 {from} 已恢复，补发 hint")
+                say!("{me} learns that {from} is back and replays its hint", "{me:#}得知{from:#}已恢复，补发 hint")
             }
-            Message::Up => say!("{me} hears that {from} is back", "{me} 得知 {from} 已恢复"),
+            Message::Up => say!("{me} learns that {from} is back", "{me:#}得知{from:#}已恢复"),
             Message::Client(_) | Message::Taken { .. } => return None,
         })
     }
@@ -113,170 +107,146 @@ impl Scene<'_> {
     fn coordinates(&self, verb: Verb) -> Text {
         let (me, settings) = (self.me, self.after.settings());
         let Some(ticket) = self.after.opened_since(self.before) else {
-            return say!(
-                "{me} has seen this request or a later one, and ignores it",
-                "{me} 已处理过这个或更新的请求，忽略它"
-            );
+            return say!("{me} ignores a duplicate or outdated request", "{me:#}忽略重复或过期的请求");
         };
         let Some(write) = self.after.write(ticket).filter(|_| verb != Verb::Read) else {
             let r = settings.r;
             if self.moment.sends("value") {
                 return say!(
-                    "{me} asks all replicas, but with R = {r} its own copy is enough",
-                    "{me} 询问所有副本，但 R = {r}，本地这一份就够了"
+                    "{me} queries all replicas, but with R = {r} its local read is enough",
+                    "{me:#}查询所有副本，但 R = {r}，本地读取即可返回"
                 );
             }
-            return say!("{me} asks all replicas, and needs R = {r} of them", "{me} 询问所有副本，需要 R = {r} 份数据");
+            return say!("{me} queries all replicas and waits for R = {r}", "{me:#}查询所有副本，等待 R = {r} 个响应");
         };
         let (needed, to) = (write.needed, self.moment.names(write.missing.iter().map(|(replica, _)| replica)));
         let made = match (write.versions.stamp().map(clock_reading), verb) {
             (Some(stamp), Verb::Write(value)) => {
-                say!("{me} stamps {value} with {stamp}", "{me} 给 {value} 打上时间戳 {stamp}")
+                say!("{me} gives {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
             }
-            (Some(stamp), _) => say!("{me} makes a tombstone, stamped {stamp}", "{me} 生成墓碑，时间戳 {stamp}"),
+            (Some(stamp), _) => {
+                say!("{me} creates a tombstone with timestamp {stamp}", "{me:#}生成墓碑，时间戳 {stamp}")
+            }
             (None, _) => {
                 let vector = write.versions.context().written(|server| self.moment.name(server));
-                say!("{me} makes a new version, under the vector {vector}", "{me} 生成新版本，版本向量为 {vector}")
+                say!("{me} creates a version with version vector {vector}", "{me:#}生成新版本，版本向量为 {vector}")
             }
         };
-        say!(
-            "{made}. It goes to {to}, of which {needed} must confirm",
-            "{}，写往 {}，需要 {needed} 个确认",
-            made.zh,
-            to.zh
-        )
+        say!("{made}. It goes to {to}, and {needed} must acknowledge", "{made:#}，写往{to:#}，需要 {needed} 个确认")
     }
 
-    fn merges(&self, from: &str, sent: &Versions) -> Text {
+    fn merges(&self, from: &Text, sent: &Versions) -> Text {
         let (me, had, has) = (self.me, &self.before.state().versions, &self.after.state().versions);
         let (new, old, now) = (sent.told(), had.told(), has.told());
         if has == had && had.values() == sent.values() {
-            say!(
-                "{me} gets {new} from {from}, and has that already",
-                "{me} 从 {from} 收到{}，本地已经有了",
-                spaced(sent)
-            )
+            say!("{me} receives {new} from {from} and already has it", "{me:#}从{from:#}收到{new:#}，本地已有")
         } else if has == had && had.stamp() > sent.stamp() && !self.makes(Mistake::RestampedHint) {
             say!(
-                "{me} gets {new} from {from}, and keeps {old}, whose timestamp is later",
-                "{me} 从 {from} 收到{}，但本地的时间戳更晚，仍然保留{}",
-                spaced(sent),
-                spaced(had)
+                "{me} receives {new} from {from} but keeps {old}, whose timestamp is later",
+                "{me:#}从{from:#}收到{new:#}，但本地的时间戳更晚，仍保留{old:#}"
             )
         } else if has == had {
-            say!(
-                "{me} gets {new} from {from}, and keeps {old}",
-                "{me} 从 {from} 收到{}，仍然保留{}",
-                spaced(sent),
-                spaced(had)
-            )
+            say!("{me} receives {new} from {from} but keeps {old}", "{me:#}从{from:#}收到{new:#}，仍保留{old:#}")
         } else if has.values().len() > 1 {
-            say!("{me} keeps concurrent versions side by side: {now}", "{me} 同时保留并发的版本：{}", now.zh)
+            say!("{me} keeps the concurrent versions as siblings: {now}", "{me:#}同时保留并发版本：{now:#}")
         } else if *had == Versions::Nothing {
-            say!("{me} gets {new} from {from}, and stores it", "{me} 从 {from} 收到{}，存入本地", spaced(sent))
+            say!("{me} receives {new} from {from} and stores it", "{me:#}从{from:#}收到{new:#}，写入本地")
         } else {
-            say!(
-                "{me} gets {new} from {from}: it replaces {old}",
-                "{me} 从 {from} 收到{}，覆盖了{}",
-                spaced(sent),
-                spaced(had)
-            )
+            say!("{me} receives {new} from {from} and overwrites {old}", "{me:#}从{from:#}收到{new:#}，覆盖{old:#}")
         }
     }
 
-    fn is_confirmed(&self, from: &str, ticket: Ticket) -> Text {
+    fn acknowledged(&self, from: &Text, ticket: Ticket) -> Text {
         match self.before.write(ticket).zip(self.after.write(ticket)) {
             Some((_, write)) if write.confirmed <= write.needed => {
                 let (confirmed, needed) = (write.confirmed, write.needed);
                 say!(
-                    "{from} confirms: {confirmed} of the {needed} needed",
-                    "收到 {from} 的确认（{confirmed}/{needed}）"
+                    "{from} acknowledges: {confirmed} of {needed} required",
+                    "收到{from:#}的确认（{confirmed}/{needed}）"
                 )
             }
-            _ => say!("{from} confirms that it is on disk", "{from} 确认已经落盘"),
+            _ => say!("{from} acknowledges that the write is on disk", "{from:#}确认已经落盘"),
         }
     }
 
     fn fires(&self, timer: &Timer) -> Option<Text> {
         let me = self.me;
         match timer {
-            Timer::Silence { ticket } => Some(self.waits_no_longer(*ticket)),
+            Timer::Silence { ticket } => Some(self.times_out(*ticket)),
             Timer::HandOff { replica, .. } => {
-                let replica = self.moment.name(*replica);
+                let replica = self.moment.display_name(*replica);
                 let offered = self
                     .moment
                     .sends("hint")
-                    .then(|| say!("{me} offers {replica} its hint", "{me} 向 {replica} 补发 hint"));
+                    .then(|| say!("{me} replays its hint to {replica}", "{me:#}向{replica:#}补发 hint"));
                 let dropped = || {
                     say!(
-                        "The hint for {replica} is too old: {me} drops it",
-                        "给 {replica} 的 hint 已过期，{me} 把它丢弃"
+                        "The hint for {replica} has expired, so {me} drops it",
+                        "给{replica:#}的 hint 已过期，{me:#}把它丢弃"
                     )
                 };
                 offered.or_else(|| self.moment.writes("hint-removed").then(dropped))
             }
             Timer::Purge => self.moment.writes("purged").then(|| {
-                say!(
-                    "{me} drops the tombstone, and with it all memory of the delete",
-                    "{me} 清除墓碑，从此不再记得这次删除"
-                )
+                say!("{me} purges the tombstone, its only record of the delete", "{me:#}清除墓碑，这次删除不再有记录")
             }),
             Timer::AntiEntropy => Some(say!(
-                "{me} begins a repair: it asks all replicas for their copies",
-                "{me} 开始反熵修复，索取所有副本的数据"
+                "{me} starts an anti-entropy repair and reads all replicas",
+                "{me:#}开始反熵修复，读取所有副本"
             )),
             Timer::Transit { .. } => None,
         }
     }
 
-    fn waits_no_longer(&self, ticket: Ticket) -> Text {
+    fn times_out(&self, ticket: Ticket) -> Text {
         let me = self.me;
         let Some(write) = self.before.write(ticket) else {
             return match self.after.read(ticket) {
                 Some(_) => {
-                    say!("{me} has too few copies, and turns to stand-ins", "{me} 收到的数据不够，改问顶替的节点")
+                    say!("{me} has too few responses and tries fallback nodes", "{me:#}收到的响应不够，改读备用节点")
                 }
-                None => say!("{me} waits no longer for the other replicas", "{me} 不再等其余的副本"),
+                None => say!("{me} stops waiting for the other replicas", "{me:#}不再等其余的副本"),
             };
         };
         let silent = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
         let then = match (self.after.write(ticket), self.moment.writes("hinted")) {
-            (Some(_), true) => Text::new("turns to stand-ins, and is one itself", "改找节点顶替，自己也算一个"),
-            (Some(_), false) => Text::new("turns to stand-ins", "改找其他节点顶替"),
-            (None, true) => Text::new("keeps the write as a hint", "把这次写入存成 hint"),
-            (None, false) => Text::new("keeps no hint", "不存 hint"),
+            (Some(_), true) => Text::new("tries fallback nodes, itself included", "改写备用节点，包括自己"),
+            (Some(_), false) => Text::new("tries fallback nodes", "改写备用节点"),
+            (None, true) => Text::new("stores the write as a hint", "把这次写入存成 hint"),
+            (None, false) => Text::new("stores no hint", "不存 hint"),
         };
-        say!("No confirmation from {silent}: {me} {then}", "{} 没有确认，{me} {}", silent.zh, then.zh)
+        say!("No ACK arrives from {silent}, so {me} {then}", "{silent:#}没有确认，{me:#}{then:#}")
     }
 
     fn is_durable(&self, Record { change, disk }: &Record) -> Text {
         let (me, told) = (self.me, disk.versions.told());
         match change {
-            Change::Stored => say!("{me} has {told} on disk", "{me} 落盘完成，本地是{}", spaced(&disk.versions)),
-            Change::Hinted => say!("The hint is on the disk of {me}", "hint 已在 {me} 落盘"),
-            Change::HintRemoved => say!("The hint is gone from the disk of {me}", "hint 已从 {me} 的磁盘上删除"),
-            Change::Purged => say!("The tombstone is gone from the disk of {me}", "墓碑已从 {me} 的磁盘上清除"),
-            Change::Emptied => say!("{me} goes on with an empty disk", "{me} 换上空磁盘继续运行"),
+            Change::Stored => say!("{me} persists {told}", "{me:#}落盘完成，本地是{told:#}"),
+            Change::Hinted => say!("{me} persists the hint", "hint 已在{me:#}落盘"),
+            Change::HintRemoved => say!("{me} deletes the hint from disk", "hint 已从{me:#}的磁盘上删除"),
+            Change::Purged => say!("{me} purges the tombstone from disk", "墓碑已从{me:#}的磁盘上清除"),
+            Change::Emptied => say!("{me} continues with an empty disk", "{me:#}换上空磁盘继续运行"),
         }
     }
 
     /// What a client is told in this event.
-    fn answers(&self) -> Option<Text> {
+    fn response(&self) -> Option<Text> {
         let me = self.me;
         self.moment.sent::<Message>().find_map(|(client, message)| {
-            let client = self.moment.name(client);
+            let client = self.moment.display_name(client);
             match message {
-                Message::Client(ClientMessage::Done { .. }) => {
-                    Some(say!("That is enough: {me} acknowledges the write", "确认数已够，{me} 答复写入成功"))
-                }
+                Message::Client(ClientMessage::Done { .. }) => Some(say!(
+                    "The quorum is reached, so {me} acknowledges the write",
+                    "确认数已够，{me:#}返回写入成功"
+                )),
                 Message::Client(ClientMessage::Value { values, .. }) if self.hides_siblings(values) => {
-                    Some(say!("{me} gives {client} only the first sibling", "{me} 只把第一个并发版本交给 {client}"))
+                    Some(say!("{me} gives {client} only the first sibling", "{me:#}只把第一个并发版本交给{client:#}"))
                 }
                 Message::Client(ClientMessage::Value { .. }) => {
-                    Some(say!("Now {me} answers {client}", "{me} 随即答复 {client}"))
+                    Some(say!("{me} responds to {client}", "{me:#}随即响应{client:#}"))
                 }
                 Message::Client(_) => {
-                    Some(say!("Too few have answered: {client} gets an error", "响应数不够，向 {client} 报错"))
+                    Some(say!("The quorum is not reached, so {client} gets an error", "响应数不够，向{client:#}报错"))
                 }
                 _ => None,
             }
@@ -289,15 +259,15 @@ impl Scene<'_> {
         self.makes(Mistake::FirstSibling) && own.len() > 1 && own[..1] == *answered
     }
 
-    /// Whom a read or anti-entropy has found behind in this event.
+    /// The repairs that a read or anti-entropy starts in this event.
     fn repairs(&self) -> Option<Text> {
         let me = self.me;
         let is_reading = matches!(self.moment.delivered(), Some(Message::Copy { .. }));
         let others = self
             .receivers("repair")
-            .map(|to| say!("{me} sends the merged copy to {to}", "{me} 把合并结果写回 {}", to.zh));
+            .map(|to| say!("{me} sends the merged version to {to}", "{me:#}把合并结果写回{to:#}"));
         let own = (is_reading && self.moment.writes("stored"))
-            .then(|| say!("{me} repairs its own copy", "{me} 修复自己的数据"));
+            .then(|| say!("{me} repairs its local data", "{me:#}修复自己的数据"));
         sentences([own, others])
     }
 }

@@ -1,4 +1,4 @@
-//! What the run lets one see: the clients' history, and what each server has on disk.
+//! Panels: the client history and each node's disk.
 
 use super::disk::Disk;
 use super::message::Message;
@@ -34,7 +34,7 @@ fn letters(disk: &Disk, moment: &Moment) -> Vec<Letter> {
         Versions::Nothing => Vec::new(),
         Versions::Last(cell) => {
             let stamp = clock_reading(cell.stamp);
-            vec![version(cell.value, say!("stamped {stamp}", "时间戳 {stamp}"))]
+            vec![version(cell.value, say!("timestamp {stamp}", "时间戳 {stamp}"))]
         }
         Versions::Concurrent(siblings) => (siblings.versions().iter())
             .map(|(dot, value)| {
@@ -44,9 +44,9 @@ fn letters(disk: &Disk, moment: &Moment) -> Vec<Letter> {
             .collect(),
     };
     letters.extend(disk.hints.iter().map(|(replica, hint)| {
-        let replica = moment.name(*replica);
+        let replica = moment.display_name(*replica);
         let name = if hint.versions.is_tombstone() { "†".into() } else { hint.versions.told().en.into_owned() };
-        Letter { name, state: say!("hint for {replica}", "给 {replica} 的 hint"), mood: Mood::Waiting }
+        Letter { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: Mood::Waiting }
     }));
     letters
 }

@@ -1,4 +1,4 @@
-//! What the clients ask, of whom, and when.
+//! Client workloads.
 
 use super::settings::Settings;
 use faultline_components::register::{Load, Plan, Planned, Verb};
@@ -30,13 +30,13 @@ pub enum Clients {
     /// one writes, deletes, and reads
     #[word("delete", "写入、删除，再读")]
     Delete,
-    /// one writes while a server joins, and reads there
+    /// one writes while a node joins, and reads there
     #[word("join", "新节点加入期间写入，再到新节点读")]
     Join,
-    /// one writes and reads, again and again
+    /// one writes and reads repeatedly
     #[word("staleness", "反复先写后读")]
     Staleness,
-    /// two read and write by chance
+    /// two read and write at random
     #[word("load", "两个随机读写")]
     Load,
 }

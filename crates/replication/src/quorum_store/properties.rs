@@ -1,4 +1,4 @@
-//! What is judged, beside what every client of one value may expect. Disks count also while their servers are down.
+//! Properties beyond those of a register. A crashed node's disk still counts.
 
 use super::disk::Disk;
 use super::ledger::{Freshness, Losses, Reading};
@@ -15,32 +15,31 @@ pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const FRESH: Claim =
-        always("fresh", "A read is never behind an acknowledged write", "读到的值不比已确认的写入旧")
+        always("fresh", "No stale reads after an acknowledged write", "读到的值不比已确认的写入旧")
             .so_far("No stale read so far", "目前没有读到旧值")
             .broken("A read missed an acknowledged write", "写入已确认，却读到旧值")
             .held("No read was stale", "没有读到旧值")
-            .source("DeCandia 2007, §4.5: with R + W > N, reads and writes meet");
-    pub const KEPT: Claim =
-        always("kept", "An acknowledged write stays until it is replaced", "已确认的写入不会无故消失")
-            .so_far("No acknowledged write is lost so far", "目前没有丢失已确认的写入")
-            .broken("An acknowledged write is lost", "已确认的写入丢了")
-            .held("No acknowledged write was lost", "已确认的写入都没丢")
-            .source("DeCandia 2007, §4.4: what is put into a cart is never forgotten");
-    pub const STAYS_DELETED: Claim = always("stays-deleted", "What is deleted stays deleted", "删掉的数据不会复活")
-        .so_far("Nothing deleted is back so far", "目前没有数据复活")
-        .broken("The deleted value is back", "删掉的数据复活了")
-        .held("Nothing deleted came back", "删掉的数据没有复活")
+            .source("DeCandia 2007, §4.5: with R + W > N, read and write quorums overlap");
+    pub const KEPT: Claim = always("kept", "Durability: no acknowledged write is lost", "持久性：已确认的写入不丢失")
+        .so_far("No acknowledged write is lost so far", "目前没有丢失已确认的写入")
+        .broken("An acknowledged write is lost", "已确认的写入丢了")
+        .held("No acknowledged write was lost", "已确认的写入都没丢")
+        .source("DeCandia 2007, §4.4: what is put into a cart is never forgotten");
+    pub const STAYS_DELETED: Claim = always("stays-deleted", "Deleted data stays deleted", "删掉的数据不会复活")
+        .so_far("No data resurrected so far", "目前没有数据复活")
+        .broken("Deleted data was resurrected", "删掉的数据复活了")
+        .held("No data was resurrected", "删掉的数据没有复活")
         .source("Cassandra repair: promised if it runs within gc_grace_seconds");
-    pub const CONVERGED: Claim = eventually("converged", "In the end all replicas are equal", "各副本最终一致")
+    pub const CONVERGED: Claim = eventually("converged", "Replicas eventually converge", "各副本最终一致")
         .so_far("The replicas differ for now", "各副本暂时不一致")
         .broken("The replicas still differ", "各副本仍然不一致")
-        .held("The replicas are equal", "各副本一致")
+        .held("The replicas have converged", "各副本一致")
         .source("Vogels 2009: once updates stop, all reads come to return the last value");
-    pub const NO_HINTS: Claim = eventually("no-hints-left", "In the end no hint is left", "最终不留下 hint")
-        .so_far("A hint waits for its replica", "还有 hint 等着补发")
-        .broken("A hint is still waiting", "仍有 hint 没补发")
-        .held("No hint is waiting", "没有待补发的 hint")
-        .source("Cassandra hints: replayed when the replica is back, or dropped for their age");
+    pub const NO_HINTS: Claim = eventually("no-hints-left", "All hints are eventually cleared", "hint 最终全部清空")
+        .so_far("A hint is pending", "还有 hint 等着补发")
+        .broken("A hint is still pending", "仍有 hint 没补发")
+        .held("No hint is pending", "没有待补发的 hint")
+        .source("Cassandra hints: replayed when the replica is back, or dropped on expiry");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -80,7 +79,7 @@ fn fresh(freshness: &mut Freshness, view: &View) -> Judgement {
     let found = listed(&found);
     Judgement::Broken(say!(
         "A read returned {found}, although the write of {missed} was acknowledged before it began",
-        "{missed} 在读请求发出前就已确认，读到的却是 {}",
+        "写入 {missed} 在读请求发出前就已确认，读到的却是 {}",
         found.zh
     ))
 }
@@ -93,7 +92,7 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> Judgement {
     losses.lost(clients_overwrite).first().map_or(Judgement::Unchanged, |value| {
         Judgement::Broken(say!(
             "The write of {value} was acknowledged, but no disk has it or any write that saw it",
-            "{value} 已经确认，却从所有磁盘上消失了，而留下的写入都不知道它"
+            "写入 {value} 已确认，但它和基于它的后续写入都不在任何磁盘上"
         ))
     })
 }

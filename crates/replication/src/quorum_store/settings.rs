@@ -1,4 +1,4 @@
-//! The protocol's parameters, and which server is what.
+//! Parameters and the key's preference list.
 
 use super::delays::Delays;
 use super::plans::{Clients, JOINED};
@@ -10,8 +10,7 @@ use faultline_protocol::prelude::*;
 const DYNAMO: (&str, &str) = ("DeCandia 2007, §6: (N, R, W) = (3, 2, 2)", "DeCandia 2007, §6：(N, R, W) = (3, 2, 2)");
 const MINUTES_10: Span = Span::seconds(600);
 
-/// Beyond so many requests a history is neither drawn nor searched for contradictions and losses: the work grows with
-/// their square.
+/// Longer histories are neither drawn nor checked for linearizability and lost writes: the cost is quadratic.
 const SHORT_HISTORY_MAX: u32 = 200;
 
 settings! {
@@ -19,21 +18,21 @@ settings! {
         n: u8 = number("n", 1..=6, 3)
             .named("N: replicas", "N：副本数")
             .help(
-                "How many servers keep the key. A write is sent to all.",
-                "保存这个键的节点数。每次写入都发给它们全部。",
+                "The replication factor. Every write is sent to all N.",
+                "副本因子。每次写入都发给全部 N 个副本。",
             )
             .source(DYNAMO.0, DYNAMO.1),
         w: u8 = number("w", 1..=6, 2)
             .named("W: write quorum", "W：写确认数")
-            .help("A write is acknowledged when so many have it on disk.", "这么多个节点落盘后，写入才算成功。")
+            .help("How many nodes must persist a write before it succeeds.", "写入成功所需的落盘节点数。")
             .source(DYNAMO.0, DYNAMO.1),
         r: u8 = number("r", 1..=6, 2)
             .named("R: read quorum", "R：读副本数")
-            .help("A read is answered from the first so many copies.", "读请求收到这么多份数据后，合并作答。")
+            .help("How many responses a read waits for and merges.", "读请求需要等待并合并的响应数。")
             .source(DYNAMO.0, DYNAMO.1),
         clients: Clients = choice("clients")
-            .named("Clients", "客户端行为")
-            .help("What the clients ask.", "客户端发出哪些请求。"),
+            .named("Workload", "客户端行为")
+            .help("The requests that the clients send.", "客户端发出哪些请求。"),
         wait: Span = time("wait", Span::ZERO..=MINUTES_10, Span::millis(10))
             .named("Wait (t)", "间隔 t")
             .help(
@@ -43,7 +42,7 @@ settings! {
         requests: u32 = number("requests", 1..=10_000, 40)
             .named("Requests", "请求数")
             .help(
-                "For clients that repeat: pairs of write and read, or intervals of 15 ms.",
+                "For repeating workloads: write-read pairs, or 15 ms intervals.",
                 "反复请求时：先写后读的轮数，或随机读写的时间片数（每片 15 ms）。",
             ),
         is_sloppy: bool = either("quorum", const { &[
@@ -52,24 +51,24 @@ settings! {
         ] })
             .named("Quorum", "Quorum 类型")
             .help(
-                "Sloppy: other servers stand in for silent replicas, and count.",
-                "宽松：副本没有响应时由其他节点顶替，并计入 R 和 W。",
+                "Sloppy: fallback nodes replace unresponsive replicas and count toward R and W.",
+                "宽松：副本无响应时由备用节点代替，并计入 R 和 W。",
             )
             .source(
                 "Cassandra is strict; sloppy: DeCandia 2007, §4.6",
                 "Cassandra 是严格的；宽松见 DeCandia 2007, §4.6",
             ),
         others: u8 = number("others", 0..=3, 0)
-            .named("Other servers", "其他节点数")
+            .named("Other nodes", "其他节点数")
             .help(
-                "Servers that are no replicas of this key. They can coordinate and stand in.",
-                "不是这个键的副本的节点，可以做协调节点，也可以顶替副本。",
+                "Nodes that do not replicate this key. They can be coordinators or fallbacks.",
+                "不保存这个键的节点，可作为协调节点或备用节点。",
             ),
         keeps_siblings: bool = either("conflicts", const { &[
-            word("last-write", "the last write wins", "最后写入者胜（LWW）"),
-            word("siblings", "siblings are kept", "保留并发版本（siblings）"),
+            word("last-write", "last write wins (LWW)", "最后写入者胜（LWW）"),
+            word("siblings", "keep siblings", "保留并发版本（siblings）"),
         ] })
-            .named("Conflicts", "冲突处理")
+            .named("Conflict resolution", "冲突处理")
             .help(
                 "Timestamps choose one version. Version vectors keep all concurrent ones.",
                 "按时间戳只留一个，或按版本向量保留所有并发版本。",
@@ -80,41 +79,44 @@ settings! {
             ),
         read_repair: ReadRepair = choice("read-repair")
             .named("Read repair", "读修复")
-            .help("When a read writes back to replicas that it finds behind.", "读请求发现副本落后时，什么时候写回。")
+            .help("When a read writes back to stale replicas.", "读请求发现副本落后时，什么时候写回。")
             .source("Cassandra read repair: BLOCKING is the default", "Cassandra read repair：默认为 BLOCKING"),
         hint_window: Span = time("hint-window", Span::ZERO..=Span::days(10), Span::seconds(10))
             .named("Hint window", "hint 窗口")
             .help(
-                "A coordinator keeps new hints for a replica until it has been silent so long. At 0 it keeps none.",
+                "A coordinator stops storing hints for a replica that has been down this long. 0 disables hints.",
                 "副本失联超过这个时长，协调节点就不再为它新增 hint。设为 0 即关闭。",
             )
-            .source("Cassandra hints: 3 hours, shortened here", "Cassandra hints：默认 3 小时，这里缩短了"),
+            .source(
+                "Cassandra hints: max_hint_window is 3 hours, shortened here",
+                "Cassandra hints：max_hint_window 默认 3 小时，这里缩短了",
+            ),
         gc_grace: Span = time("gc-grace", Span::ZERO..=Span::days(10), Span::seconds(20))
-            .named("Tombstones are kept for", "墓碑保留期")
-            .help("Then they are dropped. Hints expire at the same age.", "期满后清除。hint 的有效期与它相同。")
+            .named("Tombstone grace period", "墓碑保留期")
+            .help("Tombstones are purged after this time. Hints expire at the same age.", "期满后清除。hint 的有效期与它相同。")
             .source(
                 "Cassandra repair: gc_grace_seconds is 10 days, shortened here",
                 "Cassandra repair：gc_grace_seconds 默认 10 天，这里缩短了",
             ),
         repair_every: Span = time("repair-every", Span::ZERO..=Span::days(10), Span::ZERO)
-            .named("Repair every", "反熵修复周期")
+            .named("Repair interval", "反熵修复周期")
             .help(
-                "s1 compares all copies, for three rounds. At 0 only when you say so.",
-                "s1 定期比对所有副本，共三轮。设为 0 则只能手动触发。",
+                "Replica 1 runs anti-entropy repair, three times. 0 means manual only.",
+                "副本 1 定期比对所有副本，共三轮。设为 0 则只能手动触发。",
             )
             .source("Cassandra repair: an operator starts it", "Cassandra repair：需要运维人员发起"),
         not_found_counts: bool = unless("not-found", const { &[
-            word("counts", "counts for R", "计入 R"),
+            word("counts", "counts toward R", "计入 R"),
             word("waits", "waits for the others", "继续等其他副本"),
         ] })
             .named("“Not found”", "副本查不到时")
-            .help("Whether an empty copy is one of the R.", "空副本的答复算不算 R 份之一。")
+            .help("Whether an empty response counts toward R.", "空响应是否计入 R。")
             .source("Riak KV: notfound_ok is true by default", "Riak KV：notfound_ok 默认为 true"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
-            .named("Time-out", "请求超时")
+            .named("Request timeout", "请求超时")
             .help(
-                "How long a client waits. A coordinator waits two fifths of it for replicas, and again for stand-ins.",
-                "客户端等答复的时长。协调节点用其中五分之二等副本，再用同样长的时间等顶替的节点。",
+                "The client's timeout. A coordinator waits 40% of it for replicas, then as long for fallbacks.",
+                "客户端的超时时间。协调节点用其中 40% 等待副本，再用同样长的时间等待备用节点。",
             ),
         delays: Delays = choice("delays")
             .named("Measured delays", "实测延迟")
@@ -124,9 +126,9 @@ settings! {
             )
             .cited("Bailis 2012"),
         distance: Span = time("distance", Span::ZERO..=Span::seconds(1), Span::ZERO)
-            .named("Second data centre", "跨机房延迟")
+            .named("Cross-DC latency", "跨机房延迟")
             .help(
-                "The later half of the replicas is so far away, one way. At 0 there is one site.",
+                "One-way latency to a second data centre with half of the replicas. 0 means one data centre.",
                 "后一半副本在另一个机房，单程需要这么久。0 表示只有一个机房。",
             ),
         latency_model: LatencyModel = LATENCY_MODEL,
@@ -138,13 +140,13 @@ settings! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum ReadRepair {
-    /// before the answer
-    #[word("before", "答复之前")]
+    /// blocking
+    #[word("before", "阻塞（返回前）")]
     Before,
-    /// after the answer
-    #[word("after", "答复之后")]
+    /// asynchronous
+    #[word("after", "异步（返回后）")]
     After,
-    /// never
+    /// off
     #[word("none", "不修复")]
     None,
 }
@@ -163,13 +165,13 @@ pub enum Mistake {
     /// a delete leaves no lasting tombstone
     #[mistake("no-tombstone", "删除后不保留墓碑", claim::STAYS_DELETED)]
     NoTombstone,
-    /// of several siblings the first is taken
+    /// a read returns only the first sibling
     #[mistake("first-sibling", "并发版本只取第一个", claim::KEPT)]
     FirstSibling,
-    /// copies are compared by timestamp alone
+    /// repair compares only timestamps
     #[mistake("timestamp-digest", "比对副本时只看时间戳", LINEARIZABLE)]
     TimestampDigest,
-    /// W is not raised while a server joins
+    /// W is not raised while a node joins
     #[mistake("pending-ignored", "节点加入期间不增加 W", claim::FRESH)]
     PendingIgnored,
 }
@@ -213,7 +215,7 @@ impl Settings {
         (self.n.div_ceil(2)..self.n).contains(&place)
     }
 
-    /// How long a coordinator waits: twice that still lets its answer reach the client.
+    /// The coordinator's timeout. Two of them fit within the client's.
     pub fn replica_timeout(&self) -> Span {
         Span::micros(self.timeout.as_micros() * 2 / 5)
     }

@@ -1,4 +1,4 @@
-//! The store against published tables and figures, and its promises under faults.
+//! Tests against published tables and figures, and under faults.
 
 use super::disk::{Change, Record};
 use super::measures::lost;
@@ -38,7 +38,7 @@ fn cells_are_reconciled_as_in_cassandra() {
 /// A coordinator that is no replica writes without the last replicas, and then reads without the first: the two sets
 /// are as far apart as they can be. Level ANY is a sloppy write with W = 1, for which the coordinator itself stands in.
 #[test]
-fn consistency_levels_meet_and_bear_failures_as_in_cassandra() {
+fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
     let count = |level: &str| match level {
         "ANY" | "ONE" => 1,
         "TWO" | "QUORUM" => 2,
@@ -49,9 +49,9 @@ fn consistency_levels_meet_and_bear_failures_as_in_cassandra() {
         _ => format!("&cut=s4/{}@{when}+190ms", replicas.join(",")),
     };
     for row in table(include_str!("../../../../tests/vectors/data/cassandra_one_datacenter.csv")) {
-        let [write, read, meets, write_bears, read_bears] = row.each_ref().map(String::as_str);
-        let (write_bears, read_bears): (usize, usize) =
-            (write_bears[..1].parse().unwrap(), read_bears.parse().unwrap());
+        let [write, read, meets, write_tolerates, read_tolerates] = row.each_ref().map(String::as_str);
+        let (write_tolerates, read_tolerates): (usize, usize) =
+            (write_tolerates[..1].parse().unwrap(), read_tolerates.parse().unwrap());
         let replies = |is_any: bool, unwritten: usize, unread: usize| {
             let (w, r, quorum, all) =
                 (count(write), count(read), if is_any { "sloppy" } else { "strict" }, ["s1", "s2", "s3"]);
@@ -61,9 +61,13 @@ fn consistency_levels_meet_and_bear_failures_as_in_cassandra() {
             calls::<Message>(&run(&link).trace).into_iter().map(|call| call.ended.unwrap().1).collect::<Vec<_>>()
         };
         let found = if meets == "yes" { vec![1] } else { Vec::new() };
-        assert_eq!(replies(write == "ANY", write_bears, read_bears), [Reply::Done, Reply::Found(found)], "{row:?}");
-        assert_eq!(replies(false, 0, read_bears + 1)[1], Reply::Error, "{row:?}");
-        assert!(write == "ANY" || replies(false, write_bears + 1, 0)[0] == Reply::Error, "{row:?}");
+        assert_eq!(
+            replies(write == "ANY", write_tolerates, read_tolerates),
+            [Reply::Done, Reply::Found(found)],
+            "{row:?}"
+        );
+        assert_eq!(replies(false, 0, read_tolerates + 1)[1], Reply::Error, "{row:?}");
+        assert!(write == "ANY" || replies(false, write_tolerates + 1, 0)[0] == Reply::Error, "{row:?}");
     }
 }
 
@@ -94,7 +98,7 @@ fn no_figure_is_shown_beside_another_experiment() {
 }
 
 #[test]
-fn overlapping_quorums_keep_their_promises_under_faults() {
+fn overlapping_quorums_satisfy_all_properties_under_faults() {
     for seed in 0..40 {
         let any = |purpose, choices| one_of(draw(seed, purpose, &[]), choices);
         let (down, alone, at) = (any("down", 3) + 1, any("alone", 3), any("at", 150));

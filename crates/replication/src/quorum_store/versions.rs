@@ -1,5 +1,4 @@
-//! What a replica has of the key, and what comes of two such copies. Merging is commutative, associative and
-//! idempotent: so copies that have seen the same writes are equal, in whatever order and however often they saw them.
+//! A key's versions and their merge, which is commutative, associative and idempotent.
 
 use faultline_components::causality::{Siblings, VersionVector};
 use faultline_components::register::calls::listed;
@@ -20,7 +19,7 @@ impl Cell {
     }
 }
 
-/// One copy of the key. A run has either cells or siblings.
+/// One replica's versions of the key. A run has either cells or siblings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Versions {
     #[default]
@@ -30,7 +29,7 @@ pub enum Versions {
 }
 
 impl Versions {
-    /// Takes in another copy.
+    /// Merges another replica's versions.
     pub fn merge(&mut self, other: &Versions) {
         match (&mut *self, other) {
             (_, Versions::Nothing) => {}
@@ -40,7 +39,7 @@ impl Versions {
         }
     }
 
-    /// What comes of all these copies.
+    /// The merge of all these versions.
     pub fn merged<'a>(copies: impl IntoIterator<Item = &'a Versions>) -> Versions {
         let mut merged = Versions::Nothing;
         copies.into_iter().for_each(|copy| merged.merge(copy));
@@ -84,7 +83,7 @@ impl Versions {
     /// As a sentence names it: `1`, `1, 2`, `a tombstone`, `nothing`.
     pub fn told(&self) -> Text {
         match self {
-            Versions::Nothing => Text::new("nothing", "空的"),
+            Versions::Nothing => Text::new("nothing", "空值"),
             _ if self.is_tombstone() => Text::new("a tombstone", "墓碑"),
             _ => listed(&self.values()),
         }

@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, the protocol's words, and what may be done to it.
+//! Summary, model scope, terms and operator actions.
 
 use super::disk::Change;
 use super::message::{ClientMessage, Message, Timer};
@@ -7,15 +7,15 @@ use faultline_components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "There is no leader. A write goes to all N replicas and is acknowledged after W; a read merges the first R copies. \
-     Hints, read repair and anti-entropy bring the others up to date.",
-    "没有主节点。写入发给全部 N 个副本，W 个确认就算成功；读请求合并最先返回的 R 份数据。落后的副本靠 hint、读修复和反熵修复追上来。",
+    "Leaderless replication. A write goes to all N replicas and succeeds after W ACKs; a read merges the first R \
+     responses. Hinted handoff, read repair and anti-entropy update stale replicas.",
+    "无主复制。写入发给全部 N 个副本，W 个确认即成功；读请求合并最先返回的 R 个响应。落后的副本靠 hint、读修复和反熵修复追平。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new("One key on N replicas, with strict or sloppy quorums.", "一个键，N 个副本，严格或宽松的 Quorum。"),
     Text::new(
-        "Cassandra's rule for timestamps, taken from the coordinator's clock; or dotted version vectors with siblings.",
+        "Cassandra's last write wins, by the coordinator's clock; or dotted version vectors with siblings.",
         "Cassandra 的时间戳规则，时间取自协调节点；或带 dot 的版本向量，保留并发版本。",
     ),
     Text::new(
@@ -23,33 +23,33 @@ pub const MODELLED: &[Text] = &[
         "hint、读修复、反熵修复和墓碑。小时和天都缩短成了秒。",
     ),
     Text::new(
-        "A write is lost if neither it nor a write that knew of it is on any disk. A greater timestamp alone is no \
-         reason to replace it.",
-        "一次写入，连同知道它的后续写入，都不在任何磁盘上，才算丢失。仅仅时间戳更大，不算正当的覆盖。",
+        "A write is lost if no disk has it or a causally later write. A greater timestamp alone does not justify \
+         overwriting it.",
+        "一次写入及其因果后继都不在任何磁盘上，才算丢失。仅仅时间戳更大，不算正当的覆盖。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Digests and Merkle trees: replicas send whole copies. A read asks all N, as in Dynamo; Cassandra asks R at \
-         first.",
+        "Digests and Merkle trees: replicas send full data. A read queries all N, as in Dynamo; Cassandra \
+         starts with R.",
         "摘要和 Merkle 树：副本直接返回完整数据。读请求像 Dynamo 那样询问全部 N 个副本，Cassandra 起初只问 R 个。",
     ),
     Text::new(
-        "A failure detector: every request waits for silent replicas anew.",
+        "Failure detection: every request waits for unresponsive replicas again.",
         "故障检测：每个请求都要重新等待没有响应的副本。",
     ),
     Text::new(
-        "The ring and streaming: a joining server takes over at one instant, everywhere.",
+        "The hash ring and streaming: a joining node takes over atomically.",
         "哈希环和数据迁移：新节点在同一时刻对所有节点生效。",
     ),
     Text::new(
-        "Compaction: a tombstone goes the moment it is due; among siblings it stays. Stand-ins' hints expire like \
-         all others.",
-        "Compaction：墓碑一到期就清除，保留并发版本时则不清除。顶替节点上的 hint 同样会过期。",
+        "Compaction: a tombstone is purged as soon as it expires, except with siblings. Fallback nodes' \
+         hints expire too.",
+        "Compaction：墓碑一到期就清除，保留并发版本时则不清除。备用节点上的 hint 同样会过期。",
     ),
     Text::new(
-        "Columns, TTLs, counters and compare-and-set. A write is confirmed only after an fsync.",
+        "Columns, TTLs, counters and compare-and-set. A write is acknowledged only after an fsync.",
         "多列、TTL、计数器和 CAS。这里的写入总是落盘后才确认。",
     ),
 ];
@@ -66,7 +66,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: RUN_REPAIR,
         name: Text::new("Run a repair", "发起反熵修复"),
         help: Text::new(
-            "It compares all replicas' copies, and sends the merged one to those that differ.",
+            "Compares all replicas and sends the merged version to those that differ.",
             "比对所有副本，把合并结果发给不一致的副本。",
         ),
         applies: is_server,
@@ -74,9 +74,9 @@ pub static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: LOSE_DISK,
-        name: Text::new("The disk is lost", "磁盘损坏，换上空盘"),
+        name: Text::new("Lose the disk", "磁盘损坏，换上空盘"),
         help: Text::new(
-            "Its copy and its hints are gone. With siblings, only a server that has coordinated no write can lose it.",
+            "Its data and hints are lost. With siblings, this applies only to a node that has coordinated no write.",
             "本地数据和 hint 全部丢失。保留并发版本时，只对没协调过写入的节点生效。",
         ),
         applies: is_server,

@@ -1,4 +1,4 @@
-//! Hinted hand-off: a write is kept for a replica that missed it, and offered until it is taken or too old.
+//! Hinted handoff: a missed write is stored and replayed until it is acknowledged or expires.
 
 use super::super::disk::{Change, Hint};
 use super::super::message::{Message, Timer};
@@ -7,7 +7,7 @@ use super::super::versions::Versions;
 use super::Server;
 use faultline_protocol::prelude::*;
 
-/// A hint waits for its next offer as long as it is old, within these bounds.
+/// Bounds of the replay backoff, which equals the hint's age.
 const OFFER_AFTER_LEAST: Span = Span::seconds(1);
 const OFFER_AFTER_MOST: Span = Span::seconds(5);
 

@@ -1,5 +1,5 @@
-//! A server. Here it is a replica, which merges what it is sent; it also coordinates [`writes`] and [`reads`], and
-//! keeps [`hints`]. What it sends to itself is handled in the same turn, and draws no arrow.
+//! The server role: a replica that also coordinates [`writes`] and [`reads`] and stores [`hints`]. Messages to itself
+//! are handled in the same turn and draw no arrow.
 
 pub mod hints;
 pub mod reads;
@@ -265,14 +265,14 @@ impl Server {
         }
     }
 
-    /// Opens a read, write or repair, with its time-out.
+    /// Starts a read, write or repair, with its timeout.
     fn next_ticket(&mut self, turn: &mut Turn<Self>) -> Ticket {
         self.ticket.number += 1;
         turn.set(Timer::Silence { ticket: self.ticket }, self.settings.replica_timeout());
         self.ticket
     }
 
-    /// Who may stand in, in a sloppy quorum: first itself, which it surely reaches.
+    /// The fallback nodes of a sloppy quorum: itself first, as it is always reachable.
     fn stand_ins(&self, turn: &Turn<Self>) -> Vec<NodeId> {
         let (replicas, pending) = (self.settings.replicas(turn.now()), self.settings.pending(turn.now()));
         let is_free =

@@ -1,5 +1,5 @@
-//! Coordinating a read: all N are asked, and the first R copies are merged. Anti-entropy is a read that nobody waits
-//! for: it hears all replicas and repairs each.
+//! The read coordinator: queries all N and merges the first R responses. Anti-entropy is a read without a client, which
+//! repairs every replica.
 
 use super::super::message::{ClientMessage, Message, Ticket, Timer};
 use super::super::settings::{Mistake, ReadRepair};
