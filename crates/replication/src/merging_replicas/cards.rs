@@ -63,12 +63,12 @@ fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, group: Group, sett
     let mut card = Card::new(icon).with(label, shown);
     if settings.merge == Merge::Shares {
         let author = replica.map_or(node, |replica| replica.author(node));
-        card = card.field(Text::new("own share", "本地配额"), literal(state.share(author)));
+        card = card.field(Text::new("own quota", "本地配额"), literal(state.share(author)));
     }
     let band = match replica {
         Some(Replica { has_refused: true, .. }) => Some(Band::new(
             BandKind::Waiting,
-            Text::new("sale refused: no share", "没有配额，拒绝售出"),
+            Text::new("sale refused: no quota", "没有配额，拒绝售出"),
             Text::new("refused", "拒绝"),
         )),
         // A year of updates is too many for a band each.

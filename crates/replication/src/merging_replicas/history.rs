@@ -1,18 +1,18 @@
-//! What really happened: the updates that a replica has heard of, and which of them knew of which.
+//! Causal histories: the updates that a replica has received, and which of them are superseded.
 //!
-//! A history travels beside each state, as a history variable does in a specification. No update and no merge of a state reads
-//! it, and no mistake touches it. It tells the properties what a value should be, and a replica when it may fall silent.
+//! A history accompanies each state, like a history variable in a specification. Updates, merges and mistakes never
+//! read it. It gives the properties the expected value, and tells a replica when to stop sending.
 
 use super::value::{Item, Object, Update, Value};
 use faultline_components::causality::{Dot, VersionVector};
 use faultline_protocol::prelude::*;
 
-/// One update, under a name that no other has.
+/// An update with its unique dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Made {
     pub dot: Dot,
     pub update: Update,
-    /// Somebody who had seen it has removed, added again or renamed.
+    /// Superseded by a causally later remove, add or rename.
     is_overruled: bool,
 }
 
@@ -40,7 +40,7 @@ impl History {
         History { seen: [Dot { replica: author, counter: 1 }].into_iter().collect(), updates: Vec::new() }
     }
 
-    /// Hears of one update.
+    /// Adds one update.
     pub fn insert(&mut self, made: Made) {
         self.seen.insert(made.dot);
         match self.place(made.dot) {
@@ -49,7 +49,7 @@ impl History {
         }
     }
 
-    /// Hears of all that `other` has heard of.
+    /// Adds all of `other`'s updates.
     pub fn merge(&mut self, other: &History) {
         self.seen.merge(&other.seen);
         other.updates.iter().for_each(|made| self.insert(*made));
@@ -68,7 +68,7 @@ impl History {
         self.place(dot).is_ok()
     }
 
-    /// The adds and renames that nobody has overruled, and that the value does not show.
+    /// Lost updates: adds and renames that are not superseded, yet missing from the value.
     pub fn lost(&self, value: &Value) -> impl Iterator<Item = Made> {
         self.standing().filter(move |made| match (made.update, value) {
             (Update::Add(item), _) => !value.has(item),
@@ -82,12 +82,12 @@ impl History {
         Item::ALL.into_iter().find(|item| value.has(*item) && !self.stands(Update::Add(*item)))
     }
 
-    /// The items with an add and a remove that both stand. Had one seen the other, it would have overruled it.
+    /// The items with a concurrent add and remove, neither superseded.
     pub fn contested(&self) -> impl Iterator<Item = Item> {
         Item::ALL.into_iter().filter(|item| self.stands(Update::Add(*item)) && self.stands(Update::Remove(*item)))
     }
 
-    /// What a counter shows that counts each update once.
+    /// The counter's value if each update counts exactly once.
     pub fn counted(&self, object: Object) -> Value {
         self.updates.iter().fold(Value::initial(object), |value, made| value.after(made.update))
     }

@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every type.
+//! Convergence time, state size and message counts.
 
 use super::message::{Cause, Message, Record, Snapshot};
 use super::state::State;
@@ -18,13 +18,13 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
         Message::Ack(_) => 0,
     };
     let sent = trace.messages.iter().filter_map(|message| message.payload.get()).map(entries).sum();
-    let name = Text::new("Time until equal, after the last update or repair", "最后一次更新或恢复之后，多久达到一致");
+    let name = Text::new("Time to converge after the last update or recovery", "最后一次更新或恢复后的收敛耗时");
     vec![
         Measure::of("time-until-equal", name, Unit::Micros, time_until_equal(trace, topology), ending),
-        count("updates", "Updates made", "更新次数", updates),
-        count("largest-state", "Entries in the largest state", "状态最多有几项", largest),
+        count("updates", "Updates", "更新次数", updates),
+        count("largest-state", "Entries in the largest state", "最大状态条目数", largest),
         count("messages", "Messages sent", "发送的消息数", trace.messages.len()),
-        count("entries-sent", "Entries of states and operations sent", "发送的状态项和操作数", sent),
+        count("entries-sent", "State entries and operations sent", "发送的状态项和操作数", sent),
     ]
 }
 

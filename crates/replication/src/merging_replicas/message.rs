@@ -1,4 +1,4 @@
-//! What travels, what is written, and what is waited for.
+//! Messages, disk records and timers.
 
 use super::history::{History, Made};
 use super::settings::Settings;
@@ -24,21 +24,21 @@ impl Snapshot {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Message {
-    /// A replica's whole state, for the receiver to merge.
+    /// A replica's full state, for the receiver to merge.
     #[request("state", "状态", "一个副本的完整状态，交给对方合并。")]
     State(Snapshot),
-    /// The merged state goes back, because the first sender lacks some of its updates.
-    #[word("state-back" = "state back", "回传状态", "对方还缺一些更新，所以把合并后的状态传回去。")]
+    /// The merged state, returned because the sender lacks some updates.
+    #[word("state-back" = "state reply", "回传状态", "对方还缺一些更新，所以把合并后的状态传回去。")]
     StateBack(Snapshot),
-    /// The state is merged and on disk, and the receiver has nothing to add.
+    /// The state is merged and persisted; the receiver has no other updates.
     #[word("ack", "确认", "状态已合并并落盘，接收方没有别的更新要补充。")]
     Ack(VersionVector),
-    /// One update, sent once, for the receiver to carry out too.
-    #[word("operation", "操作", "一次更新，只发一遍，由对方照样执行。")]
+    /// One update, sent once, for the receiver to apply.
+    #[word("operation", "操作", "一次更新，只发一遍，由对方执行。")]
     Operation(Made),
 }
 
-/// All that a replica keeps, written as a whole.
+/// A replica's full durable state.
 #[derive(Clone, Debug, Serialize, Named)]
 #[named_by(cause)]
 #[about]
@@ -57,10 +57,10 @@ pub enum Cause {
     /// The state after an update by the replica's own user.
     #[word("update", "本地更新", "本副本的用户更新之后的状态。")]
     Update(Update),
-    /// The state after taking in another replica's message.
-    #[word("merge", "合并结果", "收下其他副本的消息之后的状态。")]
+    /// The state after merging another replica's message.
+    #[word("merge", "合并结果", "合并其他副本的消息之后的状态。")]
     Merge,
-    /// The empty state of an app that was installed anew.
+    /// The empty state after a reinstall.
     #[word("blank", "空白状态", "应用重装之后的空白状态。")]
     Blank,
 }
@@ -71,7 +71,7 @@ pub enum Timer {
     /// The replica's user makes the next update.
     #[word("user" = "user update", "用户操作", "本副本的用户进行下一次更新。")]
     User(Update),
-    /// It is time to send the state to those who have not confirmed it.
+    /// Sends the state to peers that have not acknowledged it.
     #[word("round" = "sync round", "同步", "该把状态发给还没确认的副本了。")]
     Round,
 }

@@ -1,19 +1,17 @@
-//! # Replicas that merge
+//! # Conflict-free replicated data types (CRDTs)
 //!
-//! **The problem.** Two phones without a network, one shopping list. Nobody may be refused, nothing may be lost, and all
-//! copies must end equal.
+//! **The problem.** Offline replicas must accept every write, lose no update, and converge.
 //!
-//! **The idea.** Each replica saves its user's updates alone, and later sends its whole state to the others. They *merge* it
-//! into their own by a function that is commutative, associative and idempotent, and every update only grows the state. So
-//! replicas that have heard of the same updates have the same state, in whatever order and however often messages came. Such a
-//! type is a *conflict-free replicated data type*, a CRDT.
+//! **The idea.** Each replica applies updates locally and later sends its full state to its peers. The *merge* is
+//! commutative, associative and idempotent, and updates are monotonic. Replicas that have received the same updates
+//! therefore have the same state, despite reordering and duplication: *strong eventual consistency*.
 //!
-//! **What can go wrong.** Equal is not right. Last write wins obeys the three laws, and drops saved updates. A counter obeys
-//! them, and sells the last item twice. A sum is not idempotent, a plain union forgets removes, and a replica that numbers its
-//! updates from 1 again is not believed. And "eventually" names no time: it takes messages that arrive.
+//! **What can go wrong.** Convergence is not correctness: last write wins loses updates, and a counter oversells. A sum
+//! is not idempotent, a plain union resurrects removed items, and a reused replica ID loses new adds. During a
+//! partition, convergence has no time bound.
 //!
-//! **Where to read.** [`state`] has the types and their merges; [`replica`] saves and spreads them; [`history`] is what really
-//! happened, by which [`properties`] judges.
+//! **Where to read.** [`state`] has the types and their merges; [`replica`] persists and replicates them; [`history`]
+//! is the causal history that [`properties`] checks them against.
 //!
 //! **Sources.** Shapiro, Preguiça, Baquero, Zawirski, *A comprehensive study of Convergent and Commutative Replicated Data
 //! Types* (2011). · Bieniusa et al., *An optimized conflict-free replicated set* (2012). · Balegas et al., *Extending Eventually
@@ -52,7 +50,7 @@ impl Definition for MergingReplicas {
     type Settings = Settings;
     const ID: &'static str = "merging-replicas";
     const FAMILY: Family = Family::Replication;
-    const NAME: Text = Text::new("Replicas that merge (CRDT)", "最终一致与 CRDT");
+    const NAME: Text = Text::new("CRDTs (mergeable replicas)", "最终一致与 CRDT");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;

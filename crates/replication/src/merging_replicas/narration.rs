@@ -1,25 +1,24 @@
-//! Sentences that say more than an arrow. Each is read from the replica's state before and after the event.
+//! Narration, derived from the replica's state before and after each event.
 
 use super::history::Made;
 use super::message::{Cause, Message, Record, Snapshot, Timer};
 use super::panels::{dots, stamp};
 use super::replica::Replica;
-use super::settings::identity_name;
 use super::state::State;
 use super::value::{Item, Update, Value};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let step = moment.step();
-    let here = moment.name(step.node);
+    let here = &moment.display_name(step.node);
     // A crash between two effects leaves nothing to read, and the common sentence stands.
     let (replica, disk) = moment.runs::<Replica>()?;
     let after = replica.snapshot();
     if step.kind == StepKind::Start {
         let Text { en, zh } = after.state.value().text();
         return Some(match disk.snapshot() {
-            None => say!("{here} starts with a copy of its own: {en}", "{here} 启动，本地副本：{zh}"),
-            Some(_) => say!("{here} is back with what it had saved: {en}", "{here} 恢复运行，读回已保存的数据：{zh}"),
+            None => say!("{here} starts with its local state: {en}", "{here:#}启动，本地状态：{zh}"),
+            Some(_) => say!("{here} restarts and recovers its state: {en}", "{here:#}重启，从磁盘恢复状态：{zh}"),
         });
     }
     if let Some(record) = moment.durable::<Record>() {
@@ -27,16 +26,16 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
     let before = moment.ran::<Replica>()?.0.snapshot();
     if let StepKind::Deliver(message) = step.kind {
-        let from = moment.name(moment.trace.message(message).name.from);
+        let from = &moment.display_name(moment.trace.message(message).name.from);
         return Some(match moment.delivered()? {
             Message::State(theirs) | Message::StateBack(theirs) => merged(here, from, before, theirs, after),
-            Message::Operation(made) => carried_out(here, from, *made, before, after),
+            Message::Operation(made) => applied(here, from, *made, before, after),
             Message::Ack(seen) if seen.includes(after.history.seen()) => {
-                say!("{here} learns that {from} has all its updates", "{here} 得知 {from} 已有它的全部更新")
+                say!("{here} learns that {from} has all its updates", "{here:#}得知{from:#}已有它的全部更新")
             }
             Message::Ack(_) => say!(
-                "{from} confirms an older state: {here} has changed since",
-                "{from} 确认的是旧状态，{here} 之后又有了变化"
+                "{from} acknowledges an older state: {here} has changed since",
+                "{from:#}确认的是旧状态，{here:#}之后又有了变化"
             ),
         });
     }
@@ -62,29 +61,29 @@ fn cause(moment: &Moment, snapshot: &Snapshot) -> Option<Cause> {
     })
 }
 
-fn durable(here: &str, cause: Cause) -> Text {
+fn durable(here: &Text, cause: Cause) -> Text {
     match cause {
         Cause::Update(update) => {
             let Text { en, zh } = update.text();
-            say!("{here} has {en} on its disk: its user hears “saved”", "{zh}已在 {here} 落盘，用户看到“已保存”")
+            say!("{here} persists {en} and reports “saved”", "{zh}已在{here:#}落盘，用户看到“已保存”")
         }
-        Cause::Merge => say!("{here} has the result on its disk", "结果已在 {here} 落盘"),
-        Cause::Blank => say!("The disk of {here} is blank too", "{here} 的磁盘也清空了"),
+        Cause::Merge => say!("{here} persists the merged state", "{here:#}的合并结果落盘"),
+        Cause::Blank => say!("The disk of {here} is wiped too", "{here:#}的磁盘也清空了"),
     }
 }
 
-fn round(moment: &Moment, here: &str, saved: &Snapshot) -> Option<Text> {
+fn round(moment: &Moment, here: &Text, saved: &Snapshot) -> Option<Text> {
     let peers: Vec<NodeId> = moment.sent::<Message>().map(|(to, _)| to).collect();
-    let (Text { en: to, zh: to_zh }, Text { en, zh }) = (moment.names(&peers), saved.state.value().text());
+    let (to, Text { en, zh }) = (moment.names(&peers), saved.state.value().text());
     (!peers.is_empty()).then(|| {
         say!(
-            "{here} has no confirmation from {to}, and sends its whole state: {en}",
-            "{here} 还没得到 {to_zh} 的确认，发出完整状态：{zh}"
+            "{here} has no ACK from {to} and sends its full state: {en}",
+            "{here:#}尚未收到{to:#}的确认，发送完整状态：{zh}"
         )
     })
 }
 
-fn updated(here: &str, update: Update, before: &State, after: &State) -> Text {
+fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
     let dots_of = |state: &State, item: Item| match state {
         State::AddWins(set) => dots(set, &item),
         _ => String::new(),
@@ -97,95 +96,83 @@ fn updated(here: &str, update: Update, before: &State, after: &State) -> Text {
         }
         (State::AddWins(_), Update::Remove(item)) => {
             let dots = dots_of(before, item);
-            say!("it takes away only what {here} has seen, {dots}", "只删掉 {here} 见过的标签 {dots}")
+            say!("only the observed tags are removed, {dots}", "只删除见过的标签 {dots}")
         }
-        (State::TwoPhase { .. }, Update::Remove(_)) => {
-            Text::new("it is marked as removed for ever", "从此永远标记为已删除")
-        }
+        (State::TwoPhase { .. }, Update::Remove(_)) => Text::new("it leaves a permanent tombstone", "留下永久的墓碑"),
         (State::TwoPhase { removed, .. }, Update::Add(item)) if removed.contains(&item) => {
-            Text::new("it was removed once, so it stays away", "它被删除过，加不回来了")
+            Text::new("its tombstone blocks the add", "已有墓碑，添加无效")
         }
-        (State::Union(_), Update::Remove(_)) => Text::new("no trace of the remove is kept", "删除不留任何记录"),
+        (State::Union(_), Update::Remove(_)) => Text::new("it leaves no tombstone", "不留墓碑"),
         (State::Likes(_) | State::Stock { .. }, _) => {
-            say!(
-                "{here} counts it in its own entry, and shows {shown}",
-                "{here} 记在自己的那一项里，现在显示：{shown_zh}"
-            )
+            say!("{here} increments its own entry and shows {shown}", "{here:#}递增自己那一项，现在显示：{shown_zh}")
         }
         (State::LastWrite(held), _) if before == after => {
             let time = stamp(held);
             say!(
-                "the clock of {here} is not past the stored time {time}, so {shown} stays",
+                "the local clock is not past the stored timestamp {time}, so the value remains {shown}",
                 "本机时间没有超过已存的时间戳 {time}，结果仍是：{shown_zh}"
             )
         }
         (State::LastWrite(held), _) => {
             let time = stamp(held);
             say!(
-                "{here} writes the whole value with the time {time}: {shown}",
-                "{here} 带着时间戳 {time} 写入整个值：{shown_zh}"
+                "{here} overwrites the value with timestamp {time}: {shown}",
+                "{here:#}以时间戳 {time} 覆盖整个值：{shown_zh}"
             )
         }
-        _ => say!("{here} now shows {shown}", "{here} 现在显示：{shown_zh}"),
+        _ => say!("{here} now shows {shown}", "{here:#}现在显示：{shown_zh}"),
     };
     let Text { en, zh } = update.text();
-    say!("The user of {here} chooses {en}: {how}", "{here} 的用户执行{zh}，{how_zh}")
+    say!("The user of {here} chooses {en}: {how}", "{here:#}的用户执行{zh}，{how_zh}")
 }
 
-fn refused(here: &str, update: Update, value: &Value) -> Text {
+fn refused(here: &Text, update: Update, value: &Value) -> Text {
     match update {
         Update::Remove(item) => {
             let Text { en, zh } = item.text();
-            say!("The user of {here} finds no {en} to remove", "{here} 的清单上没有{zh}，用户无从删除")
+            say!("The user of {here} finds no {en} to remove", "{here:#}的清单上没有{zh}，用户无从删除")
         }
         _ if value.allows(update) => {
             say!(
-                "{here} sees stock but has no share of it: it refuses the sale",
-                "{here} 看到还有库存，但自己没有配额，拒绝出售"
+                "{here} refuses the sale: there is stock, but it has no quota",
+                "{here:#}看到还有库存，但自己没有配额，拒绝出售"
             )
         }
-        _ => say!("{here} sees that nothing is left: it refuses the sale", "{here} 看到已经没有库存，拒绝出售"),
+        _ => say!("{here} refuses the sale: it is out of stock", "{here:#}看到已经没有库存，拒绝出售"),
     }
 }
 
-fn reinstalled(here: &str, author: NodeId, node: NodeId) -> Text {
+fn reinstalled(here: &Text, author: NodeId, node: NodeId) -> Text {
     if author == node {
         return say!(
-            "{here} loses all its data, and goes on under its old identity",
-            "{here} 丢失了全部数据，仍沿用原来的副本 ID"
+            "{here} loses all its data and reuses its replica ID",
+            "{here:#}丢失了全部数据，仍沿用原来的副本 ID"
         );
     }
-    let author = identity_name(author);
-    say!(
-        "{here} loses all its data, and goes on under the new identity {author}",
-        "{here} 丢失了全部数据，改用新的副本 ID {author}"
-    )
+    say!("{here} loses all its data and takes a new replica ID", "{here:#}丢失了全部数据，改用新的副本 ID")
 }
 
-fn carried_out(here: &str, from: &str, made: Made, before: &Snapshot, after: &Snapshot) -> Text {
+fn applied(here: &Text, from: &Text, made: Made, before: &Snapshot, after: &Snapshot) -> Text {
     let (Text { en, zh }, Text { en: shown, zh: shown_zh }) = (made.update.text(), after.state.value().text());
     if before.history.contains(made.dot) {
-        say!(
-            "{here} carries out the same {en} of {from} again: {shown}",
-            "{here} 把 {from} 的同一个{zh}又执行了一遍：{shown_zh}"
-        )
+        say!("{here} applies {en} from {from} a second time: {shown}", "{here:#}重复执行{from:#}的{zh}：{shown_zh}")
     } else {
-        say!("{here} carries out {en} as {from} did: {shown}", "{here} 照样执行 {from} 的{zh}：{shown_zh}")
+        say!("{here} applies {en} from {from}: {shown}", "{here:#}执行来自{from:#}的{zh}：{shown_zh}")
     }
 }
 
-fn merged(here: &str, from: &str, before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Text {
+fn merged(here: &Text, from: &Text, before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Text {
     let Text { en: shown, zh: shown_zh } = after.state.value().text();
     let Text { en, zh } = remark(before, theirs, after).map_or(Text::NONE, |Text { en, zh }| say!(". {en}", "。{zh}"));
     if before.state.value() == after.state.value() {
         say!(
             "{here} merges the state of {from} and still shows {shown}{en}",
-            "{here} 合并 {from} 的状态，仍然显示：{shown_zh}{zh}"
+            "{here:#}合并{from:#}的状态，仍然显示：{shown_zh}{zh}"
         )
     } else {
         say!(
             "{here} merges the state of {from} and shows {shown}{en}",
-            "{here} 合并 {from} 的状态，现在显示：{shown_zh}{zh}"
+            "{here:#}合并{from:#}的状态，现在显示：{shown_zh}{zh}"
         )
     }
 }
@@ -202,12 +189,15 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
         let Text { en, zh } = made.update.text();
         return Some(match after.state {
             State::LastWrite(_) if is_tie => {
-                say!("At equal times the greater value wins, and {en} is dropped", "时间戳相同，值大的胜出，{zh}被丢弃")
+                say!(
+                    "The timestamps tie, so the greater value wins and {en} is lost",
+                    "时间戳相同，值大的胜出，{zh}被丢弃"
+                )
             }
-            State::LastWrite(_) => say!("The greater time wins, and {en} is dropped", "时间戳大的胜出，{zh}被丢弃"),
-            State::TwoPhase { .. } => say!("A remove is for ever, so {en} is dropped", "删除永久有效，{zh}被丢弃"),
+            State::LastWrite(_) => say!("The later timestamp wins, and {en} is lost", "时间戳大的胜出，{zh}被丢弃"),
+            State::TwoPhase { .. } => say!("The tombstone is permanent, so {en} is lost", "墓碑永久有效，{zh}被丢弃"),
             // With dots, only one that was given twice loses an update.
-            _ => say!("The tag of {en} was used before, so it is dropped", "{zh}的标签以前用过，因此被丢弃"),
+            _ => say!("The tag of {en} is reused, so the update is lost", "{zh}的标签以前用过，因此被丢弃"),
         });
     }
     if let Some(item) = history.revived(&value) {
@@ -221,27 +211,24 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
                 Text::new("No update was new, yet the state has changed", "没有新的更新，状态却变了")
             }
             (State::AddWins(_), Some(Text { en, zh })) => {
-                say!(
-                    "The incoming state has {en} under a tag that is known here as removed",
-                    "对方的{zh}带着旧标签，这边已知它被删除了"
-                )
+                say!("The incoming tag for {en} has already been removed here", "对方的{zh}带着旧标签，本地已将其删除")
             }
             _ => Text::new("The message brings no new update", "这条消息没有带来新的更新"),
         });
     }
-    let is_news = |item: &Item| !before.history.contested().any(|earlier| earlier == *item);
+    let is_new = |item: &Item| !before.history.contested().any(|earlier| earlier == *item);
     match (&after.state, &value) {
-        (State::AddWins(_), _) => history.contested().find(is_news).map(Item::text).map(|Text { en, zh }| {
+        (State::AddWins(_), _) => history.contested().find(is_new).map(Item::text).map(|Text { en, zh }| {
             say!(
-                "The remove had not seen this add of {en}, so the add wins",
+                "The remove did not observe this add of {en}, so the add wins",
                 "删除{zh}的一方没见过这次添加，所以添加胜出"
             )
         }),
         (State::Names(_), Value::Names(names)) if names.len() > 1 => {
-            Some(Text::new("These names were given concurrently, so all are kept", "这些名字是并发写入的，所以都保留"))
+            Some(Text::new("The writes are concurrent, so all names are kept", "这些名字是并发写入的，所以都保留"))
         }
         (State::LastWrite(_), _) if !is_tie && !before.history.updates().is_empty() => {
-            Some(Text::new("Only the value with the greater time is kept", "只留下时间戳大的那个值"))
+            Some(Text::new("Only the value with the later timestamp is kept", "只留下时间戳大的那个值"))
         }
         _ => None,
     }

@@ -1,24 +1,24 @@
-//! What the run lets one see: each replica's value, with what its state keeps in order to merge.
+//! The state panel: each replica's value and merge metadata.
 
 use super::replica::Replica;
-use super::settings::{Settings, identity_name};
+use super::settings::{Settings, display_name, identity_name};
 use super::state::{Counter, Stamped, State};
-use super::value::{Item, Name, set_of};
+use super::value::{Item, Name, Object, set_of};
 use faultline_components::causality::Siblings;
 use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     let initial = State::initial(settings);
-    let copy = |node| {
+    let mailbox = |node| {
         let (replica, disk) = view.node::<Replica>(node)?;
         let state = replica.map(Replica::snapshot).or(disk.snapshot()).map_or(&initial, |snapshot| &snapshot.state);
-        Some(Mailbox { node, name: state.value().text(), letters: letters(state) })
+        Some(Mailbox { node, name: state.value().text(), letters: letters(state, settings.object()) })
     };
-    let boxes = view.nodes().filter_map(copy).collect();
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("What each replica keeps", "各副本的状态"), boxes })]
+    let boxes = view.nodes().filter_map(mailbox).collect();
+    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Replica states", "各副本的状态"), boxes })]
 }
 
-fn letters(state: &State) -> Vec<Letter> {
+fn letters(state: &State, object: Object) -> Vec<Letter> {
     let marked = |items: &[Item], mark: &str, mood| -> Vec<Letter> {
         items.iter().map(|item| Letter { name: mark.to_owned(), state: item.text(), mood }).collect()
     };
@@ -28,8 +28,8 @@ fn letters(state: &State) -> Vec<Letter> {
             [marked(added, "+", Mood::Holding), marked(removed, "−", Mood::Idle)].concat()
         }
         State::Union(items) => marked(items, "+", Mood::Holding),
-        State::Likes(likes) => counts(likes, "+").collect(),
-        State::Stock { restocked, sold } => counts(restocked, "+").chain(counts(sold, "−")).collect(),
+        State::Likes(likes) => counts(likes, "+", object).collect(),
+        State::Stock { restocked, sold } => counts(restocked, "+", object).chain(counts(sold, "−", object)).collect(),
         State::Names(names) => tagged(names, Name::text),
         State::LastWrite(Stamped { time: None, .. }) => Vec::new(),
         State::LastWrite(held) => {
@@ -49,10 +49,10 @@ fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<Letter> 
     set_of(set.values()).into_iter().map(letter).chain(seen).collect()
 }
 
-fn counts(counter: &Counter, sign: &str) -> impl Iterator<Item = Letter> {
+fn counts(counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = Letter> {
     counter.0.entries().map(move |entry| {
-        let author = identity_name(entry.replica);
-        let state = say!("counted by {author}", "{author} 的计数");
+        let author = display_name(object, entry.replica);
+        let state = say!("counted by {author}", "{author:#}的计数");
         Letter { name: format!("{sign}{}", entry.counter), state, mood: Mood::Holding }
     })
 }

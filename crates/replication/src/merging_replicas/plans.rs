@@ -1,4 +1,4 @@
-//! What the users do by themselves, and when.
+//! Workloads: each user's scripted updates.
 
 use super::value::{Item, Name, Object, Update};
 use faultline_protocol::prelude::*;
@@ -14,7 +14,7 @@ pub enum Plan {
     /// one adds milk, another removes it
     #[word("bought", "一人加牛奶，另一人删掉")]
     Bought,
-    /// two edit the list all evening
+    /// two edit the list concurrently
     #[word("evening", "两人各自修改清单")]
     Evening,
     /// a year of adds and removes
@@ -23,7 +23,7 @@ pub enum Plan {
     /// one likes a post
     #[word("like", "一人点赞")]
     Like,
-    /// everybody likes a post
+    /// every user likes a post
     #[word("likes", "每人点一个赞")]
     Likes,
     /// two sell the last item
@@ -50,7 +50,7 @@ impl Plan {
         own.map(|(millis, _, update)| (LocalTime::from_micros(millis * 1_000), update)).find(|(at, _)| *at > after)
     }
 
-    /// At which millisecond, at which replica, what; in the order of time.
+    /// (millisecond, replica, update), in time order.
     fn script(self, replicas: u8) -> Vec<(u64, u8, Update)> {
         use Item::{Bread, Eggs, Milk};
         use Update::{Add, Like, Remove, Rename, Sell};

@@ -1,72 +1,66 @@
-//! What is promised. Everything is judged on what is durable, by the history that stands beside each state.
+//! Properties, checked on each replica's durable state against its causal history.
 
 use super::history::{History, Made};
 use super::message::Snapshot;
 use super::replica::Replica;
-use super::settings::replica_number;
+use super::settings::display_name;
 use super::value::{Object, Value};
 use faultline_protocol::prelude::*;
 
-/// The claims, by which mistakes and scenarios speak of the properties.
+/// The property names that mistakes and scenarios refer to.
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const CONVERGES: Claim = eventually("converges", "All replicas end equal", "所有副本最终一致")
-        .so_far("The replicas still differ", "副本之间还不一致")
-        .broken("The replicas end different", "副本到最后仍不一致")
-        .held("All replicas are equal", "所有副本一致")
-        .source("Shapiro 2011: replicas that have had the same updates have equivalent states");
+    pub const CONVERGES: Claim =
+        eventually("converges", "Convergence: all replicas reach the same state", "收敛性：所有副本最终一致")
+            .so_far("The replicas still differ", "副本之间还不一致")
+            .broken("The replicas did not converge", "副本未能收敛")
+            .held("The replicas have converged", "副本已收敛")
+            .source("Shapiro 2011: replicas that have had the same updates have equivalent states");
 
     pub const ARRIVES: Claim =
-        eventually("arrives", "Every saved update reaches every replica", "已保存的更新都会传到每个副本")
-            .so_far("An update has not reached everybody", "有更新还没传到所有副本")
-            .broken("An update has not reached everybody", "有更新没能传到所有副本")
-            .held("Everybody has heard of every update", "每个副本都收到了全部更新")
+        eventually("arrives", "Eventual delivery of every saved update", "已保存的更新都会传到每个副本")
+            .so_far("An update has not reached every replica", "有更新还没传到所有副本")
+            .broken("An update has not reached every replica", "有更新没能传到所有副本")
+            .held("Every replica has every update", "每个副本都收到了全部更新")
             .source("Shapiro 2011: convergence assumes that every update reaches every replica");
 
     pub const IDEMPOTENT: Claim =
-        always("idempotent", "A message with nothing new changes nothing", "没有新内容的消息不改变状态")
-            .so_far("No repeat has changed a state so far", "目前重复消息没有改变状态")
-            .broken("Old news has changed a state", "旧消息改变了状态")
-            .held("No repeat has changed a state", "重复消息没有改变状态")
+        always("idempotent", "Idempotence: duplicates change nothing", "幂等性：重复消息不改变状态")
+            .so_far("No duplicate has changed a state so far", "目前重复消息没有改变状态")
+            .broken("A duplicate changed a state", "重复消息改变了状态")
+            .held("No duplicate changed a state", "重复消息没有改变状态")
             .source("Shapiro 2011: a merge is a least upper bound, so commutative, associative and idempotent");
 
-    pub const NOTHING_LOST: Claim = always(
-        "nothing-lost",
-        "What was saved stays until somebody who has seen it changes it",
-        "已保存的内容，只有见过它的人才能改掉",
-    )
-    .so_far("No merge has dropped an update", "目前合并没有丢弃更新")
-    .broken("A saved update is dropped", "已保存的更新被丢弃了")
-    .held("No merge has dropped an update", "合并没有丢弃更新")
-    .source("Shapiro 2011: the observed-remove set and the multi-value register");
+    pub const NOTHING_LOST: Claim = always("nothing-lost", "No lost updates", "不丢失更新")
+        .so_far("No update lost so far", "目前合并没有丢弃更新")
+        .broken("A saved update was lost", "已保存的更新丢失了")
+        .held("No update was lost", "合并没有丢弃更新")
+        .source("Shapiro 2011: the observed-remove set and the multi-value register");
 
-    pub const ADD_WINS: Claim = always("add-wins", "An add beats a concurrent remove", "添加与删除并发时，添加优先")
-        .so_far("No add has lost to a concurrent remove", "目前添加没有输给并发的删除")
-        .broken("An add has lost to a concurrent remove", "添加输给了并发的删除")
-        .held("No add has lost to a concurrent remove", "添加没有输给并发的删除")
-        .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
+    pub const ADD_WINS: Claim =
+        always("add-wins", "An add wins over a concurrent remove", "添加与删除并发时，添加优先")
+            .so_far("No add has lost to a concurrent remove", "目前添加没有输给并发的删除")
+            .broken("An add has lost to a concurrent remove", "添加输给了并发的删除")
+            .held("No add has lost to a concurrent remove", "添加没有输给并发的删除")
+            .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
 
-    pub const STAYS_REMOVED: Claim = always(
-        "stays-removed",
-        "What was removed stays away until it is added again",
-        "删掉的条目，不重新添加就不会出现",
-    )
-    .so_far("No remove was undone so far", "目前没有删除失效")
-    .broken("A removed item is on the list", "删掉的条目还在清单上")
-    .held("No remove was undone", "没有删除失效")
-    .source("Bieniusa 2012: an element is in the set only by an add that no remove has observed");
+    pub const STAYS_REMOVED: Claim =
+        always("stays-removed", "Removed items stay removed until re-added", "删掉的条目，不重新添加就不会出现")
+            .so_far("No remove was undone so far", "目前没有删除失效")
+            .broken("A removed item reappeared", "已删除的条目复活了")
+            .held("No remove was undone", "没有删除失效")
+            .source("Bieniusa 2012: an element is in the set only by an add that no remove has observed");
 
-    pub const EXACT: Claim =
-        always("exact", "A replica counts each update that it has once", "收到的每次更新恰好计数一次")
-            .so_far("Each has counted what it has heard of", "目前各副本的计数都准确")
-            .broken("A count is wrong", "计数错了")
-            .held("Each has counted what it has heard of", "各副本都算对了收到的更新")
-            .source("Shapiro 2011: a counter's value is its increments less its decrements");
+    pub const EXACT: Claim = always("exact", "Each update is counted exactly once", "收到的每次更新恰好计数一次")
+        .so_far("Every count is exact", "目前各副本的计数都准确")
+        .broken("A count is wrong", "计数错了")
+        .held("Every count is exact", "各副本都算对了收到的更新")
+        .source("Shapiro 2011: a counter's value is its increments less its decrements");
 
-    pub const NOT_OVERSOLD: Claim = always("not-oversold", "No more is sold than there is", "卖出的不超过库存")
+    pub const NOT_OVERSOLD: Claim = always("not-oversold", "No overselling", "不超卖")
         .so_far("Nothing is oversold so far", "目前没有超卖")
-        .broken("More was sold than there was", "超卖了")
+        .broken("The stock was oversold", "库存超卖了")
         .held("Nothing was oversold", "没有超卖")
         .source("Balegas 2015: a bound holds if each replica spends only the rights that it has");
 }
@@ -98,6 +92,12 @@ fn saved<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Snapshot> {
     view.node::<Replica>(node)?.1.snapshot()
 }
 
+/// A violation always follows a write, so some disk shows which object is replicated.
+fn name(view: &View, identity: NodeId) -> Text {
+    let snapshot = view.nodes().find_map(|node| saved(view, node));
+    display_name(snapshot.map_or(Object::List, |it| it.state.value().object()), identity)
+}
+
 /// Whether a disk may have changed in this step: by an fsync, or by a crash that spares what was written.
 fn touches_disk(view: &View) -> bool {
     matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_))
@@ -108,38 +108,38 @@ fn just_saved<'a>(view: &View<'a>) -> Option<&'a Snapshot> {
     saved(view, view.step.node).filter(|_| touches_disk(view))
 }
 
-/// Holds a replica's value against its history. `fault` is given the replica's number, and says what is wrong.
-fn at_each(view: &View, fault: fn(usize, &Value, &History) -> Option<Text>) -> Judgement {
-    let why = just_saved(view).and_then(|it| fault(replica_number(view.step.node), &it.state.value(), &it.history));
+/// Checks a replica's value against its history. `check` takes the replica's name and describes the violation.
+fn at_each(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> Judgement {
+    let why = just_saved(view).and_then(|it| check(&name(view, view.step.node), &it.state.value(), &it.history));
     why.map_or(Judgement::Unchanged, Judgement::Broken)
 }
 
-fn nothing_lost(here: usize, value: &Value, history: &History) -> Option<Text> {
+fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Made { dot, update, .. } = history.lost(value).next()?;
-    let (author, Text { en, zh }) = (replica_number(dot.replica), update.text());
+    let (author, Text { en, zh }) = (display_name(value.object(), dot.replica), update.text());
     Some(say!(
-        "Replica {author} saved {en}, and replica {here} dropped it, although no user undid it",
-        "副本 {author} 保存的{zh}在副本 {here} 被丢弃了，可见过它的用户谁也没有删改过它"
+        "{author} saved {en}, but {here} dropped it although no user undid it",
+        "{author:#}保存的{zh}没有被用户撤销，却被{here:#}丢弃了"
     ))
 }
 
-fn add_wins(here: usize, value: &Value, history: &History) -> Option<Text> {
+fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.contested().find(|item| !value.has(*item))?.text();
     Some(say!(
-        "An add and a remove of {en} were concurrent, and replica {here} has no {en}",
-        "{zh}的添加和删除是并发的，而副本 {here} 的清单上没有{zh}"
+        "An add and a remove of {en} were concurrent, and {here} has no {en}",
+        "{zh}的添加和删除是并发的，而{here:#}的清单上没有{zh}"
     ))
 }
 
-fn stays_removed(here: usize, value: &Value, history: &History) -> Option<Text> {
+fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
-        "Replica {here} lists {en}, although it has received a remove for every add of it",
-        "{zh}的每次添加都已被删除，副本 {here} 也收到了这些删除，清单上却还有{zh}"
+        "{here} lists {en}, although it has received a remove for every add of it",
+        "{zh}的每次添加都已被删除，{here:#}也收到了这些删除，清单上却还有{zh}"
     ))
 }
 
-fn exact(here: usize, value: &Value, history: &History) -> Option<Text> {
+fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let right = match value {
         Value::Likes(_) => history.counted(Object::Likes),
         Value::Stock(_) => history.counted(Object::Stock),
@@ -148,8 +148,8 @@ fn exact(here: usize, value: &Value, history: &History) -> Option<Text> {
     (right != *value).then(|| {
         let (Text { en, zh }, Text { en: right, zh: right_zh }) = (value.text(), right.text());
         say!(
-            "Replica {here} shows {en}, but the updates that it has received add up to {right}",
-            "副本 {here} 显示 {zh}，按它收到的更新应该是 {right_zh}"
+            "{here} shows {en}, but the updates that it has received add up to {right}",
+            "{here:#}显示 {zh}，按它收到的更新应该是 {right_zh}"
         )
     })
 }
@@ -158,11 +158,11 @@ fn exact(here: usize, value: &Value, history: &History) -> Option<Text> {
 fn not_oversold(all: &mut History, view: &View) -> Judgement {
     let Some(snapshot) = just_saved(view) else { return Judgement::Unchanged };
     all.merge(&snapshot.history);
-    let here = replica_number(view.step.node);
+    let here = name(view, view.step.node);
     match all.counted(Object::Stock) {
         Value::Stock(..0) => Judgement::Broken(say!(
-            "Replica {here} confirmed a sale after the whole stock was sold",
-            "库存已经卖完，副本 {here} 又确认卖出了一件"
+            "{here} confirmed a sale after the whole stock was sold",
+            "库存已经卖完，{here:#}又确认卖出了一件"
         )),
         _ => Judgement::Unchanged,
     }
@@ -174,10 +174,10 @@ fn idempotent(last: &mut Vec<Option<Snapshot>>, view: &View) -> Judgement {
     last.resize(view.nodes().count(), None);
     match last[view.step.node.index()].replace(now.clone()) {
         Some(before) if before.history == now.history && before.state != now.state => {
-            let here = replica_number(view.step.node);
+            let here = name(view, view.step.node);
             Judgement::Broken(say!(
-                "Replica {here} received no new update, but its state changed",
-                "副本 {here} 没有收到任何新的更新，状态却变了"
+                "{here} received no new update, but its state changed",
+                "{here:#}没有收到任何新的更新，状态却变了"
             ))
         }
         _ => Judgement::Unchanged,
@@ -194,14 +194,14 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
     let differing = view.nodes().find(|node| state(*node) != first);
     let looks_alike = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
     outstanding.judge(differing.map(|node| (node, looks_alike(node))), |(node, looks_alike)| {
-        let (one, other) = (replica_number(NodeId(0)), replica_number(node));
+        let (one, other) = (name(view, NodeId(0)), name(view, node));
         if looks_alike {
             say!(
-                "Replica {one} and replica {other} show the same, but their states differ",
-                "副本 {one} 和副本 {other} 显示相同，内部状态却不同"
+                "{one} and {other} show the same value, but their states differ",
+                "{one:#}和{other:#}显示相同，内部状态却不同"
             )
         } else {
-            say!("Replica {one} and replica {other} have different states", "副本 {one} 和副本 {other} 的状态不同")
+            say!("{one} and {other} have different states", "{one:#}和{other:#}的状态不同")
         }
     })
 }
@@ -219,8 +219,7 @@ fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, Made)>), view
         Some((node, *made))
     });
     outstanding.judge(lacking, |(node, made)| {
-        let (here, author, Text { en, zh }) =
-            (replica_number(node), replica_number(made.dot.replica), made.update.text());
-        say!("Replica {here} lacks {en}, which replica {author} saved", "副本 {here} 缺少副本 {author} 保存的{zh}")
+        let (here, author, Text { en, zh }) = (name(view, node), name(view, made.dot.replica), made.update.text());
+        say!("{here} lacks {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
     })
 }

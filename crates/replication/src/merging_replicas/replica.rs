@@ -1,4 +1,4 @@
-//! A replica: it saves its user's updates without asking anybody, and sends its state until every peer has confirmed it.
+//! The replica role: applies updates locally, and resends its state until every peer acknowledges it.
 //!
 //! Nothing leaves before it is durable. Otherwise a power loss could make the replica give one dot to two updates.
 
@@ -35,12 +35,12 @@ impl Durable for Disk {
     }
 }
 
-/// One copy, with its user.
+/// One replica and its user.
 #[derive(Clone, Serialize)]
 pub struct Replica {
     #[serde(skip)]
     settings: Settings,
-    /// Under this it numbers its updates: its node's at first, and a new one after each loss of its data.
+    /// The replica ID in its dots: initially the node's, and a new one after each data loss.
     identity: NodeId,
     snapshot: Snapshot,
     /// The number of its latest record.
@@ -188,7 +188,7 @@ impl Replica {
         }
     }
 
-    /// Confirms a state, and hands back what its sender lacks.
+    /// Acknowledges a state, or replies with the merged state if the sender lacks updates.
     fn answer(&self, to: NodeId, theirs: &Snapshot, turn: &mut Turn<Self>) {
         let seen = self.snapshot.history.seen();
         if theirs.history.seen().includes(seen) {

@@ -1,4 +1,4 @@
-//! The protocol's parameters, what replicas are called, and which values do not go together.
+//! Parameters, their constraints, and replica names.
 
 use super::plans::Plan;
 use super::properties::claim;
@@ -13,28 +13,28 @@ pub const NAMES: [&str; REPLICAS_MAX as usize] = ["s1", "s2", "s3", "s4", "s5", 
 settings! {
     pub struct Settings {
         plan: Plan = choice("users")
-            .named("The users", "用户行为")
-            .help("What they share, and what each does at their own replica.", "用户共享什么数据，各自在自己的副本上做什么。"),
+            .named("Workload", "用户行为")
+            .help("The shared data, and each user's updates to their local replica.", "用户共享什么数据，各自在自己的副本上做什么。"),
         merge: Merge = choice("merge")
             .named("Merge rule", "合并规则")
             .help(
-                "What becomes of concurrent updates. All are kept by an add-wins set, a counter with an entry for each replica, \
-                 or a register with several values.",
-                "并发的更新怎样合并。“全部保留”指添加优先的集合、按副本分别计数的计数器，或多值寄存器。",
+                "How concurrent updates merge. “Keep all” uses an OR-Set, a G-Counter or PN-Counter, or a \
+                 multi-value register.",
+                "并发更新怎样合并。“全部保留”使用 OR-Set、G-Counter、PN-Counter 或多值寄存器。",
             )
             .cited("Shapiro 2011"),
         replicas: u8 = number("replicas", 2..=REPLICAS_MAX as u32, 3)
             .named("Replicas", "副本数量")
-            .help("Each has a user of its own.", "每个副本各有一个用户。"),
+            .help("One user per replica.", "每个副本各有一个用户。"),
         spread: Spread = choice("send")
-            .named("Replicas send", "同步方式")
+            .named("Replication", "同步方式")
             .help(
-                "States are sent until they are confirmed. An operation is sent once.",
+                "States are resent until acknowledged. An operation is sent once.",
                 "状态会一直重发，直到对方确认。操作只发一遍。",
             ),
         interval: Span = time("interval", Span::millis(20)..=Span::seconds(60), Span::millis(100))
-            .named("Time between rounds", "同步间隔")
-            .help("How long a replica waits before it sends its state, and again.", "副本隔多久发送或重发一次状态。"),
+            .named("Sync interval", "同步间隔")
+            .help("How often a replica sends or resends its state.", "副本隔多久发送或重发一次状态。"),
         latency: Span = LATENCY,
         latency_model: LatencyModel = LATENCY_MODEL,
         fsync: Span = FSYNC,
@@ -42,19 +42,19 @@ settings! {
     }
 }
 
-/// What becomes of concurrent updates.
+/// The merge rule for concurrent updates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Merge {
     /// keep all concurrent updates
     #[word("keep-all", "并发更新全部保留")]
     KeepAll,
-    /// last write wins
+    /// last write wins (LWW)
     #[word("last-write", "最后写入者胜（LWW）")]
     LastWrite,
-    /// removed once, removed for ever
-    #[word("two-phase", "删过就永远删除（2P-Set）")]
+    /// remove wins (2P-Set)
+    #[word("two-phase", "删除优先（2P-Set）")]
     TwoPhase,
-    /// each sells only its own share
+    /// per-replica quotas
     #[word("shares", "各自只卖自己的配额")]
     Shares,
 }
@@ -62,13 +62,13 @@ pub enum Merge {
 /// How updates reach the other replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Spread {
-    /// their state, to all
+    /// state-based, broadcast
     #[word("states", "把状态发给所有副本")]
     States,
-    /// their state, to one at random
+    /// state-based, gossip
     #[word("gossip", "把状态随机发给一个副本")]
     Gossip,
-    /// each operation, once
+    /// operation-based
     #[word("operations", "每个操作发一遍")]
     Operations,
 }
@@ -84,7 +84,7 @@ pub enum Mistake {
     /// a merge is the plain union of two lists
     #[mistake("union", "合并时只取两份清单的并集", claim::STAYS_REMOVED)]
     Union,
-    /// a replica keeps its identity when it loses its data
+    /// a replica reuses its ID after data loss
     #[mistake("same-identity", "数据丢失后沿用原来的副本 ID", claim::NOTHING_LOST)]
     SameIdentity,
 }
@@ -132,7 +132,7 @@ impl Settings {
     }
 }
 
-/// An identity that no replica has had, in the place of the random one that a real replica would draw; none when they run out.
+/// A fresh replica ID, in place of a real replica's random one. `None` when they run out.
 pub fn next_identity(identity: NodeId) -> Option<NodeId> {
     identity.0.checked_add(REPLICAS_MAX).map(NodeId)
 }
@@ -142,7 +142,8 @@ pub fn identity_name(identity: NodeId) -> String {
     NAMES[identity.index() % NAMES.len()].to_owned() + &"′".repeat(identity.index() / NAMES.len())
 }
 
-/// The number in the name of the replica that has, or had, this identity.
-pub(super) fn replica_number(identity: NodeId) -> usize {
-    identity.index() % NAMES.len() + 1
+/// The name on the card of the replica that has, or had, this ID.
+pub(super) fn display_name(object: Object, identity: NodeId) -> Text {
+    let (title, number) = (object.title(), identity.index() % NAMES.len() + 1);
+    say!("{title} {number}", "{title:#} {number}")
 }

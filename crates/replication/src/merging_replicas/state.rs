@@ -5,7 +5,7 @@ use super::value::{Item, Name, Object, STOCK, Update, Value, set_of};
 use faultline_components::causality::{Dot, Siblings, VersionVector};
 use faultline_protocol::prelude::*;
 
-/// A counter that only grows: each replica counts in an entry of its own, and the value is their sum.
+/// A G-Counter: each replica increments its own entry, and the value is their sum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Counter(pub VersionVector);
 
@@ -33,10 +33,10 @@ impl Counter {
     }
 }
 
-/// A register in which the greater time wins, and at equal times the greater value: the same one everywhere.
+/// An LWW register: the later timestamp wins, and the greater value breaks ties.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Stamped {
-    /// By the clock of whoever wrote it; none before the first write.
+    /// By the writer's clock; `None` before the first write.
     pub time: Option<WallTime>,
     pub value: Value,
 }
@@ -52,9 +52,10 @@ impl Stamped {
 /// What a replica keeps and sends. All replicas of a run have the same variant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
-    /// Each add has a dot, and a remove drops the dots that it has seen. The vector tells a removed add from an unknown one.
+    /// An OR-Set: each add has a dot, and a remove drops the dots it has observed. The version vector tells a removed
+    /// add from an unknown one.
     AddWins(Siblings<Item>),
-    /// Two sets that only grow: what was removed once is removed for ever.
+    /// A 2P-Set: two grow-only sets, so a remove is permanent.
     TwoPhase {
         added: Vec<Item>,
         removed: Vec<Item>,
@@ -62,12 +63,12 @@ pub enum State {
     /// The mistake of keeping the items and nothing else.
     Union(Vec<Item>),
     Likes(Counter),
-    /// A counter that goes up and down is two that grow.
+    /// A PN-Counter: two G-Counters.
     Stock {
         restocked: Counter,
         sold: Counter,
     },
-    /// A register that keeps all concurrent values.
+    /// A multi-value register.
     Names(Siblings<Name>),
     /// Any value as a whole: read, change, write back.
     LastWrite(Stamped),
@@ -87,7 +88,7 @@ impl State {
         }
     }
 
-    /// Carries out an update that `author` makes when its clock says `time`.
+    /// Applies an update that `author` makes at `time` by its clock.
     pub fn update(&mut self, author: NodeId, update: Update, time: WallTime) {
         match (self, update) {
             (State::AddWins(set), Update::Add(item)) => {
@@ -111,7 +112,7 @@ impl State {
         }
     }
 
-    /// Takes in another replica's state.
+    /// Merges another replica's state.
     pub fn merge(&mut self, other: &State, mistake: Mistake) {
         match (self, other) {
             (State::AddWins(set), State::AddWins(other)) => set.merge(other),
@@ -144,8 +145,8 @@ impl State {
         }
     }
 
-    /// What is left of the stock that only `author` may sell: what it has restocked, and for the first replica the first stock.
-    /// Nobody else changes these entries, so it needs to ask nobody.
+    /// The remaining quota of `author`: its restocks, plus the initial stock for the first replica. No other replica
+    /// changes these entries, so no coordination is needed.
     pub fn share(&self, author: NodeId) -> i64 {
         let State::Stock { restocked, sold } = self else { return 0 };
         let at_first = if author == NodeId(0) { STOCK } else { 0 };

@@ -1,4 +1,4 @@
-//! The types against published cases and the laws of merging; the replicas against faults.
+//! Tests against published cases, the merge laws and faults.
 
 use super::MergingReplicas;
 use super::history::History;
@@ -15,8 +15,8 @@ use proptest::prelude::{ProptestConfig, any, prop, prop_assert, prop_assert_eq, 
 use std::collections::BTreeMap;
 
 /// Types that keep all concurrent updates, and types that only converge.
-const KEEPING: [&str; 4] = ["users=evening", "users=likes", "users=sell&merge=shares", "users=rename"];
-const DROPPING: [&str; 3] = ["merge=two-phase", "merge=last-write", "users=likes&merge=last-write"];
+const LOSSLESS: [&str; 4] = ["users=evening", "users=likes", "users=sell&merge=shares", "users=rename"];
+const LOSSY: [&str; 3] = ["merge=two-phase", "merge=last-write", "users=likes&merge=last-write"];
 
 fn scenario(rest: &str) -> Scenario {
     let link = format!("1/merging-replicas{rest}");
@@ -150,8 +150,8 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
-    fn merges_obey_the_three_laws_and_states_only_grow(steps in steps(), picks in any::<[prop::sample::Index; 3]>()) {
-        for parameters in KEEPING.into_iter().chain(DROPPING) {
+    fn states_form_a_monotonic_semilattice(steps in steps(), picks in any::<[prop::sample::Index; 3]>()) {
+        for parameters in LOSSLESS.into_iter().chain(LOSSY) {
             let reached = reachable(&settings(parameters), &steps);
             let [a, b, c] = picks.map(|pick| &pick.get(&reached).1.state);
             prop_assert_eq!(merged(a, b), merged(b, a));
@@ -164,8 +164,8 @@ proptest! {
     }
 
     #[test]
-    fn types_that_keep_all_show_what_their_history_says(steps in steps()) {
-        for parameters in KEEPING {
+    fn lossless_types_match_their_causal_history(steps in steps()) {
+        for parameters in LOSSLESS {
             for (_, Snapshot { state, history }) in reachable(&settings(parameters), &steps) {
                 prop_assert!(is_as_specified(&state.value(), &history), "{state:?} after {history:?}");
             }
@@ -190,10 +190,10 @@ fn faults(seed: u64, updates: [&str; 2]) -> String {
 }
 
 #[test]
-fn the_types_that_keep_all_keep_their_promises_through_faults() {
+fn lossless_types_satisfy_all_properties_under_faults() {
     let updates = [["add-milk", "remove-eggs"], ["like", "like"], ["restock", "sell"], ["rename", "rename"]];
     for seed in 0..15 {
-        for (parameters, updates) in KEEPING.into_iter().zip(updates) {
+        for (parameters, updates) in LOSSLESS.into_iter().zip(updates) {
             let send = ["states", "gossip"][seed as usize % 2];
             let network = format!("seed={seed}&send={send}&latency=20ms&latency-model=long-tailed&fsync=15ms");
             let link = format!("?{parameters}&{network}&{}", faults(seed, updates));

@@ -1,4 +1,4 @@
-//! What users share, see and do, whatever type keeps it.
+//! Shared objects, their values and updates, independent of the CRDT.
 
 use faultline_protocol::prelude::*;
 
@@ -143,6 +143,15 @@ impl Value {
             | (Value::Stock(_), Update::Restock)
             | (Value::Names(_), Update::Rename(_)) => true,
             _ => false,
+        }
+    }
+
+    pub(super) fn object(&self) -> Object {
+        match self {
+            Value::List(_) => Object::List,
+            Value::Likes(_) => Object::Likes,
+            Value::Stock(_) => Object::Stock,
+            Value::Names(_) => Object::Name,
         }
     }
 
