@@ -1,5 +1,4 @@
-//! Half messages: kept from consumers until their transaction's end is known, asked about by a schedule, parked in the
-//! end.
+//! Half messages: hidden until resolved, checked periodically, and parked when check-backs run out.
 
 use super::message::{Message, Timer};
 use super::server::Server;
@@ -8,7 +7,7 @@ use crate::Carries;
 use faultline_protocol::prelude::*;
 
 impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
-    /// A half message is stored, and shown to nobody.
+    /// Stores a half message, hidden from consumers.
     pub(super) fn half(&mut self, from: NodeId, topic: Topic, body: B, turn: &mut Turn<Self>) {
         let (offset, subject) = (self.log.next(), body.subject());
         let shown = self.setup.checking.shows_halves.then(|| body.clone());
@@ -24,8 +23,8 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         self.check_later(turn);
     }
 
-    /// Commit: the message is copied into its topic, and only then is the half message resolved; whether it was before,
-    /// nobody looks. Rollback only resolves it. Unknown changes nothing: it will be asked about again.
+    /// Commit copies the message to its topic and then resolves the half message, even if it was already resolved.
+    /// Rollback only resolves it. Unknown changes nothing.
     pub(super) fn end(&mut self, offset: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
         let (Some(half), Some(outcome)) = (self.log.half(offset), outcome) else { return };
         let Some(offset) = self.resolved_by_end(offset, half, turn) else { return };
@@ -55,9 +54,9 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         Some(self.log.halves().find(|(_, copy)| is_copy(copy)).map_or(offset, |(copy, _)| copy))
     }
 
-    /// Goes through what is not resolved: too young, and the rest is younger still; asked often enough, and it is
-    /// parked; else it is appended anew, and some producer of the group is asked, if one lives. A message within its
-    /// own immunity time is appended again without asking, and that uses up a check too.
+    /// Scans unresolved half messages up to the first that is too young. Each is parked at the check limit, or else
+    /// re-appended and checked with a live producer. One within its own immunity time is re-appended without a
+    /// check-back, which still counts as a check.
     pub(super) fn check(&mut self, turn: &mut Turn<Self>) {
         let checking = self.setup.checking;
         let unresolved: Vec<(Offset, Half<B>)> =
@@ -73,26 +72,26 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
             if checking.message_immunity.is_none() && age <= checking.immune_for {
                 break;
             }
-            let (anew, body) = (self.log.next(), half.body.clone());
+            let (reappended, body) = (self.log.next(), half.body.clone());
             let half = Half { checks: half.checks + 1, ..half };
-            self.append(Record::AppendHalf { offset: anew, half, replaces: Some(offset) }, turn);
+            self.append(Record::AppendHalf { offset: reappended, half, replaces: Some(offset) }, turn);
             self.flush(turn);
             let is_immune = checking.message_immunity.is_some_and(|immunity| age < immunity);
             if !is_immune && let Some(producer) = self.next_producer() {
-                turn.send(producer, M::carrying(Message::CheckBack { half: anew, body }));
+                turn.send(producer, M::carrying(Message::CheckBack { half: reappended, body }));
             }
         }
         self.check_later(turn);
     }
 
-    /// The producers take turns, from the second on, as RocketMQ's counter has it.
+    /// Round robin, starting with the second producer, like RocketMQ's counter.
     fn next_producer(&mut self) -> Option<NodeId> {
         self.asked = self.asked.wrapping_add(1);
         let living = self.producers.len().max(1) as u32;
         self.producers.iter().nth((self.asked % living) as usize).copied()
     }
 
-    /// The half topic is gone through at fixed times from the broker's start, as long as there is something in it.
+    /// Schedules the next scan, at fixed intervals from the broker's start, while half messages remain.
     pub(super) fn check_later(&self, turn: &mut Turn<Self>) {
         if self.log.halves().next().is_some() {
             turn.set(Timer::CheckHalves, self.until_next_scan(turn));

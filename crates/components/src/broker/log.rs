@@ -1,16 +1,15 @@
-//! The broker's log, and what its records, read in order, make of it: what waits in each topic, which half messages are
-//! not resolved, what was put aside.
+//! The broker's log and the state derived from it: queued, half, parked and dead-lettered messages.
 
 use super::{Body, Topic};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
-/// A message's place in the log, from 0.
+/// A message's offset in the log, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Offset(pub u32);
 
-/// What is about a message goes by its place, counted from 1.
+/// Events about a message are identified by its offset, counted from 1.
 impl About for Offset {
     fn subject(&self) -> Subject {
         Subject(self.0 + 1)
@@ -24,7 +23,7 @@ pub struct Entry<B> {
     pub body: B,
     /// How often its consumer has failed.
     pub failures: u8,
-    /// When it is due again, by the broker's wall clock; none if it is due.
+    /// The next retry time on the broker's wall clock; none if it is due now.
     pub due: Option<WallTime>,
 }
 
@@ -33,7 +32,7 @@ pub struct Entry<B> {
 pub struct Half<B> {
     pub topic: Topic,
     pub body: B,
-    /// How often a producer was asked about it.
+    /// The number of check-backs so far.
     pub checks: u8,
     /// When it was first stored, by the broker's wall clock.
     pub born: WallTime,
@@ -45,59 +44,59 @@ impl<B: Body> About for Half<B> {
     }
 }
 
-/// What became of a half message.
+/// How a half message was resolved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum End {
     Resolved(Outcome),
-    /// It was asked about, and appended anew.
+    /// It was checked and re-appended.
     Reappended,
-    /// It was asked about often enough.
+    /// It reached the check-back limit.
     Parked,
 }
 
-/// A half message that is over. It is still in the log, as everything is.
+/// A resolved half message, which stays in the append-only log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Resolved<B> {
     pub half: Half<B>,
     pub end: End,
 }
 
-/// What the broker logs.
+/// A log record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record<B: Body> {
-    /// A message in a topic of the broker's log.
+    /// A message appended to a topic in the broker's log.
     #[word("append", "追加（append）", "消息写入日志中的某个主题。")]
     #[about(body)]
     Append { offset: Offset, topic: Topic, body: B },
-    /// Which messages the consumer has finished; if this is lost, they are delivered again.
+    /// The consumer's progress; if it is lost, messages are redelivered.
     ///
     /// Never forced.
     #[word("progress", "消费进度", "消费者处理完了哪些消息；这个记录丢了，消息就会重复投递。")]
     Progress { subject: Subject, offset: Offset },
-    /// A message that failed, with the time at which it is due again.
+    /// A failed message and its next retry time.
     #[word("retry", "重试", "消费失败的消息及其下次投递时间。")]
     Retry { subject: Subject, offset: Offset, due: WallTime },
-    /// The last retry has failed as well: the message is put aside, and people must look after it.
+    /// Retries are exhausted: the message moves to the dead-letter queue for manual handling.
     #[word("dead-letter" = "dead letter", "死信（dead letter）", "最后一次重试也失败了：消息移入死信队列，由人处理。")]
     DeadLetter { subject: Subject, offset: Offset },
-    /// A half message in the half topic, for the first time or anew.
+    /// A half message appended to the half topic, or re-appended for a check-back.
     ///
-    /// `replaces` is the earlier copy, if it is appended anew.
+    /// `replaces` is the earlier copy, if it is re-appended.
     #[word("append-half" = "append half", "追加半消息", "半消息写入半消息主题，首次写入或回查时重新追加。")]
     #[about(half)]
     AppendHalf { offset: Offset, half: Half<B>, replaces: Option<Offset> },
-    /// In the op topic: this half message is committed.
+    /// An op topic record: this half message is committed.
     ///
     /// In the op topic: this half message is rolled back. It stays in the log.
     #[commit("op-commit" = "op: commit", "Op：提交", "Op 主题中的记录：这条半消息已提交。")]
     #[abort("op-rollback" = "op: rollback", "Op：回滚", "Op 主题中的记录：这条半消息已回滚，但仍留在日志里。")]
     Operation { subject: Subject, half: Offset, outcome: Outcome },
-    /// All check-backs are used up without an answer: the message is put aside and not delivered by itself.
+    /// Check-backs are exhausted: the message moves to a separate topic and is not delivered.
     #[word("park", "搁置（park）", "回查次数用尽仍没有结果：消息移到专门的主题，不再自动投递。")]
     Park { subject: Subject, half: Offset },
 }
 
-/// The disk. What is over is kept for a while, as real brokers keep whole files for days.
+/// The broker's durable state. Finished messages are retained for a while, as in real brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Log<B> {
     next: Offset,
@@ -124,15 +123,15 @@ impl<B> Default for Log<B> {
 }
 
 impl<B: Body> Log<B> {
-    /// How many consumed messages, and how many half messages that are over, can still be read.
+    /// The number of consumed messages, and of resolved half messages, retained.
     const KEPT: usize = 32;
 
-    /// Where the next message goes.
+    /// The next offset.
     pub fn next(&self) -> Offset {
         self.next
     }
 
-    /// What is in the topics and not consumed.
+    /// The unconsumed messages.
     pub fn waiting(&self) -> impl Iterator<Item = (Offset, &Entry<B>)> {
         self.waiting.iter().map(|(offset, entry)| (*offset, entry))
     }
@@ -151,17 +150,17 @@ impl<B: Body> Log<B> {
         self.halves.iter().map(|(offset, half)| (*offset, half))
     }
 
-    /// The latest half messages that are over.
+    /// Recently resolved half messages.
     pub fn resolved(&self) -> impl Iterator<Item = &Resolved<B>> {
         self.resolved.values()
     }
 
-    /// What became of the half message at a place, if it is over and can still be read.
+    /// The resolution of the half message at an offset, if it is retained.
     pub fn resolved_at(&self, offset: Offset) -> Option<End> {
         self.resolved.get(&offset).map(|resolved| resolved.end)
     }
 
-    /// The half message at a place, resolved or not, if it can still be read.
+    /// The half message at an offset, resolved or not, if it is retained.
     pub fn half(&self, offset: Offset) -> Option<&Half<B>> {
         self.halves.get(&offset).or_else(|| self.resolved.get(&offset).map(|resolved| &resolved.half))
     }
@@ -171,19 +170,19 @@ impl<B: Body> Log<B> {
         &self.dead
     }
 
-    /// The half messages that were asked about too often.
+    /// The half messages that reached the check-back limit.
     pub fn parked(&self) -> &[Half<B>] {
         &self.parked
     }
 
-    /// Whether it has a message about that, and will deliver it, ask about it, or show it to people.
+    /// Whether the log holds a message on this subject for delivery, check-back or manual handling.
     pub fn keeps(&self, subject: Subject) -> bool {
         let entries = self.waiting.values().chain(&self.dead).map(|entry| &entry.body);
         let halves = self.halves.values().chain(&self.parked).map(|half| &half.body);
         entries.chain(halves).any(|body| body.subject() == subject)
     }
 
-    /// Reads one more record.
+    /// Applies one record.
     pub fn read(&mut self, record: &Record<B>) {
         match record {
             Record::Append { offset, topic, body } => {
@@ -225,7 +224,7 @@ impl<B: Body> Log<B> {
         self.next = self.next.max(Offset(offset.0 + 1));
     }
 
-    /// The half message is over. The first word on it stands in the operation topic's view; the log has all of them.
+    /// Resolves a half message. The op topic's view keeps the first resolution; the log has all of them.
     fn resolve(&mut self, offset: Offset, end: End) {
         if let Some(half) = self.halves.remove(&offset) {
             self.resolved.insert(offset, Resolved { half, end });

@@ -1,69 +1,68 @@
-//! What producers, the broker and consumers say to each other.
+//! Messages between producers, the broker and consumers.
 
 use super::{Body, Offset, Topic};
 use faultline_protocol::prelude::*;
 
-/// A message. Only `register` opens a connection: by it the broker knows which producers live. All others are
-/// datagrams.
+/// A broker message. Only `register` uses a connection, which tells the broker that a producer is alive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message<B: Body> {
     /// Asks the broker to store a message in a topic.
     #[request("publish", "发布（publish）", "请消息队列把消息存入主题。")]
     #[about(body)]
     Publish { topic: Topic, body: B },
-    /// The broker has the message in its log.
+    /// The broker has appended the message to its log.
     #[word("published", "已保存（published）", "消息已写入消息队列的日志。")]
     Published { subject: Subject },
-    /// Asks the broker to store a message and to show it to no consumer yet.
+    /// Asks the broker to store a message but hide it from consumers.
     #[request("half", "半消息（half）", "请消息队列先存下消息，暂时不让消费者看到。")]
     #[about(body)]
     Half { topic: Topic, body: B },
     /// The half message is stored: the local transaction may begin.
     #[word("half-stored" = "half stored", "半消息已存", "半消息已存下：可以执行本地事务了。")]
     HalfStored { subject: Subject, half: Offset },
-    /// The local transaction is committed: deliver the message. It is sent one way, without an answer.
+    /// The local transaction has committed: deliver the message. One-way, with no response.
     ///
     /// The local transaction is rolled back: never deliver the message.
     ///
     /// Not decided yet: ask again.
-    #[commit("end-commit" = "end: commit", "提交（end-commit）", "本地事务已提交：消息可以投递。单向发送，没有应答。")]
+    #[commit("end-commit" = "end: commit", "提交（end-commit）", "本地事务已提交：消息可以投递。单向发送，没有响应。")]
     #[abort("end-rollback" = "end: rollback", "回滚（end-rollback）", "本地事务已回滚：消息不再投递。")]
     #[word("end-unknown" = "end: unknown", "未知（end-unknown）", "事务状态未定：请稍后再回查。")]
     End { subject: Subject, half: Offset, outcome: Option<Outcome> },
-    /// The broker asks any producer of the group how a half message's transaction ended.
+    /// The broker asks any producer in the group for the outcome of a local transaction.
     #[request("check-back", "回查（check-back）", "消息队列向生产者组的任意一个实例询问本地事务的结果。")]
     #[about(body)]
     CheckBack { half: Offset, body: B },
-    /// A producer of the group is alive and can be asked.
+    /// A producer in the group is alive and can receive check-backs.
     #[request("register", "注册（register）", "生产者组的一个实例在线，可以向它回查。")]
     Register,
-    /// A message to its consumer, for the first time or again.
+    /// A delivery or redelivery to the consumer.
     #[request("deliver", "投递（deliver）", "把消息投递给消费者，可能是第一次，也可能是重投。")]
     #[about(body)]
     Deliver { offset: Offset, body: B, failures: u8 },
-    /// The consumer has finished: this message need not be delivered again.
+    /// The consumer's acknowledgement: don't redeliver this message.
     #[word("consumed", "已消费（consumed）", "消费者处理完毕，不必再投。")]
     Consumed { subject: Subject, offset: Offset },
-    /// The consumer has failed and wants it again later.
+    /// The consumer has failed and asks for a later redelivery.
     ///
     /// `RECONSUME_LATER`.
     #[word("consume-later" = "consume later", "稍后重试（consume-later）", "消费失败，请求稍后重投。")]
     ConsumeLater { subject: Subject, offset: Offset },
 }
 
-/// What the broker sets timers for.
+/// The broker's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// A delivery was not answered.
-    #[word("redeliver", "重投超时", "一次投递没有得到应答。")]
+    /// A delivery was not acknowledged in time.
+    #[word("redeliver", "重投超时", "一次投递没有得到响应。")]
     Redeliver(Offset),
-    /// A message that failed is due again.
+    /// A failed message is due for redelivery.
     #[word("retry-due" = "retry due", "下次重投", "消费失败的消息到了重投时间。")]
     RetryDue(Offset),
-    /// Time to go through the half messages without an end.
+    /// The periodic scan of unresolved half messages.
     #[word("check-halves" = "half-message scan", "扫描半消息", "定时扫描状态未定的半消息。")]
     CheckHalves,
-    /// Time to write the broker's log to disk.
+    /// The periodic flush of the broker's log to disk.
     #[word("flush", "刷盘", "定时把日志写入磁盘。")]
     Flush,
 }

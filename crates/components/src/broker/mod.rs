@@ -1,16 +1,13 @@
 //! A message broker: topics as queues in one durable log, delivered at least once; half messages for transactions.
 //!
-//! What protocols lean on, and where it gives way. What the broker has acknowledged is in its log, and stays there
-//! until the consumer has acknowledged it; whoever is silent is sent it again, whoever fails is sent it again later, by
-//! levels, and after the last level it is put aside among the *dead letters*. So nothing is lost and much may come
-//! twice: the broker compares nothing, neither what producers send twice nor what it delivers twice. With an
-//! asynchronous flush it acknowledges before the disk has it, as RocketMQ does unless told otherwise.
+//! An acknowledged message stays in the log until its consumer acknowledges it. It is redelivered after a timeout,
+//! retried by delay level after a failure, and finally moved to the *dead-letter queue*. The broker never deduplicates.
+//! With asynchronous flush, RocketMQ's default, it acknowledges before the write is durable.
 //!
-//! A *half message* is stored like any other but shown to no consumer. Its producer says commit, and it is copied into
-//! its topic; or rollback. Neither removes it: both append a record to the *operation topic* that it is resolved. Every
-//! 30 s the broker goes through what is not resolved, appends each half message anew, and asks any producer of the
-//! group how its transaction ended; after 15 times it parks it. A commit that comes late is carried out whatever was
-//! recorded before.
+//! A *half message* is stored but hidden from consumers. Commit copies it to its topic; both commit and rollback append
+//! a record to the *op topic* that resolves it. Every 30 s the broker re-appends each unresolved half message and
+//! checks back with a producer in the group, and after 15 checks it parks the message. A late commit is applied
+//! regardless of earlier records.
 //!
 //! [`Log`] is the disk and [`server::Server`] the role that any protocol can run whose messages carry
 //! [`Message`](message::Message). Sources: Apache RocketMQ 4.9 and 5, source: `BrokerConfig`, `MessageStoreConfig`,
@@ -33,7 +30,7 @@ pub use log::{End, Entry, Half, Log, Offset, Record, Resolved};
 use faultline_protocol::prelude::*;
 use std::fmt::Debug;
 
-/// What a message carries, as its protocol defines it.
+/// A message's payload, defined by each protocol.
 pub trait Body: About + Clone + Debug + PartialEq + Eq + Serialize + Send + Sync + 'static {
     /// In an ordered topic, messages of the same key keep their order.
     fn key(&self) -> u32;
@@ -74,7 +71,7 @@ pub fn consumer_retries() -> &'static [Span] {
 /// (`flushIntervalCommitLog`, `flushCommitLogLeastPages`).
 pub const FLUSH_INTERVAL: Span = Span::millis(500);
 
-/// How long less than that may wait (`flushCommitLogThoroughInterval`).
+/// The longest that a smaller write waits (`flushCommitLogThoroughInterval`).
 pub const FLUSH_THOROUGH_INTERVAL: Span = Span::seconds(10);
 
 /// How long RocketMQ suspends an ordered queue whose consumer has failed (`suspendCurrentQueueTimeMillis`).
@@ -85,20 +82,20 @@ pub const SUSPENDED: Span = Span::seconds(1);
 pub enum Flush {
     /// Before it is acknowledged (`SYNC_FLUSH`).
     BeforeReply,
-    /// So long after it was written (`ASYNC_FLUSH`, RocketMQ's default).
+    /// This long after it was written (`ASYNC_FLUSH`, RocketMQ's default).
     After(Span),
 }
 
-/// What becomes of a message whose consumer has failed.
+/// The retry policy for consumer failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Retry {
-    /// It is delivered again after each of these delays, and then put among the dead letters.
+    /// Redeliver after each of these delays, then dead-letter.
     Levels(&'static [Span]),
-    /// It is delivered again after this delay, for ever.
+    /// Redeliver after this delay, forever.
     Every(Span),
 }
 
-/// A topic and who consumes it.
+/// A topic and its consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Subscription {
     pub topic: Topic,
@@ -106,22 +103,22 @@ pub struct Subscription {
     /// A message waits until those of the same key before it are consumed.
     pub in_order: bool,
     pub retry: Retry,
-    /// How long a delivery may stay unanswered before it is repeated.
+    /// The redelivery timeout.
     pub redeliver_after: Span,
 }
 
 /// How half messages are checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Checking {
-    /// Younger ones are left alone (`transactionTimeOut`).
+    /// The minimum age for a check-back (`transactionTimeOut`).
     pub immune_for: Span,
     /// The immunity time that each half message carries itself (`CHECK_IMMUNITY_TIME_IN_SECONDS`), if any.
     pub message_immunity: Option<Span>,
-    /// How often the half topic is gone through (`transactionCheckInterval`).
+    /// The scan interval (`transactionCheckInterval`).
     pub interval: Span,
-    /// How often a message is asked about before it is parked (`transactionCheckMax`).
+    /// The check-back limit before a message is parked (`transactionCheckMax`).
     pub checks_max: u8,
-    /// A mistake on purpose: half messages go straight into their topic.
+    /// A deliberate mistake: half messages go straight into their topic.
     pub shows_halves: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The role of a broker.
+//! The broker's role.
 
 use super::message::{Message, Timer};
 use super::{Body, Checking, Flush, Log, Offset, Record, Retry, Subscription, Topic};
@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 use std::marker::PhantomData;
 
-/// What a broker is told.
+/// The broker's configuration.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub flush: Flush,
@@ -21,21 +21,21 @@ impl Setup {
     }
 }
 
-/// A broker in a protocol whose messages are `M`, of messages that carry `B`.
+/// A broker. `M` is the protocol's message type, and `B` the payload.
 #[derive(Clone, Serialize)]
 pub struct Server<M, B> {
     #[serde(skip)]
     pub(super) setup: Setup,
-    /// The log, with what is not durable yet.
+    /// The log, including unsynced records.
     pub(super) log: Log<B>,
-    /// What is delivered and not answered.
+    /// Deliveries awaiting acknowledgement.
     delivered: SortedSet<Offset>,
-    /// What its consumer failed on, and is not due again.
+    /// Failed messages waiting for their retry time.
     postponed: SortedSet<Offset>,
-    /// The producers that have registered, and which of them was asked last.
+    /// The registered producers, and the last one sent a check-back.
     pub(super) producers: SortedSet<NodeId>,
     pub(super) asked: u32,
-    /// The half topic is gone through every so often from here on.
+    /// The origin of the scan schedule.
     pub(super) started: LocalTime,
     flush_is_due: bool,
     #[serde(skip)]
@@ -43,12 +43,12 @@ pub struct Server<M, B> {
 }
 
 impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
-    /// The log, with what is not durable yet.
+    /// The log, including unsynced records.
     pub fn log(&self) -> &Log<B> {
         &self.log
     }
 
-    /// Whether the message is delivered and not answered.
+    /// Whether the message is delivered and unacknowledged.
     pub fn is_delivered(&self, offset: Offset) -> bool {
         self.delivered.contains(&offset)
     }
@@ -59,7 +59,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         turn.write(record);
     }
 
-    /// What was appended becomes durable: now, and what follows waits for it; or later.
+    /// Flushes the log, synchronously or later.
     pub(super) fn flush(&mut self, turn: &mut Turn<Self>) {
         match self.setup.flush {
             Flush::BeforeReply => turn.fsync(),
@@ -71,7 +71,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         }
     }
 
-    /// Stored as it comes, even if it has come before.
+    /// Stores a message without deduplication.
     fn publish(&mut self, from: NodeId, topic: Topic, body: B, turn: &mut Turn<Self>) {
         let subject = body.subject();
         self.append(Record::Append { offset: self.log.next(), topic, body }, turn);
@@ -80,7 +80,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         self.deliver(turn);
     }
 
-    /// Delivers whatever is due and not under way.
+    /// Delivers every message that is due and not in flight.
     pub(super) fn deliver(&mut self, turn: &mut Turn<Self>) {
         let mut held_up: SortedSet<(Topic, u32)> = SortedSet::new();
         for (offset, entry) in self.log.waiting() {
@@ -104,7 +104,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         self.deliver(turn);
     }
 
-    /// The consumer has failed: again at the next level, or to the dead letters.
+    /// Handles a consumer failure: retries at the next delay level, or dead-letters.
     fn failed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.entry(offset).filter(|_| self.delivered.contains(&offset)) else { return };
         let (subject, failures) = (entry.body.subject(), usize::from(entry.failures));
@@ -146,7 +146,7 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
     type Durable = Log<B>;
     type Setup = Setup;
 
-    /// After a crash: whatever is not known to be consumed is delivered again.
+    /// Recovery: redelivers every message not recorded as consumed.
     fn start(setup: &Setup, turn: &mut Turn<Self>) -> Self {
         let mut server = Server {
             setup: setup.clone(),

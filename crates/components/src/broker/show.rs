@@ -1,10 +1,9 @@
-//! A broker's topics as queues for all to see.
+//! Queue views of a broker's topics.
 
 use super::{Body, Checking, End, Entry, Half, Log, Offset};
 use faultline_protocol::prelude::*;
 
-/// The broker's topics: of its log as it stands in memory, or on the disk while it is down. `delivered` says which
-/// messages are on their way to their consumer.
+/// The broker's topics, from memory or, while it is down, from disk. `delivered` selects the messages in flight.
 pub fn mailboxes<B: Body>(node: NodeId, log: &Log<B>, delivered: impl Fn(Offset) -> bool) -> Vec<Mailbox> {
     let consumed = log.consumed().map(|entry| letter(&entry.body, Text::new("consumed", "已消费"), Mood::Idle));
     let waiting = log.waiting().map(|(offset, entry)| waiting(entry, delivered(offset)));
@@ -13,10 +12,10 @@ pub fn mailboxes<B: Body>(node: NodeId, log: &Log<B>, delivered: impl Fn(Offset)
     let dead: Vec<Letter> = log
         .dead()
         .iter()
-        .map(|entry| letter(&entry.body, Text::new("failed for the last time", "重试次数用尽"), Mood::Holding))
+        .map(|entry| letter(&entry.body, Text::new("retries exhausted", "重试次数用尽"), Mood::Holding))
         .collect();
     if !dead.is_empty() {
-        boxes.push(Mailbox { node, name: Text::new("Dead letters", "死信队列"), letters: dead });
+        boxes.push(Mailbox { node, name: Text::new("Dead-letter queue", "死信队列"), letters: dead });
     }
     boxes
 }
@@ -24,24 +23,22 @@ pub fn mailboxes<B: Body>(node: NodeId, log: &Log<B>, delivered: impl Fn(Offset)
 fn waiting<B: Body>(entry: &Entry<B>, is_delivered: bool) -> Letter {
     let failures = entry.failures;
     let (state, mood) = match (is_delivered, failures) {
-        (true, 0) => (Text::new("delivered, no answer yet", "已投递，等待应答"), Mood::Busy),
-        (true, _) => (say!("delivered again, after {failures} failures", "失败 {failures} 次后再次投递"), Mood::Busy),
-        (false, 0) => (Text::new("waits", "等待投递"), Mood::Waiting),
-        (false, _) => {
-            (say!("failed {failures} times, comes again later", "已失败 {failures} 次，稍后重投"), Mood::Waiting)
-        }
+        (true, 0) => (Text::new("delivered, awaiting ack", "已投递，等待响应"), Mood::Busy),
+        (true, _) => (say!("redelivered after {failures} failures", "失败 {failures} 次后再次投递"), Mood::Busy),
+        (false, 0) => (Text::new("queued", "等待投递"), Mood::Waiting),
+        (false, _) => (say!("failed {failures} times, will retry", "已失败 {failures} 次，稍后重投"), Mood::Waiting),
     };
     letter(&entry.body, state, mood)
 }
 
-/// The topics of half messages: the half topic, the operation topic, and what was parked.
+/// The half topic, the op topic and the parked messages.
 pub fn half_mailboxes<B: Body>(node: NodeId, log: &Log<B>, checking: &Checking) -> Vec<Mailbox> {
     let most = checking.checks_max;
     let asked = |half: &Half<B>| {
         let checks = half.checks;
         match checks {
-            0 => Text::new("no end yet", "状态未定"),
-            _ => say!("asked about {checks} of {most} times", "已回查 {checks}/{most} 次"),
+            0 => Text::new("unresolved", "状态未定"),
+            _ => say!("{checks} of {most} check-backs", "已回查 {checks}/{most} 次"),
         }
     };
     let halves = log.halves().map(|(_, half)| letter(&half.body, asked(half), Mood::Waiting));
@@ -60,7 +57,7 @@ pub fn half_mailboxes<B: Body>(node: NodeId, log: &Log<B>, checking: &Checking) 
     let parked: Vec<Letter> = log
         .parked()
         .iter()
-        .map(|half| letter(&half.body, Text::new("all check-backs used up", "回查次数用尽"), Mood::Holding))
+        .map(|half| letter(&half.body, Text::new("check-backs exhausted", "回查次数用尽"), Mood::Holding))
         .collect();
     if !parked.is_empty() {
         boxes.push(Mailbox { node, name: Text::new("Parked", "已搁置"), letters: parked });

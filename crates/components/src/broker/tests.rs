@@ -1,4 +1,4 @@
-//! What the broker promises, case by case; how it behaves in runs, the protocols' own tests say.
+//! Unit tests of the broker's log. The protocols' tests cover its behaviour in runs.
 
 use super::*;
 use faultline_protocol::prelude::*;
@@ -56,7 +56,7 @@ fn rocketmqs_schedules_are_the_published_ones() {
 }
 
 #[test]
-fn what_is_consumed_waits_no_more_and_what_comes_twice_is_stored_twice() {
+fn consumed_messages_are_dequeued_and_duplicates_are_stored() {
     let mut log = Log::default();
     let (one, again) = (append(&mut log, 1), append(&mut log, 1));
     assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [one, again]);
@@ -79,23 +79,23 @@ fn a_message_that_fails_for_the_last_time_is_a_dead_letter() {
 }
 
 #[test]
-fn a_half_message_is_hidden_asked_about_appended_anew_and_still_there_when_it_is_resolved() {
+fn a_half_message_is_hidden_reappended_on_check_and_retained_once_resolved() {
     let mut log = Log::default();
     let first = append_half(&mut log, 5, 0, None);
     assert_eq!((log.waiting().count(), log.halves().count()), (0, 1));
-    let anew = append_half(&mut log, 5, 1, Some(first));
-    assert_eq!(log.halves().map(|(offset, half)| (offset, half.checks)).collect::<Vec<_>>(), [(anew, 1)]);
-    log.read(&Record::Operation { subject: Subject(5), half: anew, outcome: Outcome::Abort });
+    let reappended = append_half(&mut log, 5, 1, Some(first));
+    assert_eq!(log.halves().map(|(offset, half)| (offset, half.checks)).collect::<Vec<_>>(), [(reappended, 1)]);
+    log.read(&Record::Operation { subject: Subject(5), half: reappended, outcome: Outcome::Abort });
     assert_eq!(log.halves().count(), 0);
     assert_eq!(
-        (log.resolved_at(first), log.resolved_at(anew)),
+        (log.resolved_at(first), log.resolved_at(reappended)),
         (Some(End::Reappended), Some(End::Resolved(Outcome::Abort)))
     );
-    assert!(log.half(first).is_some() && log.half(anew).is_some(), "nothing is deleted from an append-only log");
+    assert!(log.half(first).is_some() && log.half(reappended).is_some(), "nothing is deleted from an append-only log");
 }
 
 #[test]
-fn a_half_message_asked_about_too_often_is_parked() {
+fn a_half_message_is_parked_at_the_check_limit() {
     let mut log = Log::default();
     let half = append_half(&mut log, 5, 15, None);
     log.read(&Record::Park { subject: Subject(5), half });
@@ -103,7 +103,7 @@ fn a_half_message_asked_about_too_often_is_parked() {
 }
 
 #[test]
-fn what_is_over_is_kept_for_a_while_only() {
+fn finished_messages_have_limited_retention() {
     let mut log = Log::default();
     for number in 0..1_000 {
         let offset = append(&mut log, number);

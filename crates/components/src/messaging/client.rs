@@ -1,4 +1,4 @@
-//! The client: places orders, a few at once, and repeats an order under the same number until it is answered.
+//! The client, which places orders concurrently and retries each with the same ID until it gets a response.
 
 use super::CLIENT;
 use crate::Carries;
@@ -8,40 +8,40 @@ use crate::orders::{Orders, Tally};
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
-/// What the client and a service say to each other, on a connection.
+/// Messages between the client and a service, over a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// The client wants this done, once. Without an answer it repeats the order under the same number.
-    #[request("order", "下单（order）", "客户端下单，要求只执行一次；没有答复就用同一个订单号重发。")]
+    /// The client places an order. On a timeout it retries with the same order ID.
+    #[request("order", "下单（order）", "客户端下单，要求只执行一次；没有响应就用同一个订单号重发。")]
     Order { transaction: Transaction, order: Order },
-    /// What became of the order.
+    /// The outcome of the order.
     ///
     /// It is committed, or it did not happen and never will.
     #[word("result", "结果（result）", "订单的结果。")]
     Result { transaction: Transaction, outcome: Outcome },
 }
 
-/// The client has no answer and repeats its order.
+/// The client times out and retries its order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
-#[word("answer" = "answer time-out", "答复超时", "客户端没有等到答复，重发订单。")]
+#[word("answer" = "response timeout", "响应超时", "客户端没有等到响应，重发订单。")]
 pub struct AnswerTimeout(pub Transaction);
 
-/// What the client is told.
+/// The client's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setup {
-    /// The services that take orders: the first, and one more that is asked when the one before is silent.
+    /// The service that takes orders, and a fallback for timeouts.
     pub services: (NodeId, NodeId),
     pub business: Business,
     pub at_once: u32,
     pub answer_timeout: Span,
 }
 
-/// The client's memory, in a protocol whose messages are `M`.
+/// The client's volatile state. `M` is the protocol's message type.
 #[derive(Clone, Debug, Serialize)]
 pub struct Client<M> {
     #[serde(skip)]
     setup: Setup,
-    /// How often each order was placed that is without an answer.
+    /// Attempt counts of outstanding orders.
     orders: Orders<u32>,
     #[serde(skip)]
     messages: PhantomData<fn() -> M>,
@@ -64,7 +64,7 @@ impl<M: Carries<Message>> Client<M> {
         }
     }
 
-    /// Places an order, for the first time or again: its number says that it is the same.
+    /// Sends or retries an order, always with the same ID.
     fn place(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(times) = self.orders.waiting.get_mut(&transaction) else { return };
         let (first, other) = self.setup.services;

@@ -1,8 +1,7 @@
-//! The receiver: does its half of an order for every message, once, however often the message comes.
+//! The idempotent consumer, which applies each order once however often its message is delivered.
 //!
-//! What came is remembered in its *inbox*, a table whose key is the order's number, by the same local transaction that
-//! does the half: either both are there after a crash or neither. Only then does it say that it is done. Each line of
-//! that can be written wrongly: see [`Mistake`].
+//! Its dedup table (*inbox*) is keyed by order ID and written in the same local transaction as the effect. It
+//! acknowledges only after that commits. [`Mistake`] lists the ways to get this wrong.
 
 use super::tables::{Desk, Record, Tables};
 use super::{Event, RECEIVER};
@@ -15,32 +14,32 @@ use crate::{Carries, NoTimer};
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
-/// What senders and receivers say to each other without a broker. Datagrams.
+/// Direct datagrams between senders and receivers, without a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// The message of an order, straight to the receiver.
+    /// An order's message, sent directly to the receiver.
     #[request("notify", "通知（notify）", "把订单的消息直接发给接收方。")]
     Notify { event: Event },
-    /// The receiver has done its part: the sender need not repeat the message.
+    /// The receiver has applied the order, so the sender can stop resending.
     #[word("done", "完成（done）", "接收方已执行，发送方不必重发。")]
     Done { transaction: Transaction },
-    /// The receiver refuses its part. This protocol cannot undo the sender's.
+    /// The receiver refuses the order. This protocol can't roll back the sender.
     #[word("refused", "拒绝（refused）", "接收方拒绝执行。发送方已提交的部分，这个协议无法撤销。")]
     Refused { transaction: Transaction },
 }
 
-/// A change of the inbox.
+/// An update of the dedup table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
-    /// A row of the inbox: the message of this order was dealt with.
+    /// A dedup record: this order's message has been processed.
     #[word("seen", "去重记录（seen）", "去重表中的一行：这个订单的消息已处理过。")]
     Seen { transaction: Transaction },
-    /// A row for people to look at: the business refuses this order.
+    /// A record for manual handling: the receiver refused this order.
     #[word("rejected", "拒绝记录（rejected）", "待人工处理的一行：业务拒绝了这个订单。")]
     Rejected { transaction: Transaction },
 }
 
-/// The receiver's table of messages.
+/// The receiver's dedup table.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Inbox {
     seen: Ranges,
@@ -56,7 +55,7 @@ impl Inbox {
         self.rejected.contains(transaction.0)
     }
 
-    /// Every order of which a message has come, and whether it was rejected.
+    /// Every order received, and whether it was rejected.
     pub fn rows(&self) -> impl Iterator<Item = (Transaction, bool)> + '_ {
         let seen = self.seen.numbers().map(|number| (Transaction(number), false));
         seen.chain(self.rejected.numbers().map(|number| (Transaction(number), true)))
@@ -73,66 +72,65 @@ impl Durable for Inbox {
         };
     }
 
-    /// `clean`: somebody deletes the inbox's rows, which seem to have served their time. Says whether there were any.
+    /// `clean` clears the dedup table. Returns whether it had any rows.
     fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
         key == "clean" && std::mem::take(&mut self.seen) != Ranges::default()
     }
 }
 
-/// An order that is done and not in the inbox (true), or in the inbox and not done (false), if there is one: only by
-/// mistake.
+/// An order that is applied without a dedup record (true) or the reverse (false). Only a mistake causes either.
 pub fn half_remembered(disk: &Tables<Inbox>) -> Option<(Transaction, bool)> {
     let done = disk.done.difference(&disk.table.seen).next().map(|number| (Transaction(number), true));
     done.or_else(|| disk.table.seen.difference(&disk.done).next().map(|number| (Transaction(number), false)))
 }
 
-/// One line of the receiver, written wrongly.
+/// Deliberate one-line bugs in the receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mistake {
     None,
-    /// Nothing is remembered.
+    /// No deduplication.
     NoInbox,
-    /// The half is done, and remembered by a transaction after it.
+    /// The dedup record is written in a separate transaction, after the effect.
     InboxAfterEffect,
-    /// The message is remembered, and the half done by a transaction after it.
+    /// The dedup record is written in a separate transaction, before the effect.
     InboxBeforeEffect,
-    /// It says that it is done, and then does it.
+    /// The message is acknowledged before it is applied.
     AcknowledgeFirst,
 }
 
-/// What it does with an order that its business does not allow.
+/// How the receiver handles an order that it refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Refusal {
-    /// keep a record
+    /// record it
     ///
     /// It tells people, and needs no repetition.
     #[word("record", "留下记录")]
     Record,
-    /// fail, so that it comes again
+    /// fail and redeliver
     #[word("fail", "返回失败，等待重投")]
     Fail,
 }
 
-/// What the receiver is told.
+/// The receiver's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setup {
     pub business: Business,
     pub mistake: Mistake,
     pub refusal: Refusal,
-    /// How often it fails on each message before it works: a bug that is mended, a service that comes back.
+    /// Transient failures per message before it succeeds.
     pub failures: u8,
-    /// Whom it tells besides the broker, if anybody.
+    /// The node that receives callbacks, if any.
     pub tells: Option<NodeId>,
 }
 
-/// Where a message came from, and so whom to answer.
+/// The source of a message, to which the response goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Source {
     Broker { node: NodeId, offset: Offset, failures: u8 },
     Relay,
 }
 
-/// The receiver's memory, in a protocol whose messages are `M`.
+/// The receiver's volatile state. `M` is the protocol's message type.
 #[derive(Clone, Debug, Serialize)]
 pub struct Receiver<M> {
     #[serde(skip)]
@@ -147,7 +145,7 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
         &self.desk
     }
 
-    /// A message: what it asks for is done unless that was done before; then it is answered, again if need be.
+    /// Applies a message unless it is a duplicate, and responds either way.
     fn take(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         if self.desk.table().has_seen(transaction) && self.setup.mistake != Mistake::NoInbox {
@@ -163,7 +161,7 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
         } else if matches!(source, Source::Broker { failures, .. } if failures < self.setup.failures) {
             self.fail(source, transaction, turn);
         } else if self.desk.allows(Operation::Action, event.order) {
-            self.carry_out(source, event, turn);
+            self.apply_order(source, event, turn);
         } else if self.setup.refusal == Refusal::Fail {
             self.fail(source, transaction, turn);
         } else {
@@ -172,8 +170,8 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
         }
     }
 
-    /// The half and the inbox's row in one local transaction, then the answer.
-    fn carry_out(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
+    /// Commits the effect and the dedup record in one local transaction, then responds.
+    fn apply_order(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let Event { transaction, order } = event;
         let (seen, done) = (Row::Seen { transaction }, Message::Done { transaction });
         let effect = |receiver: &Self, row| receiver.desk.local(transaction, Operation::Action, order, row);
@@ -210,7 +208,7 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
         }
     }
 
-    /// The broker needs to know only that it need not come again; the sender, what became of it.
+    /// The broker gets only an acknowledgement; the sender gets the outcome.
     fn answer(&self, source: Source, answer: Message, turn: &mut Turn<Self>) {
         if let Source::Broker { node, offset, .. } = source {
             let subject = answer.subject();

@@ -1,16 +1,12 @@
-//! What protocols have in common in which a message carries the second half of an order: a sender that does its half in
-//! a transaction of its own, a message that brings word of it, a receiver that does the other half later.
+//! Shared components of the reliable messaging protocols: a sender (Stock) commits an order locally, and a message
+//! carries it to a receiver (Payments), which applies it later.
 //!
-//! Nobody locks anything while the message is under way, and nobody can say no any more: once the sender has committed,
-//! all that is left is to bring the message until the receiver has done its half. So the properties are these: neither
-//! half is done twice for one order, although everything is repeated (every order has a number that is valid
-//! everywhere, and every service remembers it *in the same local transaction* as what it does); the receiver acts only
-//! on what the sender has committed; what is committed is always in somebody's hands; and in the end both halves are
-//! done, unless the receiver refuses, which nobody can undo.
+//! No locks are held while the message is in flight, and the sender can't roll back. The properties are that each
+//! service applies an order at most once (it records the order ID *in the same local transaction* as the effect), that
+//! the receiver applies only committed orders, that no committed order's message is lost, and that both services
+//! eventually apply every order unless the receiver refuses it.
 //!
-//! The small business is that of all transaction protocols: the sender is the shelf, the receiver the till.
-//!
-//! What is true of every flexible transaction is in [`flexible`](super::flexible); here is what messages add. A
+//! Properties of every flexible transaction are in [`flexible`](super::flexible). A
 //! protocol implements both [`Probe`]s and lists the properties. Sources: C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3; P. Helland, *Life beyond Distributed Transactions*, 2007.
 
@@ -32,14 +28,14 @@ use faultline_protocol::prelude::*;
 
 /// The client, in every topology.
 pub const CLIENT: NodeId = NodeId(0);
-/// Which database of the business the sender has: the shelf.
+/// The sender's database: Stock.
 pub const SENDER: u8 = 1;
-/// Which database of the business the receiver has: the till.
+/// The receiver's database: Payments.
 pub const RECEIVER: u8 = 2;
 /// How many databases the business has here.
 pub const DATABASES: u8 = 2;
 
-/// Those words of clients, brokers and receivers that a protocol has.
+/// The shared glossary terms with the given keys.
 pub const fn words<const COUNT: usize>(kinds: [&str; COUNT]) -> [Term; COUNT] {
     const ALL: &[&[Term]] = &[
         client::Message::TERMS,
@@ -50,16 +46,12 @@ pub const fn words<const COUNT: usize>(kinds: [&str; COUNT]) -> [Term; COUNT] {
         broker::message::Message::<Event>::TERMS,
         broker::Record::<Event>::TERMS,
         broker::message::Timer::TERMS,
-        &[term(
-            "clean",
-            Text::new("clean", "清理"),
-            Text::new("The inbox's rows are deleted.", "去重表的记录被删除。"),
-        )],
+        &[term("clean", Text::new("clean", "清理"), Text::new("The dedup table is cleared.", "去重表的记录被删除。"))],
     ];
     chosen_terms(ALL, kinds)
 }
 
-/// What a message says: this order is committed at the sender. Its number is valid everywhere.
+/// A message's payload: an order that committed at the sender, with its globally unique ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Event {
     pub transaction: Transaction,
@@ -73,13 +65,13 @@ impl About for Event {
 }
 
 impl Body for Event {
-    /// Orders for one product keep their order.
+    /// Orders are keyed by product.
     fn key(&self) -> u32 {
         u32::from(self.order.row)
     }
 }
 
-/// Whose books.
+/// One of the two services.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
     Sender,
@@ -87,7 +79,7 @@ pub enum Service {
 }
 
 impl Service {
-    /// Which database of the business it has.
+    /// The index of its database.
     pub fn number(self) -> u8 {
         match self {
             Service::Sender => SENDER,
@@ -96,22 +88,20 @@ impl Service {
     }
 }
 
-/// What a protocol lets the monitors of messages see, besides what every flexible transaction does. All functions look
-/// at one step and the world that it led to.
+/// The state that a protocol exposes to the messaging monitors. Each function inspects the world after one step.
 pub trait Probe: flexible::Probe {
-    /// What a service has done, by its disk.
+    /// The orders that a service has durably applied.
     fn done<'a>(view: &View<'a>, service: Service) -> Option<&'a Ranges>;
-    /// Whether somebody who runs, or some disk, still has the message of an order that the sender has committed, and
-    /// will bring it on or show it to people. Messages under way count by themselves.
+    /// Whether a live node or a disk still holds a committed order's message, for delivery or manual handling. Messages
+    /// in flight are tracked separately.
     fn in_hands(view: &View, transaction: Transaction) -> bool;
-    /// Whether a node passes messages on without keeping them: while it handles an event, one may be in nobody's hands that
-    /// it sends a moment later.
+    /// Whether a node forwards messages without storing them, so that no node holds one between receipt and send.
     fn hands_on(_view: &View, _node: NodeId) -> bool {
         false
     }
 }
 
-/// The shop in which a sender and a receiver do one half each.
+/// The business model with one sender and one receiver.
 pub fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
     let refuses = match refuser {
         Refuser::Nobody => None,
@@ -121,10 +111,10 @@ pub fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
     Business { databases: DATABASES, rows, orders, refuses }
 }
 
-/// Who refuses.
+/// The service that refuses orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Refuser {
-    /// nobody
+    /// neither
     #[word("none", "无")]
     Nobody,
     /// the sender
@@ -135,32 +125,32 @@ pub enum Refuser {
     Receiver,
 }
 
-/// The identifiers of the properties that messages add, as links and catalogue entries name them.
+/// IDs of the messaging properties, as used in links and scenarios.
 pub mod claim {
     use crate::flexible::claim::{ALL_OR_NOTHING, CONSERVED};
     use faultline_check::{Claim, always};
     use faultline_protocol::prelude::Claims;
 
-    /// Both halves of every order are done.
+    /// Both services apply every order.
     pub const ENDS_WELL: Claims = Claims(ALL_OR_NOTHING, &[CONSERVED]);
 
     pub const COMMITTED_FIRST: Claim = always(
         "acts-on-what-is-committed",
-        "The receiver acts only on orders that the sender has committed",
+        "The receiver applies only orders that the sender has committed",
         "接收方只执行发送方已提交的订单",
     )
-    .so_far("Only committed orders are done so far", "目前只执行已提交的订单")
-    .broken("An uncommitted order was carried out", "没提交的订单却执行了")
-    .held("Only committed orders were carried out", "只执行了已提交的订单")
+    .so_far("Only committed orders applied so far", "目前只执行已提交的订单")
+    .broken("An uncommitted order was applied", "执行了未提交的订单")
+    .held("Only committed orders were applied", "只执行了已提交的订单")
     .source("Richardson, Microservices Patterns, 2018, §3.3; Apache RocketMQ, Transaction message 事务消息");
     pub const IN_HANDS: Claim = always(
         "always-in-somebodys-hands",
-        "No message is lost: until the receiver has acted on it, some node or disk has it",
+        "No message loss: until the receiver applies a message, some node or disk holds it",
         "消息不丢：接收方执行之前，总有节点或磁盘保存着它",
     )
-    .so_far("No message is lost for good yet", "还没有消息彻底丢失")
-    .broken("A message is lost for good", "有消息彻底丢失了")
-    .held("No message was lost for good", "没有消息彻底丢失")
+    .so_far("No message lost so far", "目前没有消息丢失")
+    .broken("A message was lost", "有消息丢失")
+    .held("No message was lost", "没有消息丢失")
     .source("Richardson, Microservices Patterns, 2018, §3.3; Apache RocketMQ, Transaction message 事务消息");
 }
 
@@ -169,7 +159,7 @@ pub const fn committed_first<P: Probe>() -> Property {
     claim::COMMITTED_FIRST.watched(monitors::committed_first::<P>)
 }
 
-/// What the sender has committed is in somebody's hands until the receiver has done its half.
+/// No committed order's message is lost before the receiver applies it.
 pub const fn in_hands<P: Probe>() -> Property {
     claim::IN_HANDS.watched(monitors::in_hands::<P>)
 }

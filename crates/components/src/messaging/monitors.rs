@@ -1,4 +1,4 @@
-//! The properties that messages add, each a look at what both services have done.
+//! Monitors for the messaging properties.
 
 use super::{CLIENT, Probe, Service};
 use crate::database::Transaction;
@@ -27,66 +27,64 @@ pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
     })
 }
 
-/// A message's name without its ordinal: who sends what to whom, about what.
+/// A message's name without its ordinal: sender, receiver, kind and subject.
 type Name = (NodeId, NodeId, &'static str, Subject);
 
-/// Which messages are under way among the services, and which orders nobody had at the last event, before what that
-/// event sends was sent.
+/// Messages in flight between services, and orders that no node held at the last event, before its sends.
 #[derive(Clone, Default, Serialize)]
-struct InHands {
-    under_way: SortedMap<Name, u32>,
+struct LossTracker {
+    in_flight: SortedMap<Name, u32>,
     suspects: SortedSet<Transaction>,
 }
 
-impl InHands {
+impl LossTracker {
     fn name(view: &View, message: MessageIndex) -> Option<Name> {
         let name = &view.trace.message(message).name;
         let among_services = name.from != CLIENT && name.to != CLIENT;
         among_services.then_some((name.from, name.to, name.kind, name.subject))
     }
 
-    fn sets_out(&mut self, name: Name) {
-        *self.under_way.entry(name).or_insert(0) += 1;
+    fn mark_sent(&mut self, name: Name) {
+        *self.in_flight.entry(name).or_insert(0) += 1;
     }
 
     fn ends(&mut self, name: Name) {
-        if let Some(count) = self.under_way.get_mut(&name) {
+        if let Some(count) = self.in_flight.get_mut(&name) {
             *count -= 1;
             if *count == 0 {
-                self.under_way.remove(&name);
+                self.in_flight.remove(&name);
             }
         }
     }
 
-    fn is_under_way(&self, transaction: Transaction) -> bool {
-        self.under_way.keys().any(|(.., subject)| *subject == transaction.subject())
+    fn is_in_flight(&self, transaction: Transaction) -> bool {
+        self.in_flight.keys().any(|(.., subject)| *subject == transaction.subject())
     }
 
     fn judge<P: Probe>(&mut self, view: &View) -> Option<Transaction> {
         let suspects = std::mem::take(&mut self.suspects);
-        let lost_before = suspects.into_iter().find(|one| !P::in_hands(view, *one) && !self.is_under_way(*one));
+        let lost_before = suspects.into_iter().find(|one| !P::in_hands(view, *one) && !self.is_in_flight(*one));
         if let StepKind::Deliver(message) | StepKind::Lose(message, _) = view.step.kind {
             Self::name(view, message).into_iter().for_each(|name| self.ends(name));
         }
         let (sender, receiver) = P::done(view, Service::Sender).zip(P::done(view, Service::Receiver))?;
-        let is_lost = |one: &Transaction| !P::in_hands(view, *one) && !self.is_under_way(*one);
+        let is_lost = |one: &Transaction| !P::in_hands(view, *one) && !self.is_in_flight(*one);
         let half_done = |one: &Transaction| sender.contains(one.0) && !receiver.contains(one.0);
-        // An event about one order lets go of no other; a crash lets go of all that was in memory.
+        // An event about one order can't lose another; a crash loses everything in memory.
         let mut lost = match subject_of(view) {
             Some(subject) => Some(Transaction(subject.0)).filter(half_done).filter(is_lost).into_iter().collect(),
-            None if lets_go(view) => sender.difference(receiver).map(Transaction).filter(is_lost).collect(),
+            None if may_lose_state(view) => sender.difference(receiver).map(Transaction).filter(is_lost).collect(),
             None => Vec::new(),
         };
         if P::hands_on(view, view.step.node) && matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_)) {
-            // What the event's handler sends follows in the next steps.
+            // The handler's sends follow in the next steps.
             self.suspects.extend(lost.drain(..));
         }
         lost_before.or(lost.first().copied())
     }
 }
 
-/// What an event is about, if it is about one order. A broker's timers go by places in its log: what is looked at then is
-/// some other order, or none.
+/// The event's subject, if any. Broker timers are keyed by offset, so for them this is another order or none.
 fn subject_of(view: &View) -> Option<Subject> {
     let subject = match view.step.kind {
         StepKind::Durable(local) | StepKind::Fire(local) => view.trace.local(local).name.subject,
@@ -96,15 +94,15 @@ fn subject_of(view: &View) -> Option<Subject> {
     (subject != Subject::NONE).then_some(subject)
 }
 
-/// Whether a node may have lost its memory, or a disk something, in this event.
-fn lets_go(view: &View) -> bool {
+/// Whether the event may have destroyed volatile or durable state.
+fn may_lose_state(view: &View) -> bool {
     matches!(view.step.kind, StepKind::Strike(_) | StepKind::Start | StepKind::Disconnected(_))
 }
 
 pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
-    watching(InHands::default(), |memory, view| {
+    watching(LossTracker::default(), |memory, view| {
         if let StepKind::Send(message) = view.step.kind {
-            InHands::name(view, message).into_iter().for_each(|name| memory.sets_out(name));
+            LossTracker::name(view, message).into_iter().for_each(|name| memory.mark_sent(name));
         }
         if !view.step.kind.is_event() {
             return Judgement::Unchanged;

@@ -1,7 +1,7 @@
-//! What happens at clients, brokers and receivers, in one sentence each, for every protocol that has them.
+//! Shared narration for clients, brokers and receivers.
 
 use super::client::AnswerTimeout;
-use super::consumer::{Message as Told, Receiver, Row};
+use super::consumer::{Message as Direct, Receiver, Row};
 use super::tables::Record;
 use super::{Event, consumer};
 use crate::Carries;
@@ -12,11 +12,12 @@ use crate::business::Business;
 use crate::database::Transaction;
 use crate::flexible::Operation;
 use faultline_protocol::prelude::*;
+use std::fmt::Display;
 
-/// What happens at clients and brokers, and what is durable at receivers, where a protocol has nothing else to say.
+/// The fallback narration for clients, brokers and receivers' writes.
 pub fn narrate<M: Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
     match moment.step().kind {
-        StepKind::Start => moment.runs::<Server<M, Event>>().map(|_| broker_is_back(moment)),
+        StepKind::Start => moment.runs::<Server<M, Event>>().map(|_| broker_restarts(moment)),
         StepKind::Durable(_) => match moment.durable() {
             Some(record) => durable_at_receiver(moment, record),
             None => durable_at_broker(moment, moment.durable()?),
@@ -29,50 +30,50 @@ pub fn narrate<M: Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// The client learns what became of its order.
+/// The client receives its order's outcome.
 pub fn result(transaction: Transaction, outcome: Outcome) -> Text {
     match outcome {
         Outcome::Commit => say!(
-            "The client has its answer: {transaction} is committed at the sender. Of the receiver this says nothing",
-            "客户端得到答复：{transaction} 在发送方已提交。接收方是否执行，这个答复并不说明",
+            "The client learns that order {transaction:#} has committed at the sender, which says nothing about \
+             Payments",
+            "客户端收到响应：订单 {transaction:#} 已在发送方提交，但不代表收款服务已处理",
         ),
         Outcome::Abort => say!(
-            "The client has its answer: the sender has not committed {transaction}",
-            "客户端得到答复：{transaction} 在发送方没有提交",
+            "The client learns that order {transaction:#} did not commit",
+            "客户端收到响应：订单 {transaction:#} 没有提交",
         ),
     }
 }
 
-/// The client has waited long enough.
+/// The client's request times out.
 fn answer_timeout(transaction: Transaction) -> Text {
     say!(
-        "The client has no answer about {transaction} and orders again, under the same number: if it was committed, \
-         nothing may change",
-        "客户端没有等到 {transaction} 的答复，用同一个订单号重发：如果之前已提交，就不能再执行一次",
+        "The client times out and retries order {transaction:#} with the same ID, so the sender must be idempotent",
+        "客户端等待超时，用同一个订单号重试订单 {transaction:#}，发送方必须保证幂等",
     )
 }
 
-/// The broker comes back from a crash.
-fn broker_is_back(moment: &Moment) -> Text {
-    let here = moment.name(moment.step().node);
+/// The broker restarts.
+fn broker_restarts(moment: &Moment) -> Text {
+    let here = moment.display_name(moment.step().node);
     say!(
-        "{here} is back with what its disk has; whatever it does not know to be consumed it delivers again",
-        "{here} 恢复，磁盘上的日志都在；没有消费记录的消息都会重新投递",
+        "{here} restarts from its log and redelivers every message not recorded as consumed",
+        "{here:#}重启，磁盘上的日志都在；没有消费记录的消息都会重新投递",
     )
 }
 
-/// The receiver comes back from a crash.
-pub fn receiver_is_back(here: &str) -> Text {
+/// The receiver restarts. `here` is its display name.
+pub fn receiver_is_back(here: impl Display) -> Text {
     say!(
-        "{here} is back; of the orders that it has done it knows what its disk says",
-        "{here} 恢复；之前处理过哪些订单，以磁盘上的记录为准",
+        "{here} restarts and reloads its processed orders from disk",
+        "{here:#}重启；之前处理过哪些订单，以磁盘上的记录为准",
     )
 }
 
-/// Word of an order arrives at the receiver.
-pub fn arrives<M: Carries<Told> + Carries<Brokered<Event>>>(moment: &Moment, event: Event) -> Option<Text> {
+/// An order's message arrives at the receiver.
+pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, event: Event) -> Option<Text> {
     let node = moment.step().node;
-    let here = moment.name(node);
+    let here = moment.display_name(node);
     let before = look::<Receiver<M>>(&*moment.before[node.index()])?.0?;
     let Event { transaction, order } = event;
     let what = Business::describe(order);
@@ -84,54 +85,54 @@ pub fn arrives<M: Carries<Told> + Carries<Brokered<Event>>>(moment: &Moment, eve
     let answers_first = moment.sends("consumed") && !is_known;
     Some(match (was_done, first_write) {
         _ if moment.sends("consume-later") => say!(
-            "{here} fails on {transaction}, has changed nothing, and asks for it again later",
-            "{here} 消费 {transaction} 失败，没有改动任何数据，请求稍后重投",
+            "{here} fails to process order {transaction:#}, changes nothing and asks for redelivery",
+            "{here:#}消费订单 {transaction:#} 失败，没有改动任何数据，请求稍后重投",
         ),
         (true, Some("local-commit")) => say!(
-            "{here} has booked {transaction} before, does not recognise it, and books it again",
-            "{here} 之前已为 {transaction} 收过款，这次没有认出来，又收了一次",
+            "{here} has already charged for order {transaction:#}, but misses the duplicate and charges again",
+            "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
         ),
         _ if answers_first => say!(
-            "{here} acknowledges {transaction} first and books the payment afterwards: if it dies in between, the \
-             broker does not deliver it again",
-            "{here} 先确认消费 {transaction}，再收款：如果在两者之间宕机，消息队列不会重投",
+            "{here} acknowledges order {transaction:#} before charging: after a crash in between, the broker won't \
+             redeliver it",
+            "{here:#}先确认消费订单 {transaction:#}，再收款：如果在两者之间宕机，消息队列不会重投",
         ),
         (_, Some("seen")) => say!(
-            "{here} writes {transaction} into its inbox first, and books the payment in a second transaction: it \
-             may die in between",
-            "{here} 先把 {transaction} 写入去重表，再用另一个事务收款：在两者之间可能宕机",
+            "{here} writes order {transaction:#} to its dedup table and charges in a second transaction, so it can \
+             crash in between",
+            "{here:#}先把订单 {transaction:#} 写入去重表，再用另一个事务收款：在两者之间可能宕机",
         ),
         (_, Some("rejected")) => say!(
-            "{here} refuses the payment of {transaction} ({en}), since its account is over its limit, and keeps a \
-             record",
-            "{here} 的账户超出限额，拒绝为 {transaction} 收款（{zh}），并留下记录",
+            "{here} refuses to charge for order {transaction:#} ({en}) because the account is over its limit, and \
+             records the refusal",
+            "{here:#}的账户超出限额，拒绝为订单 {transaction:#} 收款（{zh}），并留下记录",
         ),
         (_, Some("local-commit")) if is_single(moment) => say!(
-            "{here} books the payment of {transaction} ({en}) and its number in the inbox, in one local transaction",
-            "{here} 为 {transaction} 收款（{zh}），并写入去重表，两者在同一个本地事务里",
+            "{here} charges for order {transaction:#} ({en}) and writes its dedup record in one local transaction",
+            "{here:#}为订单 {transaction:#} 收款（{zh}），并写入去重表，两者在同一个本地事务里",
         ),
         (_, Some("local-commit")) => say!(
-            "{here} books the payment of {transaction} ({en}), without its number in the same transaction",
-            "{here} 为 {transaction} 收款（{zh}），但去重记录不在同一个事务里",
+            "{here} charges for order {transaction:#} ({en}) with no dedup record in the same transaction",
+            "{here:#}为订单 {transaction:#} 收款（{zh}），但去重记录不在同一个事务里",
         ),
         _ if inbox.has_rejected(transaction) => say!(
-            "{here} has refused {transaction} before, and says so again",
-            "{here} 之前已拒绝过 {transaction}，再返回一次同样的结果",
+            "{here} has already refused order {transaction:#} and returns the same result",
+            "{here:#}之前已拒绝过订单 {transaction:#}，再返回一次同样的结果",
         ),
         _ if inbox.has_seen(transaction) => say!(
-            "The number of {transaction} stands in the inbox of {here}: it changes nothing, and answers again",
-            "{transaction} 已在 {here} 的去重表里：不再执行，只返回应答",
+            "{here} finds order {transaction:#} in its dedup table, skips it and responds again",
+            "订单 {transaction:#} 已在{here:#}的去重表里：不再执行，只返回响应",
         ),
         _ if !before.desk().allows(Operation::Action, order) => say!(
-            "{here} cannot book the payment of {transaction}, and does not answer",
-            "{here} 无法为 {transaction} 收款，也没有应答",
+            "{here} can't charge for order {transaction:#} and doesn't respond",
+            "{here:#}无法为订单 {transaction:#} 收款，也没有响应",
         ),
-        // It died before it had done anything.
+        // It crashed before doing anything.
         _ => return None,
     })
 }
 
-/// Whether the event writes its local transaction together with the inbox's row.
+/// Whether the event writes the effect and the dedup record in one transaction.
 fn is_single(moment: &Moment) -> bool {
     moment.effects().iter().any(|effect| match effect.kind {
         StepKind::Write(record) => {
@@ -141,43 +142,43 @@ fn is_single(moment: &Moment) -> bool {
     })
 }
 
-/// What a record on the receiver's disk means.
+/// A record becomes durable at the receiver.
 fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
-    let here = moment.name(moment.step().node);
+    let here = moment.display_name(moment.step().node);
     Some(match record {
         Record::Local { posting, row: Some(_) } => {
             let transaction = posting.transaction;
             say!(
-                "The payment of {transaction} is on the disk of {here}, and its number in the inbox with it",
-                "{transaction} 的收款已在 {here} 落盘，去重记录也一起落盘",
+                "{here} persists the charge for order {transaction:#} together with its dedup record",
+                "订单 {transaction:#} 的收款已在{here:#}落盘，去重记录也一起落盘",
             )
         }
         Record::Local { posting, row: None } => {
             let transaction = posting.transaction;
             say!(
-                "The payment of {transaction} is on the disk of {here}, without its number in the same transaction",
-                "{transaction} 的收款已在 {here} 落盘，去重记录不在同一个事务里",
+                "{here} persists the charge for order {transaction:#} with no dedup record in the same transaction",
+                "订单 {transaction:#} 的收款已在{here:#}落盘，去重记录不在同一个事务里",
             )
         }
         Record::Row(Row::Seen { transaction }) => say!(
-            "The inbox of {here} has {transaction}: when this number comes again, it counts as done",
-            "{here} 的去重表里有了 {transaction}：再收到这个订单号，就当作已处理",
+            "{here} persists the dedup record for order {transaction:#}, so a redelivery will be skipped",
+            "{here:#}的去重表里有了订单 {transaction:#}：再收到这个订单号，就当作已处理",
         ),
         Record::Row(Row::Rejected { transaction }) => say!(
-            "The refusal of {transaction} is on record at {here}, for people to look at",
-            "{here} 已记下对 {transaction} 的拒绝，待人工处理",
+            "{here} records the refusal of order {transaction:#} for manual handling",
+            "{here:#}已记下对订单 {transaction:#} 的拒绝，待人工处理",
         ),
     })
 }
 
-/// A message arrives at the broker.
+/// A message arrives at the broker. `from` is its sender's display name.
 pub fn at_broker<M: Carries<Brokered<Event>>>(
     moment: &Moment,
-    from: &'static str,
+    from: impl Display,
     message: &Brokered<Event>,
 ) -> Option<Text> {
     let node = moment.step().node;
-    let here = moment.name(node);
+    let here = moment.display_name(node);
     let (before, after) = (&*moment.before[node.index()], &*moment.after[node.index()]);
     let before = look::<Server<M, Event>>(before)?.0?;
     let after = look::<Server<M, Event>>(after)?.0?;
@@ -188,13 +189,13 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
             let again = before.log().waiting().any(|(_, entry)| known(entry)) || before.log().consumed().any(known);
             match again {
                 true => say!(
-                    "{here} has this message of {transaction} already, does not compare, and stores and delivers it \
-                     once more",
-                    "{here} 已有 {transaction} 的消息，但不做去重：又存一份，再投一次",
+                    "{here} already has a message for order {transaction:#}, but doesn't deduplicate: it stores and \
+                     delivers another",
+                    "{here:#}已有订单 {transaction:#} 的消息，但不做去重：又存一份，再投一次",
                 ),
                 false => say!(
-                    "{here} writes {transaction} into its log, and acknowledges it once it is on disk",
-                    "{here} 把 {transaction} 写入日志，落盘之后才确认",
+                    "{here} appends order {transaction:#} to its log and acknowledges it once it is on disk",
+                    "{here:#}把订单 {transaction:#} 写入日志，落盘之后才确认",
                 ),
             }
         }
@@ -202,12 +203,13 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
             let transaction = Transaction(subject.0);
             match before.log().entry(*offset) {
                 Some(_) => say!(
-                    "{from} has finished {transaction}: {here} notes that, and need not deliver it again",
-                    "{from} 已处理完 {transaction}：{here} 记下消费进度，不必再投",
+                    "{from} acknowledges order {transaction:#}, so {here} records it as consumed and won't redeliver \
+                     it",
+                    "{from:#}已处理完订单 {transaction:#}：{here:#}记下消费进度，不必再投",
                 ),
                 None => say!(
-                    "{from} says again that it is done with {transaction}: {here} knew that",
-                    "{from} 再次确认已处理完 {transaction}：{here} 早有记录",
+                    "{from} acknowledges order {transaction:#} again; {here} has already recorded it",
+                    "{from:#}再次确认已处理完订单 {transaction:#}：{here:#}早有记录",
                 ),
             }
         }
@@ -217,14 +219,14 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 Some(entry) => {
                     let failures = entry.failures;
                     say!(
-                        "The consumer has failed on {transaction}, {failures} so far: {here} will deliver it again",
-                        "{transaction} 已消费失败 {failures} 次：{here} 稍后重投",
+                        "The consumer fails on order {transaction:#} (failure {failures}), so {here} will redeliver \
+                         it",
+                        "订单 {transaction:#} 已消费失败 {failures} 次：{here:#}稍后重投",
                     )
                 }
                 None => say!(
-                    "The last retry of {transaction} has failed: {here} puts it among the dead letters, for people \
-                     to look at",
-                    "{transaction} 最后一次重试也失败了：{here} 把它移入死信队列，待人工处理",
+                    "The last retry of order {transaction:#} fails, so {here} moves it to the dead-letter queue",
+                    "订单 {transaction:#} 最后一次重试也失败了：{here:#}把它移入死信队列，待人工处理",
                 ),
             }
         }
@@ -232,48 +234,48 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
     })
 }
 
-/// What a record on the broker's disk means.
+/// A record becomes durable at the broker.
 fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<Text> {
-    let here = moment.name(moment.step().node);
+    let here = moment.display_name(moment.step().node);
     Some(match record {
         broker::Record::Append { body, .. } => {
             let transaction = body.transaction;
             say!(
-                "{transaction} is on the disk of {here}: a crash there cannot lose it",
-                "{transaction} 已在 {here} 落盘：{here} 宕机也不会丢",
+                "{here} persists order {transaction:#}, so the message survives a crash",
+                "订单 {transaction:#} 的消息已在{here:#}落盘，宕机也不会丢",
             )
         }
         broker::Record::Progress { subject, .. } => {
             let transaction = Transaction(subject.0);
             say!(
-                "The disk of {here} has it that this message of {transaction} is consumed",
-                "{transaction} 这条消息的消费进度已在 {here} 落盘",
+                "{here} persists the consumer's progress for order {transaction:#}",
+                "订单 {transaction:#} 的消费进度已在{here:#}落盘",
             )
         }
         broker::Record::Retry { subject, .. } => {
             let transaction = Transaction(subject.0);
             say!(
-                "The disk of {here} has it when {transaction} is due again",
-                "{transaction} 的下次重投时间已在 {here} 落盘",
+                "{here} persists the next retry time for order {transaction:#}",
+                "订单 {transaction:#} 的下次重投时间已在{here:#}落盘",
             )
         }
         broker::Record::DeadLetter { subject, .. } => {
             let transaction = Transaction(subject.0);
             say!(
-                "{transaction} is a dead letter on the disk of {here}, for people to look at",
-                "{transaction} 已进入 {here} 的死信队列，待人工处理",
+                "{here} persists order {transaction:#} in the dead-letter queue for manual handling",
+                "订单 {transaction:#} 已进入{here:#}的死信队列，待人工处理",
             )
         }
         broker::Record::Operation { subject, outcome, .. } => {
             let transaction = Transaction(subject.0);
             match outcome {
                 Outcome::Commit => say!(
-                    "The op topic of {here} has it on disk that the half message of {transaction} is committed",
-                    "{transaction} 的半消息已提交，{here} 的 Op 主题里这条记录已落盘",
+                    "{here} persists the commit of the half message for order {transaction:#} in the op topic",
+                    "订单 {transaction:#} 的半消息已提交，{here:#}的 Op 主题里这条记录已落盘",
                 ),
                 Outcome::Abort => say!(
-                    "The op topic of {here} has it on disk that the half message of {transaction} is rolled back",
-                    "{transaction} 的半消息已回滚，{here} 的 Op 主题里这条记录已落盘",
+                    "{here} persists the rollback of the half message for order {transaction:#} in the op topic",
+                    "订单 {transaction:#} 的半消息已回滚，{here:#}的 Op 主题里这条记录已落盘",
                 ),
             }
         }
@@ -281,10 +283,10 @@ fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<
     })
 }
 
-/// A timer of the broker runs out.
+/// A broker timer fires.
 fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer) -> Option<Text> {
     let node = moment.step().node;
-    let here = moment.name(node);
+    let here = moment.display_name(node);
     let about = |offset| {
         let server = look::<Server<M, Event>>(&*moment.before[node.index()])?.0?;
         server.log().entry(offset).map(|entry| entry.body.transaction)
@@ -293,40 +295,43 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
         BrokerTimer::Redeliver(offset) => {
             let transaction = about(offset)?;
             say!(
-                "No answer to the delivery of {transaction}: the message, the consumer or the answer may be lost. \
-                 {here} delivers it again",
-                "{transaction} 的投递没有应答：可能消息丢了，可能消费者宕机，也可能应答丢了。{here} 重新投递",
+                "The delivery of order {transaction:#} times out: the message or its acknowledgement may be lost, or \
+                 the consumer down. {here} redelivers it",
+                "订单 {transaction:#} 的投递没有响应：可能消息丢了，可能消费者宕机，也可能响应丢了。{here:#}重新投递",
             )
         }
         BrokerTimer::RetryDue(offset) => {
             let transaction = about(offset)?;
-            say!("{transaction} is due again, and is delivered once more", "{transaction} 到了重投时间，再次投递",)
+            say!(
+                "The retry delay for order {transaction:#} ends, and the broker redelivers it",
+                "订单 {transaction:#} 到了重投时间，再次投递",
+            )
         }
         BrokerTimer::CheckHalves | BrokerTimer::Flush => return None,
     })
 }
 
-/// What a fault at the receiver means, where it means more than to any other.
-pub fn strike_at_receiver<M: Carries<Told> + Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
+/// Narrates faults that affect the receiver's deduplication.
+pub fn strike_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
     let node = moment.step().node;
-    let here = moment.name(node);
+    let here = moment.display_name(node);
     let (was, old) = look::<Receiver<M>>(&*moment.before[node.index()])?;
     let (is, new) = look::<Receiver<M>>(&*moment.after[node.index()])?;
     if old.table != new.table && is.is_some() {
         return Some(say!(
-            "The inbox of {here} is emptied: a message that is repeated will look new",
-            "{here} 的去重表被清空：重复的消息会被当成新的",
+            "The dedup table of {here} is cleared, so a duplicate message will look new",
+            "{here:#}的去重表被清空：重复的消息会被当成新的",
         ));
     }
     let open = consumer::half_remembered(new);
     match (was.is_some() && is.is_none(), open) {
         (true, Some((transaction, true))) => Some(say!(
-            "{here} dies after it has booked {transaction} and before that stands in its inbox",
-            "{here} 已为 {transaction} 收款，还没写入去重表就宕机了",
+            "{here} crashes after charging for order {transaction:#} but before writing the dedup record",
+            "{here:#}已为订单 {transaction:#} 收款，还没写入去重表就宕机了",
         )),
         (true, Some((transaction, false))) => Some(say!(
-            "{here} dies after it has written {transaction} into its inbox and before it has booked the payment",
-            "{here} 已把 {transaction} 写入去重表，还没收款就宕机了",
+            "{here} crashes after writing the dedup record for order {transaction:#} but before charging",
+            "{here:#}已把订单 {transaction:#} 写入去重表，还没收款就宕机了",
         )),
         _ => None,
     }

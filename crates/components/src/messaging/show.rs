@@ -1,4 +1,4 @@
-//! What senders and receivers let one see: both databases, their tables of messages as queues, and where the money is.
+//! Views of both databases, their message tables and the ledger.
 
 use super::consumer::Inbox;
 use super::tables::Tables;
@@ -8,7 +8,7 @@ use crate::database::Transaction;
 use crate::flexible::{Account, Elsewhere, Site, panel};
 use faultline_protocol::prelude::*;
 
-/// Whatever lets one look at the nodes of a run: a monitor's view, or a world.
+/// Read access to a run's nodes: a monitor's view, or a world.
 pub trait Look {
     /// The node's volatile state (none while it is down) and its disk, if it runs that role.
     fn node<R: Role>(&self, node: NodeId) -> Option<(Option<&R>, &R::Durable)>;
@@ -26,7 +26,7 @@ impl Look for faultline_sim::world::World {
     }
 }
 
-/// A service's node, what its process works on (none while it is down), and its disk.
+/// A service's node, its volatile state (none while it is down) and its disk.
 pub struct Place<'a, T> {
     pub node: NodeId,
     pub working: Option<&'a Tables<T>>,
@@ -45,17 +45,17 @@ impl<'a, T> Place<'a, T> {
     }
 }
 
-/// Both databases, and what the messages of orders that are under way are worth.
+/// Both databases, and the value of the orders in flight.
 pub fn ledger<S, R>(
     business: &Business,
     sender: &Place<S>,
     receiver: &Place<R>,
     in_hands: impl Fn(Transaction) -> bool,
 ) -> Panel {
-    let (shelf, till) = (&sender.stored, &receiver.stored);
-    let half_done = shelf.done.difference(&till.done).map(Transaction).next();
+    let (stock, payments) = (&sender.stored, &receiver.stored);
+    let half_done = stock.done.difference(&payments.done).map(Transaction).next();
     let under_way = half_done.is_some_and(in_hands);
-    let missing_yuan = -(shelf.books.net_change() * PRICE_YUAN + till.books.net_change());
+    let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
     let elsewhere = Elsewhere {
         name: Text::new("in flight", "在途消息中"),
         yuan: if under_way { missing_yuan.max(0) } else { 0 },
@@ -64,18 +64,18 @@ pub fn ledger<S, R>(
     panel(Account::Direct, &sites, vec![elsewhere], under_way)
 }
 
-/// The receiver's inbox as a queue.
+/// The receiver's dedup table as a queue.
 pub fn inbox(node: NodeId, inbox: &Inbox) -> Mailbox {
     let letters = inbox.rows().map(|(transaction, is_rejected)| Letter {
         name: transaction.to_string(),
         state: match is_rejected {
-            true => Text::new("rejected, for people to look at", "已拒绝，待人工处理"),
-            false => Text::new("seen", "已处理"),
+            true => Text::new("rejected, needs manual handling", "已拒绝，待人工处理"),
+            false => Text::new("processed", "已处理"),
         },
         mood: match is_rejected {
             true => Mood::Decided(Outcome::Abort),
             false => Mood::Decided(Outcome::Commit),
         },
     });
-    Mailbox { node, name: Text::new("Inbox", "去重表"), letters: letters.collect() }
+    Mailbox { node, name: Text::new("Dedup table", "去重表"), letters: letters.collect() }
 }

@@ -1,8 +1,7 @@
-//! The database of one service: its books, and a table of messages beside them in the same log, so that one local
-//! transaction changes both or neither.
+//! A service's database: business rows and a message table in one log, so that a transaction updates both atomically.
 //!
-//! [`Tables`] is the disk, [`Desk`] the memory: the same tables, ahead by what is being written. Local transactions
-//! follow one another in the log, so whoever builds on another's writes is lost with it in a crash.
+//! [`Tables`] is the durable state, and [`Desk`] the in-memory state including unsynced writes. Transactions are serial
+//! in the log, so a crash that loses one also loses those that depend on it.
 
 use crate::business::{Business, Order};
 use crate::database::{Change, Schema, Transaction};
@@ -10,10 +9,10 @@ use crate::flexible::{Books, Operation, Posting};
 use crate::ranges::Ranges;
 use faultline_protocol::prelude::*;
 
-/// What the service logs: `R` is a change of its table of messages.
+/// A log record. `R` is an update of the message table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record<R: Named> {
-    /// A log record: one local transaction with all that it changes, the business data and the table of messages.
+    /// A log record: one local transaction, covering both the business data and the message table.
     #[commit("local-commit" = "local commit", "本地提交（local commit）", "日志记录：一个本地事务，业务数据和消息表的改动都在其中。")]
     Local { posting: Posting, row: Option<R> },
     /// A local transaction on the table of messages alone.
@@ -21,11 +20,11 @@ pub enum Record<R: Named> {
     Row(R),
 }
 
-/// The disk: the books, which orders are in them, and a table of messages.
+/// The durable state: business rows, applied orders and the message table.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Tables<T> {
     pub books: Books,
-    /// The orders of which the service has done its half: a unique key.
+    /// The orders that this service has applied, as a unique key.
     pub done: Ranges,
     pub table: T,
     #[serde(skip)]
@@ -45,7 +44,7 @@ impl PartialEq for RecordCount {
 impl Eq for RecordCount {}
 
 impl<T> Tables<T> {
-    /// Whether the service has done its half of the order.
+    /// Whether the service has applied the order.
     pub fn has(&self, transaction: Transaction) -> bool {
         self.done.contains(transaction.0)
     }
@@ -71,7 +70,7 @@ impl<T: Durable> Durable for Tables<T> {
     }
 }
 
-/// The memory of the database.
+/// The database's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Desk<T> {
     #[serde(skip)]
@@ -82,7 +81,7 @@ pub struct Desk<T> {
 }
 
 impl<T: Durable> Desk<T> {
-    /// What memory holds after a start.
+    /// The volatile state after recovery.
     pub fn recovered(business: &Business, number: u8, disk: &Tables<T>) -> Desk<T> {
         Desk { number, schema: business.schema(number), tables: disk.clone() }
     }
@@ -109,12 +108,12 @@ impl<T: Durable> Desk<T> {
         change
     }
 
-    /// Whether the books allow this service's half of an order.
+    /// Whether the business rows allow this service to apply the order.
     pub fn allows(&self, operation: Operation, order: Order) -> bool {
         self.tables.books.allow(&self.schema, operation, self.change(order))
     }
 
-    /// The record of a local transaction that does this service's half of an order: durable, it is committed.
+    /// The record of the local transaction that applies an order. It commits when it is durable.
     pub fn local(
         &self,
         transaction: Transaction,
@@ -126,12 +125,12 @@ impl<T: Durable> Desk<T> {
         Record::Local { posting, row }
     }
 
-    /// An intervention on the table of messages, as it is on the disk.
+    /// Applies an intervention to the durable message table.
     pub fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
         self.tables.intervene(key, arguments)
     }
 
-    /// One local transaction: whoever works on this desk sees it from here on, and it is durable before anybody hears of it.
+    /// Runs one local transaction: visible locally at once, and durable before any response.
     pub fn write<R: Role<Durable = Tables<T>>>(&mut self, record: Record<T::Record>, turn: &mut Turn<R>) {
         self.read(&record);
         turn.write(record);
@@ -152,7 +151,7 @@ mod tests {
     const ORDER: Order = Order { row: 0, units: 2 };
 
     #[test]
-    fn what_is_not_durable_is_seen_at_the_desk_and_gone_after_a_crash() {
+    fn unsynced_writes_are_visible_locally_and_lost_in_a_crash() {
         let shop = business(2, 2, Refuser::Nobody);
         let disk = Tables::<Diskless>::default();
         let mut desk = Desk::recovered(&shop, RECEIVER, &disk);
@@ -166,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_nothing_to_give_refuses() {
+    fn an_order_beyond_the_limit_is_refused() {
         let shop = business(2, 2, Refuser::Receiver);
         let desk = Desk::recovered(&shop, RECEIVER, &Tables::<Diskless>::default());
         assert!(!desk.allows(Operation::Action, ORDER));

@@ -26,7 +26,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let (server, log) = world.node::<Broker>(BROKER)?;
     let (notifier, notices) = world.node::<Notifier>(NOTIFIER)?;
     let (_, payments) = world.node::<Receiver>(RECEIVER_NODE)?;
-    // A receiver that reconciles will ask when it is back, so nothing is lost while it is down.
+    // A receiver that reconciles catches up after a restart, so nothing is lost while it is down.
     let in_hands = |transaction| settings.reconcile > Span::ZERO || in_hands(world, transaction);
     let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
     Some(vec![

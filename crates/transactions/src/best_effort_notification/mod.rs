@@ -1,20 +1,16 @@
 //! # Best-effort notification
 //!
-//! **The problem.** A payment service has charged somebody and wants the merchant to know. The merchant is another
-//! company's server somewhere on the internet: it may be down for days, answer nonsense, or not exist any more. The
-//! payment must not depend on it, nor may anybody wait for it for ever.
+//! **The problem.** A payment service must notify a merchant, whose server is outside its control and may be down for
+//! days. The payment must not depend on that server or wait for it forever.
 //!
-//! **The idea.** Commit, then try: a *notifier* calls the receiver, and unless the answer is a confirmation, calls again
-//! after 15 s, after 15 s, after 30 s, and so on ever more rarely, by a published schedule. What confirms differs: WeChat
-//! Pay's API v3 looks at the HTTP status (200 or 204), its API v2 at an XML, Alipay at the body `success`. After the last
-//! attempt the notifier gives up. That is no failure of the protocol but its promise: a best effort. So the other half of
-//! it is that the receiver can *ask*: an interface that says what became of an order, and a statement to reconcile with,
-//! once a day.
+//! **The idea.** The sender commits first. A *notifier* then calls the receiver and retries on a published backoff
+//! schedule (15 s, 15 s, 30 s and longer) until it gets a success response: HTTP status 200 or 204 for WeChat Pay's API
+//! v3, XML for its API v2, the body `success` for Alipay. After the last attempt it gives up, by design. The receiver
+//! recovers missed orders through a query API and daily reconciliation.
 //!
-//! **What can go wrong.** The receiver hears the same thing several times, since an answer may be lost or come too
-//! late; it has to know the order's number. Anybody can call it; it has to check the signature and the amount. It is
-//! never told if it is down for longer than the schedule; it has to ask. And as ever, if its business refuses, the
-//! sender does not undo.
+//! **What can go wrong.** Lost or late responses cause duplicates, so the receiver must be idempotent. Anyone can call
+//! it, so it must verify the signature and the amount. An outage longer than the schedule needs reconciliation. If the
+//! receiver refuses an order, nothing rolls the sender back.
 //!
 //! **Where to read.** [`notifier`] and [`receiver`]; [`schedule`] has the published schedules; [`settings`] what can be
 //! varied.
@@ -51,7 +47,7 @@ use receiver::Receiver;
 use sender::Sender;
 use settings::{BROKER, NOTIFIER, RECEIVER_NODE, SENDER_NODE, Settings};
 
-/// The protocol of this folder.
+/// The best-effort notification protocol.
 pub struct BestEffortNotification;
 
 faultline_protocol::scenarios!(BestEffortNotification, "best_effort_notification");
@@ -61,11 +57,11 @@ type Broker = Server<Message, Event>;
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "forge",
-        name: Text::new("A forged notification", "收到伪造的通知"),
+        name: Text::new("Forged notification", "收到伪造的通知"),
         help: Text::new(
-            "Somebody who knows the receiver's address tells it of an order that nobody has placed, without the \
-             sender's signature.",
-            "有人知道接收方的回调地址，发来一个从未下过的订单，但没有发送方的签名。",
+            "An attacker who knows the callback URL sends a notification for a nonexistent order, without a valid \
+             signature.",
+            "攻击者知道回调地址，为一个不存在的订单发来通知，但没有有效签名。",
         ),
         applies: shared::is_receiver,
         arguments: &[Argument::number("transaction", "order", "订单", 1..=20_000)],
@@ -132,21 +128,21 @@ impl Definition for BestEffortNotification {
         let receiver = Look::node::<Receiver>(world, RECEIVER_NODE);
         let broker = Look::node::<Broker>(world, BROKER);
         let notifier = Look::node::<Notifier>(world, NOTIFIER);
-        let (Some((sender, shelf)), Some((receiver, till)), Some((server, disk)), Some((notifier, notices))) =
+        let (Some((sender, stock)), Some((receiver, payments)), Some((server, disk)), Some((notifier, notices))) =
             (sender, receiver, broker, notifier)
         else {
             return Vec::new();
         };
         let sender_place =
-            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: shelf };
+            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: stock };
         let receiver_place =
-            Place { node: RECEIVER_NODE, working: receiver.map(|receiver| receiver.desk().tables()), stored: till };
+            Place { node: RECEIVER_NODE, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
         let in_hands = |transaction| in_hands(world, transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
         let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
         let mut boxes = broker::show::mailboxes(BROKER, server.map_or(disk, Server::log), is_delivered);
         boxes.push(notices_mailbox(notifier.map_or(notices, Notifier::table), settings.schedule.gaps().len()));
-        boxes.push(show::inbox(RECEIVER_NODE, &till.table));
+        boxes.push(show::inbox(RECEIVER_NODE, &payments.table));
         vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
     }
 }
@@ -161,15 +157,15 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
                 (say!("confirmed, attempt {attempts}", "第 {attempts} 次通知得到确认"), Mood::Decided(Outcome::Commit))
             }
             Status::GivenUp => {
-                (say!("given up after {attempts} attempts", "通知 {attempts} 次后放弃"), Mood::Decided(Outcome::Abort))
+                (say!("gave up after {attempts} attempts", "通知 {attempts} 次后放弃"), Mood::Decided(Outcome::Abort))
             }
         };
         Letter { name: row.event.transaction.to_string(), state, mood }
     });
-    Mailbox { node: NOTIFIER, name: Text::new("Notices", "通知表"), letters: letters.collect() }
+    Mailbox { node: NOTIFIER, name: Text::new("Notifications", "通知表"), letters: letters.collect() }
 }
 
-/// Whether somebody who runs, or some disk, has word of an order, and will bring it on or show it to people.
+/// Whether a live node or a disk holds the order's notification, for delivery or manual handling.
 fn in_hands(look: &impl Look, transaction: Transaction) -> bool {
     let sender = look.node::<Sender>(SENDER_NODE);
     let hands_over = sender.is_some_and(|(_, disk)| disk.table.to_hand_over().any(|waiting| waiting == transaction));
@@ -203,8 +199,8 @@ fn first_open(view: &View) -> Option<Transaction> {
 
 impl flexible::Probe for BestEffortNotification {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
-        let shelf = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
-        shelf().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))
+        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
+        stock().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

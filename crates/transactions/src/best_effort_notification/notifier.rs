@@ -1,7 +1,6 @@
-//! The notifier: tries by a schedule until the receiver confirms, or the schedule is over.
+//! The notifier, which retries on a schedule until the receiver confirms or the attempts run out.
 //!
-//! It keeps what it owes in a table, or in memory only. Giving up is part of the protocol: the last attempt was the
-//! last.
+//! Pending notifications are in a durable table or, by mistake, only in memory. Giving up is part of the protocol.
 
 use super::message::{Message, Notice, NotifierTimer};
 use super::schedule::Schedule;
@@ -14,10 +13,10 @@ use faultline_components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// Where a notice stands.
+/// The status of a notification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Status {
-    /// To be tried, at this instant by the notifier's wall clock.
+    /// Due at this instant on the notifier's wall clock.
     Due(WallTime),
     /// The receiver has confirmed.
     Confirmed,
@@ -29,7 +28,7 @@ pub enum Status {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
     pub event: Event,
-    /// How often it was tried.
+    /// The number of attempts so far.
     pub attempts: u8,
     pub status: Status,
 }
@@ -60,11 +59,11 @@ impl Named for Record {
     }
 }
 
-/// The table.
+/// The outbox.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Notices {
     rows: SortedMap<Transaction, Row>,
-    /// Which are confirmed or given up: an index.
+    /// An index of confirmed and abandoned orders.
     settled: Ranges,
     /// Indexes of the rows that are due, and of those that were given up.
     due: SortedSet<Transaction>,
@@ -85,12 +84,12 @@ impl Notices {
         self.rows.last().map(|(_, row)| row)
     }
 
-    /// The orders of which the receiver has confirmed word, or which were given up.
+    /// The orders that are confirmed or abandoned.
     pub fn settled(&self) -> &Ranges {
         &self.settled
     }
 
-    /// The first row that is still to be tried.
+    /// The first pending row.
     pub fn first_open(&self) -> Option<Transaction> {
         self.due.first().copied()
     }
@@ -115,13 +114,13 @@ impl Durable for Notices {
     }
 }
 
-/// The notifier's memory: the table, ahead by what is being written.
+/// The notifier's volatile state, including unsynced writes.
 #[derive(Clone, Debug, Serialize)]
 pub struct Notifier {
     #[serde(skip)]
     settings: Settings,
     table: Notices,
-    /// The attempts whose answers it waits for: what comes later is not heard, the call is over.
+    /// Attempts awaiting a response. Late responses are ignored.
     calling: SortedSet<Transaction>,
 }
 
@@ -130,12 +129,12 @@ impl Notifier {
         &self.table
     }
 
-    /// When it tries.
+    /// The retry schedule.
     pub fn schedule(&self) -> Schedule {
         self.settings.schedule
     }
 
-    /// Remembers a row; on its disk too, unless its table is in memory only.
+    /// Stores a row, durably unless the table is only in memory.
     fn keep(&mut self, row: Row, turn: &mut Turn<Self>) {
         let record = Record(row);
         self.table.apply(&record);
@@ -145,7 +144,7 @@ impl Notifier {
         }
     }
 
-    /// The broker hands an order over: it is this notifier's from here on.
+    /// Takes over an order from the broker.
     fn take(&mut self, broker: NodeId, offset: Offset, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         let fresh = self.table.row(transaction).is_none();
@@ -160,13 +159,13 @@ impl Notifier {
         }
     }
 
-    /// Tries once more, and will again when the schedule says so: counted from when the attempt really leaves.
+    /// Makes one attempt and schedules the next, counting from the actual send time.
     fn attempt(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Row { event, attempts, status: Status::Due(_) }) = self.table.row(transaction).copied() else {
             return;
         };
         let gap = self.gap(attempts);
-        // After a crash nobody knows when it left, nor its answer: at the latest when that would have been missed.
+        // A crash loses the send time and the response, so assume the latest: the response timeout.
         let due = turn.wall().after(self.settings.answer_wait).after(gap.unwrap_or(Span::ZERO));
         self.keep(Row { event, attempts: attempts + 1, status: Status::Due(due) }, turn);
         turn.send(RECEIVER_NODE, Message::Notice(Notice::Notify { event, is_signed: true }));
@@ -177,7 +176,7 @@ impl Notifier {
         }
     }
 
-    /// How long after the attempt that follows so many others the next one comes.
+    /// The interval after the next attempt, given the number already made.
     fn gap(&self, attempts: u8) -> Option<Span> {
         match self.settings.mistake {
             Mistake::Impatient => Some(self.settings.answer_wait),
@@ -185,23 +184,23 @@ impl Notifier {
         }
     }
 
-    /// How long after the attempt of that number the next one comes; none after the last.
+    /// The interval after the given attempt; `None` after the last.
     pub fn next_after(&self, attempt: u8) -> Option<Span> {
         self.gap(attempt.saturating_sub(1)).filter(|_| !self.is_last(attempt))
     }
 
-    /// Whether so many attempts are all that there are.
+    /// Whether this many attempts exhaust the schedule.
     fn is_last(&self, attempts: u8) -> bool {
         usize::from(attempts) > self.settings.schedule.gaps().len()
     }
 
-    /// Whether the answer is one that is waited for.
+    /// Whether the response is still awaited.
     fn hears(&mut self, transaction: Transaction, turn: &mut Turn<Self>) -> bool {
         turn.cancel(NotifierTimer::NoAnswer(transaction));
         self.calling.remove(&transaction)
     }
 
-    /// An attempt has failed: the next one comes when the schedule says so, or never.
+    /// Handles a failed attempt: retries on schedule, or gives up.
     fn failed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let row = self.table.row(transaction).copied().filter(|row| matches!(row.status, Status::Due(_)));
         if let Some(row) = row.filter(|row| self.is_last(row.attempts)) {
@@ -224,7 +223,7 @@ impl Role for Notifier {
     type Durable = Notices;
     type Setup = Settings;
 
-    /// After a crash: the table says what is due when.
+    /// Recovery: reschedules pending notifications from the table.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let mut notifier = Notifier { settings: *settings, table: turn.disk().clone(), calling: SortedSet::new() };
         let rows: Vec<Row> = notifier.table.rows().copied().collect();

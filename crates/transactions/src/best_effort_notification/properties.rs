@@ -1,4 +1,4 @@
-//! What this protocol adds to the properties of messages: it keeps to its schedule, and it comes to an end.
+//! Notification properties: retries follow the schedule and eventually end.
 
 use super::BestEffortNotification;
 use super::message::{Message, Notice};
@@ -10,24 +10,24 @@ use faultline_components::{flexible, messaging};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The identifiers of the properties that this protocol adds.
+/// Retries follow the schedule.
 pub const SCHEDULE: Claim = always(
     "keeps-to-its-schedule",
-    "No attempt comes earlier than the schedule says, and none after the last",
+    "Retries follow the schedule: none comes early, and none exceeds the limit",
     "每次通知都不早于规定的时间，用完次数后不再通知",
 )
 .so_far("Every attempt is on schedule so far", "目前都按规定的时间通知")
-.broken("An attempt broke the schedule", "有一次通知没按规定")
-.held("Every attempt kept to the schedule", "都按规定的时间通知")
+.broken("An attempt violated the schedule", "有通知违反了重试规则")
+.held("Every attempt followed the schedule", "都按规定的时间通知")
 .source("WeChat Pay, Payment notification 支付通知; Alipay, Asynchronous notification 异步通知");
 pub const TOLD_OR_GIVEN_UP: Claim = eventually(
     "told-or-given-up",
-    "Every order is confirmed by the receiver in the end, or it is on record as given up",
+    "Eventually every notification is confirmed or recorded as abandoned",
     "每个订单最终要么得到接收方确认，要么留下放弃的记录",
 )
-.so_far("An order waits to be confirmed", "有订单在等确认")
+.so_far("An order awaits confirmation", "有订单在等确认")
 .broken("An order is still unconfirmed", "还有订单没得到确认")
-.held("Each order is confirmed or given up", "订单都已确认或放弃")
+.held("Every order is confirmed or abandoned", "订单都已确认或放弃")
 .source("WeChat Pay, Payment notification 支付通知: no notification is certain to succeed");
 
 /// All properties.
@@ -42,12 +42,12 @@ pub static PROPERTIES: [Property; 8] = [
     flexible::answered::<BestEffortNotification>(),
 ];
 
-/// How often each order was notified, and when last.
+/// Each order's attempt count and last attempt time.
 #[derive(Clone, Default, Serialize)]
 struct Keeps(SortedMap<Transaction, (u32, u64)>);
 
 impl Keeps {
-    /// An attempt at an instant; how many there were before it, and how much too early it comes.
+    /// Records an attempt. Returns the number of earlier attempts and how early this one is.
     fn attempt(&mut self, transaction: Transaction, at: Instant, gaps: &[Span]) -> Option<(u32, Span)> {
         let (attempts, last) = self.0.get(&transaction).copied().unwrap_or_default();
         self.0.insert(transaction, (attempts + 1, at.as_micros()));

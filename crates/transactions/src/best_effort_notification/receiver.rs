@@ -1,5 +1,4 @@
-//! The receiver: checks who a notification is from, does its half once, and confirms; and asks the sender now and then
-//! what it may have missed.
+//! The receiver, which verifies signatures, applies each order once, and reconciles periodically.
 
 use super::message::{Message, Notice, ReceiverTimer};
 use super::settings::{Mistake, NOTIFIER, SENDER_NODE, Settings};
@@ -12,13 +11,13 @@ use faultline_components::messaging::{Event, RECEIVER};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The receiver's memory.
+/// The receiver's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Receiver {
     #[serde(skip)]
     settings: Settings,
     desk: Desk<Inbox>,
-    /// How often it has failed on an order's notification.
+    /// Failure counts per order.
     failures: SortedMap<Transaction, u8>,
 }
 
@@ -27,7 +26,7 @@ impl Receiver {
         &self.desk
     }
 
-    /// Whether it will ask the sender what it may have missed.
+    /// Whether reconciliation is enabled.
     pub fn reconciles(&self) -> bool {
         self.settings.reconcile > Span::ZERO
     }
@@ -55,21 +54,21 @@ impl Receiver {
             turn.send(NOTIFIER, Message::Notice(Notice::Failure { transaction }));
             return;
         }
-        self.carry_out(event, turn);
+        self.apply_order(event, turn);
         match self.settings.work {
             Span::ZERO => self.answer(transaction, turn),
             work => turn.set(ReceiverTimer::Work(transaction), work),
         }
     }
 
-    /// Whether the order's number is known here.
+    /// Whether the order ID is already known.
     fn knows(&self, transaction: Transaction) -> bool {
         let inbox = self.desk.table();
         inbox.has_rejected(transaction) || (inbox.has_seen(transaction) && self.settings.mistake != Mistake::NoNumber)
     }
 
-    /// Does its half and remembers the number, in one local transaction; or writes down that it refuses.
-    fn carry_out(&mut self, Event { transaction, order }: Event, turn: &mut Turn<Self>) {
+    /// Applies the order and writes its dedup record in one local transaction, or records a refusal.
+    fn apply_order(&mut self, Event { transaction, order }: Event, turn: &mut Turn<Self>) {
         let record = match self.desk.allows(Operation::Action, order) {
             true => self.desk.local(transaction, Operation::Action, order, Some(Row::Seen { transaction })),
             false => Record::Row(Row::Rejected { transaction }),
@@ -91,11 +90,11 @@ impl Receiver {
         }
     }
 
-    /// What the sender has committed and nobody has told, it does now.
+    /// Applies committed orders whose notifications were missed.
     fn compare(&mut self, events: &[Event], turn: &mut Turn<Self>) {
         for event in events {
             if !self.knows(event.transaction) && !self.desk.table().has_seen(event.transaction) {
-                self.carry_out(*event, turn);
+                self.apply_order(*event, turn);
             }
         }
     }
@@ -132,8 +131,7 @@ impl Role for Receiver {
         }
     }
 
-    /// `forge`: somebody who knows the address sends a notification of an order of that number that nobody has placed.
-    /// `clean`: the inbox is emptied.
+    /// `forge` delivers a forged notification for a nonexistent order. `clean` clears the dedup table.
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("forge", [number]) => {

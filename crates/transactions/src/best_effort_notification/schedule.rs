@@ -1,8 +1,8 @@
-//! When a notification is tried again, and which answer ends it: the rules that payment services publish.
+//! The payment providers' published retry schedules and success responses.
 
 use faultline_protocol::prelude::*;
 
-/// Who publishes a schedule.
+/// A provider's retry schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Schedule {
     /// WeChat Pay (API v3)
@@ -63,12 +63,12 @@ static WECHAT_PAY_V2: [Span; 9] = [
 static ALIPAY: [Span; 7] = [minutes(4), minutes(10), minutes(10), hours(1), hours(2), hours(6), hours(15)];
 
 impl Schedule {
-    /// Which answer its publisher takes for a confirmation.
+    /// The response that counts as success.
     pub fn confirmation(self) -> Text {
         match self {
             Schedule::WeChatPay => Text::new("status 200 or 204", "状态码 200 或 204"),
-            Schedule::WeChatPayV2 => Text::new("an XML with return_code SUCCESS", "return_code 为 SUCCESS 的 XML"),
-            Schedule::Alipay => Text::new("the body “success”", "内容为 success 的应答"),
+            Schedule::WeChatPayV2 => Text::new("XML with return_code SUCCESS", "return_code 为 SUCCESS 的 XML"),
+            Schedule::Alipay => Text::new("the body “success”", "内容为 success 的响应"),
         }
     }
 
@@ -77,7 +77,7 @@ impl Schedule {
         self == Schedule::WeChatPay
     }
 
-    /// How long after each failed attempt the next one comes; after the last there is none.
+    /// The intervals between attempts.
     pub fn gaps(self) -> &'static [Span] {
         match self {
             Schedule::WeChatPay => &WECHAT_PAY,

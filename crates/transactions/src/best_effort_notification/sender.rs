@@ -1,5 +1,5 @@
-//! The sender: commits, answers its client, and hands word of it to a broker. What becomes of the receiver is not its
-//! business, but whoever asks it what it has committed is told.
+//! The sender, which commits, responds to the client and publishes to the broker. It also serves reconciliation
+//! queries.
 
 use super::message::{Message, Notice, Republish};
 use super::settings::{BROKER, PUBLISH_RETRY, Settings, TOPIC};
@@ -15,18 +15,18 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// A change of the sender's table of orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
-    /// A row of the sender's orders.
+    /// A committed row of the sender's order table.
     #[word("order-committed" = "order committed", "订单：已提交", "发送方订单表中的一行，已提交。")]
     Committed { event: Event },
-    /// The broker has the message of this order.
+    /// The broker has stored this order's message.
     #[word("handed-over" = "handed over", "移交记录", "这个订单的消息已经存入消息队列。")]
     HandedOver { transaction: Transaction },
-    /// The sender has refused this order, and says the same if asked again.
-    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的答复。")]
+    /// The sender refused this order, and a retry gets the same response.
+    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的响应。")]
     Rejected { transaction: Transaction },
 }
 
-/// The sender's table of orders: what it has committed, and what of it the broker does not have yet.
+/// The sender's order table: committed orders, and those not yet stored by the broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Orders {
     committed: SortedMap<Transaction, Order>,
@@ -35,7 +35,7 @@ pub struct Orders {
 }
 
 impl Orders {
-    /// All that was committed: the statement.
+    /// All committed orders.
     pub fn statement(&self) -> impl Iterator<Item = Event> + '_ {
         self.committed.iter().map(|(transaction, order)| Event { transaction: *transaction, order: *order })
     }
@@ -72,7 +72,7 @@ impl Durable for Orders {
     }
 }
 
-/// The sender's memory.
+/// The sender's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sender {
     desk: Desk<Orders>,
@@ -83,7 +83,7 @@ impl Sender {
         &self.desk
     }
 
-    /// An order, perhaps repeated: its number says whether it is.
+    /// Handles an order, deduplicating by ID.
     fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if self.desk.tables().has(transaction) {
             if !turn.disk().has(transaction) {
@@ -127,7 +127,7 @@ impl Role for Sender {
     type Durable = Tables<Orders>;
     type Setup = Settings;
 
-    /// After a crash: whatever the broker may not have is handed over again.
+    /// Recovery: republishes every unacknowledged message.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let sender = Sender { desk: Desk::recovered(&settings.business(), SENDER, turn.disk()) };
         let open: Vec<Transaction> = sender.desk.table().to_hand_over().collect();

@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! Parameters, their defaults and their sources.
 
 use super::properties;
 use super::schedule::Schedule;
@@ -22,18 +22,18 @@ pub const PUBLISH_RETRY: Span = Span::seconds(3);
 const REDELIVER: Span = Span::seconds(30);
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The settings of one run, in form order.
     pub struct Settings {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
         refuse: messaging::Refuser = shared::REFUSE,
         schedule: Schedule = choice("schedule")
-            .named("Schedule", "通知规则")
+            .named("Retry schedule", "通知规则")
             .help(
-                "Whose rules the notifier follows: how long after each attempt the next one comes, how many there \
-                 are, and which answer counts as a confirmation.",
-                "按谁家的规则通知：每次间隔多久、一共几次、什么样的应答才算确认。",
+                "The provider whose rules the notifier follows: retry intervals, number of attempts, and which \
+                 response counts as success.",
+                "按谁家的规则通知：每次间隔多久、一共几次、什么样的响应才算确认。",
             )
             .source(
                 "WeChat Pay, Payment notification: 15 s to 6 h, 24 h 4 min in all, confirmed by status 200 or 204; \
@@ -42,21 +42,21 @@ settings! {
                  间隔 4 min 到 15 h，共 8 次，内容为 success 才算确认",
             ),
         answer_wait: Span = time("answer-wait", Span::millis(1)..=Span::seconds(600), Span::seconds(5))
-            .named("Answer wait", "应答时限")
+            .named("Response timeout", "响应超时")
             .help(
-                "How long an attempt waits for its answer before it counts as failed.",
-                "一次通知等待应答的时长，超过就算失败。",
+                "How long an attempt waits for a response before it counts as failed.",
+                "一次通知等待响应的时长，超过就算失败。",
             )
-            .source("WeChat Pay, Notes on callbacks: answer within 5 s", "微信支付《回调通知注意事项》：5 秒内应答"),
+            .source("WeChat Pay, Notes on callbacks: answer within 5 s", "微信支付《回调通知注意事项》：5 秒内响应"),
         says_success: bool = unless("answers", const { &[
-            word("success", "as the sender wants it", "按发送方的要求"),
+            word("success", "as the sender requires", "按发送方的要求"),
             word("other", "status 200 with the body “ok”", "状态码 200，内容为 ok"),
         ] })
-            .named("Answer", "应答内容")
+            .named("Response", "响应内容")
             .help(
-                "What the receiver answers when it is done. WeChat Pay's API v3 is content with the status 200, \
-                 whatever the body; for the other two the body decides.",
-                "接收方处理完之后返回什么。微信支付 API v3 只看状态码，200 就算确认；另外两种规则要看应答内容。",
+                "What the receiver returns on success. WeChat Pay's API v3 accepts status 200 with any body; the \
+                 other two check the body.",
+                "接收方处理完之后返回什么。微信支付 API v3 只看状态码，200 就算确认；另外两种规则要看响应内容。",
             )
             .source(
                 "WeChat Pay, Payment notification; Alipay, Asynchronous notification",
@@ -65,27 +65,27 @@ settings! {
         failures: u8 = number("failures", 0..=20, 0)
             .named("Receiver failures", "接收方失败次数")
             .help(
-                "How often the receiver fails on each notification before it works: it does nothing and answers with \
-                 an error (status 500).",
+                "How many times the receiver fails on each notification before succeeding. A failure changes nothing \
+                 and returns status 500.",
                 "接收方对每条通知先失败几次才成功。失败时什么也不做，返回错误（状态码 500）。",
             )
             .source("none", "无"),
         work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)
-            .named("Receiver's work", "接收方处理时长")
+            .named("Processing time", "接收方业务耗时")
             .help(
-                "How long after its local transaction the receiver answers.",
-                "接收方的本地事务完成之后，隔多久才返回应答。",
+                "The delay between the receiver's local transaction and its response.",
+                "接收方的本地事务完成之后，隔多久才返回响应。",
             )
-            .source("none: it answers at once", "0：立即应答"),
-        /// How often the receiver asks; zero for never.
+            .source("0: it responds at once", "0：立即响应"),
+        /// The reconciliation interval; zero for never.
         reconcile: Span = time("reconcile", Span::ZERO..=Span::seconds(500_000), Span::ZERO)
-            .named("Reconciliation", "对账间隔")
+            .named("Reconciliation interval", "对账间隔")
             .help(
-                "How often the receiver asks the sender what it has committed; 0s for never.",
+                "How often the receiver queries the sender for committed orders; 0s for never.",
                 "接收方每隔多久向发送方查询已提交的订单；0s 表示不对账。",
             )
             .source(
-                "none, to show what it is for; WeChat Pay offers a statement once a day",
+                "off, to show why it is needed; WeChat Pay issues a daily statement",
                 "默认不对账，以便看出对账的作用；微信支付的账单每天一份",
             ),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,
@@ -94,13 +94,13 @@ settings! {
         fsync: Span = shared::FSYNC,
         mistake: Mistake = shared::mistakes()
             .source(
-                "WeChat Pay, Payment notification: repeated and forged notifications, and what to do about them",
+                "WeChat Pay, Payment notification: handling duplicate and forged notifications",
                 "微信支付《支付通知》：重复通知与“假通知”的处理要求",
             ),
     }
 }
 
-/// One line of the protocol, written wrongly.
+/// Deliberate one-line bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
@@ -109,32 +109,32 @@ pub enum Mistake {
     /// the notifier keeps its queue in memory
     #[mistake("memory-queue", "待通知的记录只放在内存里", messaging::claim::IN_HANDS)]
     MemoryQueue,
-    /// count any answer as a confirmation
-    #[mistake("any-answer", "收到任何应答都算确认", messaging::claim::IN_HANDS)]
+    /// treat any response as success
+    #[mistake("any-answer", "收到任何响应都算确认", messaging::claim::IN_HANDS)]
     AnyAnswer,
-    /// the receiver books whatever it is told, without looking at the order's number
+    /// the receiver doesn't deduplicate by order ID
     #[mistake("no-number", "接收方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
     NoNumber,
-    /// the receiver does not check signatures
+    /// the receiver doesn't verify signatures
     #[mistake("no-signature", "接收方不验签", messaging::claim::COMMITTED_FIRST)]
     NoSignature,
-    /// try again at once, without the schedule's pauses
+    /// retry immediately, without backoff
     #[mistake("impatient", "失败后立即重试，不按间隔等待", properties::SCHEDULE)]
     Impatient,
 }
 
 impl Settings {
-    /// The shop.
+    /// The business model.
     pub fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse)
     }
 
-    /// Whether the receiver's answer, with status 200, is what the notifier takes for a confirmation.
+    /// Whether the notifier accepts the receiver's status 200 response as success.
     pub fn confirms(&self) -> bool {
         self.says_success || self.schedule.looks_at_the_status_only()
     }
 
-    /// What the broker is told.
+    /// The broker's configuration.
     pub fn broker(&self) -> broker::server::Setup {
         let subscription = Subscription {
             topic: TOPIC,
@@ -150,7 +150,7 @@ impl Settings {
         }
     }
 
-    /// Why these values do not go together, if they do not.
+    /// The reason why these settings conflict, if any.
     pub fn conflict(&self) -> Option<Text> {
         (self.reconcile > Span::ZERO && self.reconcile < Span::millis(10)).then_some(Text::new(
             "reconcile must be 0s (never) or at least 10ms",

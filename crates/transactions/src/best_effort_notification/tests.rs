@@ -1,5 +1,4 @@
-//! Best-effort notification, run: the published schedules to the second, random faults, what the search for faults
-//! finds.
+//! Notification tests: the published schedules, random faults and fault search.
 
 use super::BestEffortNotification;
 use crate::tests as trial;
@@ -36,7 +35,7 @@ fn seconds(text: &str) -> u64 {
     number.parse::<u64>().expect("a number") * factor
 }
 
-/// The published schedules (`tests/vectors/retry_schedules.csv`) come out of runs, gap by gap.
+/// Runs reproduce the published schedules (`tests/vectors/retry_schedules.csv`).
 #[test]
 fn the_published_schedules_are_kept_to_the_second() {
     let table = include_str!("../../../../tests/vectors/retry_schedules.csv");
@@ -66,7 +65,7 @@ fn the_published_schedules_are_kept_to_the_second() {
 
 /// WeChat Pay's API v3 looks at the status only; its API v2 and Alipay at the body.
 #[test]
-fn what_confirms_a_notification_is_for_its_sender_to_say() {
+fn the_success_response_depends_on_the_provider() {
     let attempts = |schedule, answers| {
         let run = run(&[("schedule", schedule), ("answers", answers)], &[], Span::seconds(200_000));
         trial::count(&run, "notify")
@@ -102,8 +101,7 @@ fn any_fault() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens to messages, processes, power and network: nothing is lost without a word, nothing done twice,
-    /// and no attempt comes too early.
+    /// No message, process, power or network fault causes silent loss, duplicate effects or an early attempt.
     #[test]
     fn no_fault_breaks_a_safety_property(
         faults in prop::collection::vec(any_fault(), 0..7),
@@ -116,7 +114,7 @@ proptest! {
             ("orders", "3"), ("at-once", "2"), ("schedule", schedule), ("reconcile", reconcile), ("refuse", refuse),
             ("answer-timeout", "500ms"),
         ];
-        // A clock that runs fast keeps its own time, and by true time comes early.
+        // A fast clock would make attempts early in real time.
         let faults: Vec<&str> = faults.iter().map(String::as_str).filter(|fault| !fault.starts_with("rate=n")).collect();
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(600)))?;
     }

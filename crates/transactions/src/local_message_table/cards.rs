@@ -5,7 +5,7 @@ use super::outbox::{Outbox, Status};
 use super::relay::Relay;
 use super::sender::Sender;
 use super::settings::{Mistake, SENDER_NODE, Settings};
-use super::{Broker, Till, in_hands};
+use super::{Broker, Payments, in_hands};
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{Body, Log};
 use faultline_components::business::Business;
@@ -30,7 +30,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let nodes = || (0..world.nodes().len() as u8).map(NodeId);
     let (client, _) = world.node::<Client<Message>>(CLIENT)?;
     let (sender, stock) = world.node::<Sender>(SENDER_NODE)?;
-    let (_, payments) = world.node::<Till>(settings.receiver_node())?;
+    let (_, payments) = world.node::<Payments>(settings.receiver_node())?;
     let mut cards = vec![business.client_card(client.and_then(Client::tally)), outbox_card(settings, sender, stock)];
     for (relay, _) in nodes().filter_map(|node| world.node::<Relay>(node)) {
         let sending = relay.and_then(|relay| listed(&mut relay.orders()));
@@ -101,14 +101,14 @@ fn overtaking(stock: &Books, payments: &Tables<Inbox>) -> Option<(Transaction, T
 }
 
 pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
-    let received = |label| qualified(label, duplicate::<Till>(moment, Transaction::of(message)));
+    let received = |label| qualified(label, duplicate::<Payments>(moment, Transaction::of(message)));
     match message {
         Message::Client(message) => client_label(business, message),
         Message::Broker(message) => received(broker_label(business, message)),
         Message::Receiver(message) => received(consumer_label(business, message)),
         Message::Table(Table::Poll) => MessageLabel::routine(Text::new("poll", "轮询")),
         Message::Table(Table::Capture) => {
-            MessageLabel::new(Text::new("subscribe to the log", "订阅 binlog"), Text::new("subscribe", "订阅"))
+            MessageLabel::new(Text::new("tail the binlog", "订阅 binlog"), Text::new("CDC", "订阅"))
         }
         Message::Table(Table::Rows { rows }) => match listed(&mut rows.iter().map(|(_, event)| event.transaction)) {
             Some(orders) => MessageLabel::new(joined(&Text::new("outbox", "消息表"), &orders), orders),

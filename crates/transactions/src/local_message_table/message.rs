@@ -1,4 +1,4 @@
-//! What the cast says to each other, and what it sets timers for.
+//! Messages and timers.
 
 use super::outbox::RowId;
 use faultline_components::broker;
@@ -7,7 +7,7 @@ use faultline_components::database::Transaction;
 use faultline_components::messaging::{Event, client, consumer};
 use faultline_protocol::prelude::*;
 
-/// A message: of the client, of the broker, of the receiver, or between a relay and the sender's database.
+/// Any message of this protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
     #[inner]
@@ -20,23 +20,23 @@ pub enum Message {
     Table(Table),
 }
 
-/// What a relay and the sender's database say to each other, on a connection.
+/// Messages between a relay and the sender's database, over a connection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Table {
-    /// A relay asks the table which rows are to be sent.
+    /// A relay polls the outbox for pending rows.
     #[request("poll", "轮询（poll）", "中继查询消息表：有哪些行待发送。")]
     Poll,
-    /// A relay reads the database's log: it will be told of every row as it commits.
+    /// A relay tails the binlog and receives each row as it commits.
     #[request("capture", "捕获（capture）", "中继读取数据库日志：每一行提交时都能得知。")]
     Capture,
-    /// Rows that are to be sent.
+    /// Pending outbox rows.
     #[word("rows", "待发送的行（rows）", "消息表中待发送的行。")]
     Rows { rows: Vec<(RowId, Event)> },
-    /// The broker has this row's message.
+    /// The broker has stored this row's message.
     #[request("mark-sent" = "mark sent", "标记已发送（mark sent）", "这一行的消息已存入消息队列。")]
     #[about(transaction)]
     MarkSent { row: RowId, transaction: Transaction },
-    /// The table says that this row was sent.
+    /// The outbox row is now marked as sent.
     #[word("marked", "已标记（marked）", "消息表里已把这一行记为已发送。")]
     #[about(transaction)]
     Marked { row: RowId, transaction: Transaction },
@@ -50,13 +50,13 @@ carries! {
     }
 }
 
-/// What the sender waits for.
+/// The sender's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum SenderTimer {
-    /// The local transaction has done its work and commits.
-    #[word("work", "执行", "本地事务执行完毕，准备提交。")]
+    /// The local transaction finishes and commits.
+    #[word("work" = "local work", "执行", "本地事务执行完毕，准备提交。")]
     Work(Transaction),
-    /// A message was sent, and no callback has come in time.
+    /// The callback for a sent message has timed out.
     #[word("rescan", "重扫", "消息已发出，到时仍没有回执。")]
     Rescan(Transaction),
     /// The broker has not acknowledged a message.
@@ -64,13 +64,13 @@ pub enum SenderTimer {
     Republish(Transaction),
 }
 
-/// What a relay waits for.
+/// A relay's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum RelayTimer {
-    /// Time to look at the table again.
+    /// The next poll of the outbox is due.
     #[word("poll-interval" = "poll interval", "轮询间隔", "到了下一次查询消息表的时间。")]
     Interval,
-    /// The broker has not answered.
+    /// The broker has not acknowledged a message.
     #[kind("republish")]
     Republish(Transaction),
 }

@@ -1,19 +1,16 @@
 //! # Local message table (transactional outbox)
 //!
-//! **The problem.** A service commits in its own database and then has to tell another. Two systems, no transaction
-//! over both: whoever sends first and commits then tells of what may never be; whoever commits first and sends then may
-//! die in between, and nobody will ever be told.
+//! **The problem.** A service must commit to its database and notify another service: a dual write. Publishing first
+//! can announce a transaction that rolls back. Committing first can lose the message in a crash.
 //!
-//! **The idea.** What is to be told is a row of a table in the same database, written *in the same local transaction*
-//! as the business. A *relay* takes rows from the table to a broker, or straight to the receiver, and marks them
-//! afterwards: by polling the table, or by reading the database's log as it grows (change data capture). Since it marks
-//! afterwards it may send twice; so the receiver remembers in an *inbox*, again in the same local transaction as what
-//! it does, which messages it has had. With a callback it tells the sender, who sends again what nobody has confirmed.
+//! **The idea.** The message is written to an *outbox* table in the same local transaction as the business data. A
+//! *relay* polls the table or tails the binlog (CDC), sends each row to a broker or the receiver, and then marks it as
+//! sent. Delivery is at-least-once, so the receiver writes a dedup record in the same transaction as its effect. With
+//! callbacks, the sender resends until the receiver confirms.
 //!
-//! **What can go wrong.** Nothing is lost and nothing is done twice, whoever dies and whatever the network does; it may
-//! take long. Order is kept only by one relay and a topic that is partitioned by key. What the pattern cannot do at
-//! all: if the receiver's business refuses, the sender has long since committed, and nothing here undoes it. The rest
-//! is [mistakes](settings::Mistake), each a line that looks the same.
+//! **What can go wrong.** Crashes and network faults delay messages but never lose them or apply them twice. Ordering
+//! needs a single relay and a topic partitioned by key. If the receiver refuses an order, nothing rolls the sender
+//! back. Other failures are deliberate [mistakes](settings::Mistake).
 //!
 //! **Where to read.** [`sender`], [`relay`], and the receiver, which is shared:
 //! [`parts::messaging::consumer`](faultline_components::messaging::consumer). Then [`settings`] for what can be
@@ -52,13 +49,13 @@ use relay::Relay;
 use sender::Sender;
 use settings::{SENDER_NODE, Settings};
 
-/// The protocol of this folder.
+/// The transactional outbox protocol.
 pub struct LocalMessageTable;
 
 faultline_protocol::scenarios!(LocalMessageTable, "local_message_table");
 
 type Broker = Server<Message, Event>;
-type Till = Receiver<Message>;
+type Payments = Receiver<Message>;
 
 static INTERVENTIONS: &[Intervention] = &[shared::CLEAN];
 
@@ -106,7 +103,7 @@ impl Definition for LocalMessageTable {
             nodes.push(node::<Broker>("mq", title, Position::Store, fsync, &settings.broker()));
         }
         let title = Text::new("Payments", "收款服务");
-        nodes.push(node::<Till>("b", title, Position::Service(2), fsync, &settings.receiver()));
+        nodes.push(node::<Payments>("b", title, Position::Service(2), fsync, &settings.receiver()));
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
 
@@ -129,16 +126,16 @@ impl Definition for LocalMessageTable {
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
         let receiver_node = settings.receiver_node();
         let sender = Look::node::<Sender>(world, SENDER_NODE);
-        let receiver = Look::node::<Till>(world, receiver_node);
-        let (Some((sender, shelf)), Some((receiver, till))) = (sender, receiver) else { return Vec::new() };
+        let receiver = Look::node::<Payments>(world, receiver_node);
+        let (Some((sender, stock)), Some((receiver, payments))) = (sender, receiver) else { return Vec::new() };
         let sender_place =
-            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: shelf };
+            Place { node: SENDER_NODE, working: sender.map(|sender| sender.desk().tables()), stored: stock };
         let receiver_place =
-            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: till };
+            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
-        let mut boxes = vec![outbox_mailbox(&shelf.table)];
+        let mut boxes = vec![outbox_mailbox(&stock.table)];
         if let Some(node) = settings.broker_node()
             && let Some((server, disk)) = Look::node::<Broker>(world, node)
         {
@@ -146,7 +143,7 @@ impl Definition for LocalMessageTable {
             let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
             boxes.extend(broker::show::mailboxes(node, log, is_delivered));
         }
-        boxes.push(show::inbox(receiver_node, &till.table));
+        boxes.push(show::inbox(receiver_node, &payments.table));
         vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
     }
 }
@@ -156,15 +153,15 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
         name: event.transaction.to_string(),
         state: match well {
             true => Text::new("done", "已完成"),
-            false => Text::new("refused, for people to look at", "被拒绝，待人工处理"),
+            false => Text::new("refused, needs manual handling", "被拒绝，待人工处理"),
         },
         mood: Mood::Decided(if well { Outcome::Commit } else { Outcome::Abort }),
     });
     let rows = outbox.rows().map(|(_, row)| Letter {
         name: row.event.transaction.to_string(),
         state: match row.status {
-            Status::New => Text::new("to be sent", "待发送"),
-            Status::Sent => Text::new("sent, not confirmed", "已发送，待回执"),
+            Status::New => Text::new("pending", "待发送"),
+            Status::Sent => Text::new("sent, awaiting callback", "已发送，待回执"),
         },
         mood: match row.status {
             Status::New => Mood::Holding,
@@ -174,7 +171,7 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
     Mailbox { node: SENDER_NODE, name: Text::new("Outbox", "消息表"), letters: over.chain(rows).collect() }
 }
 
-/// Whether somebody who runs, or some disk, has the message of an order, and will bring it on or show it to people.
+/// Whether a live node or a disk holds the order's message, for delivery or manual handling.
 fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
     nodes.any(|node| {
         if let Some((sender, disk)) = look.node::<Sender>(node) {
@@ -183,7 +180,7 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
             relay.is_some_and(|relay| relay.has(transaction))
         } else if let Some((server, disk)) = look.node::<Broker>(node) {
             server.map_or(disk, Server::log).keeps(transaction.subject())
-        } else if let Some((receiver, disk)) = look.node::<Till>(node) {
+        } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
             let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
             working || disk.table.has_rejected(transaction)
         } else {
@@ -192,8 +189,7 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
     })
 }
 
-/// Whether a row of the table will be sent, sent again, or is there for people. A sender that is down will look at it
-/// later.
+/// Whether an outbox row will be sent, resent or handled manually. A crashed sender resumes it on restart.
 fn waits_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sender>) -> bool {
     let passed_over = |row| sender.is_some_and(|sender| sender.passes_over(outbox, row));
     outbox.is_refused(transaction) || outbox.row_of(transaction).is_some_and(|(row, _)| !passed_over(row))
@@ -201,8 +197,8 @@ fn waits_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sender>) 
 
 impl flexible::Probe for LocalMessageTable {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
-        let shelf = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
-        shelf().or_else(|| view.node::<Till>(node).map(|(_, disk)| &disk.books))
+        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
+        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {
@@ -214,7 +210,7 @@ impl messaging::Probe for LocalMessageTable {
     fn done<'a>(view: &View<'a>, service: Service) -> Option<&'a Ranges> {
         match service {
             Service::Sender => view.node::<Sender>(SENDER_NODE).map(|(_, disk)| &disk.done),
-            Service::Receiver => view.nodes().find_map(|node| view.node::<Till>(node)).map(|(_, disk)| &disk.done),
+            Service::Receiver => view.nodes().find_map(|node| view.node::<Payments>(node)).map(|(_, disk)| &disk.done),
         }
     }
 

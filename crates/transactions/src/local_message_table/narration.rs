@@ -1,6 +1,6 @@
-//! What happened at an event and why it matters, in one sentence.
+//! Narration: one sentence per event.
 
-use super::Till;
+use super::Payments;
 use super::message::{Message, RelayTimer, SenderTimer, Table};
 use super::outbox::Change;
 use super::relay::Relay;
@@ -15,13 +15,13 @@ use faultline_components::messaging::{CLIENT, narration as shared};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Happening { moment, here: moment.name(moment.step().node) };
+    let event = Narrator { moment, here: &moment.display_name(moment.step().node) };
     match moment.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            event.deliver(moment.name(moment.trace.message(message).name.from), moment.delivered()?)
+            event.deliver(&moment.display_name(moment.trace.message(message).name.from), moment.delivered()?)
         }
-        StepKind::Strike(_) => event.strike(),
+        StepKind::Strike(_) => event.fault(),
         _ => {
             if let Some(record) = moment.durable() {
                 event.durable_at_sender(record)
@@ -36,13 +36,13 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// An event at its node.
-struct Happening<'a> {
+/// The event being narrated, and the display name of its node.
+struct Narrator<'a> {
     moment: &'a Moment<'a>,
-    here: &'static str,
+    here: &'a Text,
 }
 
-impl Happening<'_> {
+impl Narrator<'_> {
     fn sender_before(&self) -> Option<&Sender> {
         Some(self.moment.ran::<Sender>()?.0)
     }
@@ -52,15 +52,15 @@ impl Happening<'_> {
         if self.moment.step().at == Instant::START {
             if self.moment.runs::<Relay>().is_some() {
                 return Some(say!(
-                    "{here} starts, and asks the sender's database for messages to send",
-                    "{here} 启动，向发送方的数据库要待发送的消息",
+                    "{here} starts and reads pending messages from the outbox",
+                    "{here:#}启动，从消息表读取待发送的消息",
                 ));
             }
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "An order takes goods from one database and money into another, and no transaction spans both: \
-                     a message must bring the first to the second, and take effect once",
-                    "一个订单在一个数据库出库、在另一个数据库收款，没有跨库事务：前者提交后要靠消息通知后者，而且只\
+                    "An order deducts stock in one database and charges in another. No transaction spans both, so a \
+                     message links them and must take effect exactly once",
+                    "一个订单在一个数据库扣库存、在另一个数据库收款，没有跨库事务：前者提交后要靠消息通知后者，而且只\
                      能生效一次",
                 )
             });
@@ -69,27 +69,27 @@ impl Happening<'_> {
             let rows = disk.table.rows().count();
             return Some(match rows {
                 0 => {
-                    say!("{here} is back, and its table of messages is empty", "{here} 恢复，消息表里没有未完成的消息",)
+                    say!("{here} restarts with an empty outbox", "{here:#}重启，消息表里没有未完成的消息",)
                 }
                 _ => say!(
-                    "{here} is back, and its table of messages still has {rows} to finish",
-                    "{here} 恢复，消息表里还有 {rows} 条未完成的消息",
+                    "{here} restarts; its outbox still has {rows} to finish",
+                    "{here:#}重启，消息表里还有 {rows} 条未完成的消息",
                 ),
             });
         }
         if self.moment.runs::<Relay>().is_some() {
             return Some(say!(
-                "{here} is back and goes by the table: rows that are not marked are still to be sent",
-                "{here} 恢复，以消息表为准：没有标记的行仍待发送",
+                "{here} restarts and resumes from the outbox: unmarked rows are still pending",
+                "{here:#}重启，以消息表为准：未标记的行仍待发送",
             ));
         }
-        if self.moment.runs::<Till>().is_some() {
+        if self.moment.runs::<Payments>().is_some() {
             return Some(shared::receiver_is_back(here));
         }
         shared::narrate::<Message>(self.moment)
     }
 
-    fn deliver(&self, from: &'static str, message: &Message) -> Option<Text> {
+    fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
         let here = self.here;
         match message {
             Message::Client(message) => self.client(*message),
@@ -99,12 +99,12 @@ impl Happening<'_> {
                 let has_it = self.moment.ran::<Relay>().is_some_and(|(relay, _)| relay.has(transaction));
                 Some(match has_it {
                     true => say!(
-                        "The broker has {transaction} on its disk: only now does {here} mark the row as sent",
-                        "{transaction} 已在消息队列落盘：{here} 这时才把那一行标记为已发送",
+                        "The broker has persisted order {transaction:#}, so {here} now marks the row as sent",
+                        "订单 {transaction:#} 的消息已在消息队列落盘，{here:#}这时才把该行标记为已发送",
                     ),
                     false => say!(
-                        "The broker has {transaction}, and {here} has nothing to mark",
-                        "消息队列已保存 {transaction}，{here} 没有要标记的行",
+                        "The broker has stored order {transaction:#}; {here} has no row to mark",
+                        "消息队列已保存订单 {transaction:#}，{here:#}没有要标记的行",
                     ),
                 })
             }
@@ -125,29 +125,32 @@ impl Happening<'_> {
                 });
                 Some(match (known, self.moment.sends("result")) {
                     _ if self.sender_before().is_some_and(|sender| sender.is_at_work_on(transaction)) => say!(
-                        "{here} is at work on {transaction} already: the repeated order changes nothing",
-                        "{here} 正在处理 {transaction}：重发的订单不会再执行一次"
+                        "{here} is already processing order {transaction:#} and ignores the retry",
+                        "{here:#}正在处理订单 {transaction:#}，忽略重复请求"
                     ),
                     (true, true) => say!(
-                        "{here} knows the number of {transaction} and repeats its answer: nothing is committed again",
-                        "{here} 凭订单号认出 {transaction}，返回同样的答复，不会重复提交",
+                        "{here} recognises order {transaction:#} by its ID and returns the same response without \
+                         committing again",
+                        "{here:#}识别出订单 {transaction:#} 是重复请求，返回相同的响应，不重复提交",
                     ),
                     (true, false) => say!(
-                        "{here} has committed {transaction} before, does not look at its number, and begins it again",
-                        "{here} 之前已提交过 {transaction}，却没有按订单号去重，又执行一次",
+                        "{here} has already committed order {transaction:#}, but doesn't deduplicate and runs it \
+                         again",
+                        "{here:#}之前已提交过订单 {transaction:#}，却没有按订单号去重，又执行一次",
                     ),
                     (false, _) if self.moment.effects().is_empty() => say!(
-                        "{transaction} waits at {here} until an earlier order for the same product has ended",
-                        "{transaction} 在 {here} 排队，等同一商品的上一个订单结束"
+                        "Order {transaction:#} waits at {here} behind an earlier order for the same product",
+                        "订单 {transaction:#} 在{here:#}排队，等同一商品的上一个订单结束"
                     ),
                     (false, _) if self.moment.sends("publish") => say!(
-                        "{here} sends the message of {transaction} ({en}) before anything is committed: the local \
-                         transaction may still fail",
-                        "{here} 还没提交就发出了 {transaction}（{zh}）的消息：本地事务还可能失败",
+                        "{here} publishes order {transaction:#} ({en}) before committing, but the local transaction \
+                         can still fail",
+                        "{here:#}还没提交就发出了订单 {transaction:#}（{zh}）的消息：本地事务还可能失败",
                     ),
                     (false, _) => say!(
-                        "{here} begins the local transaction of {transaction} ({en}); the receiver is not asked",
-                        "{here} 开始执行 {transaction} 的本地事务（{zh}），不询问接收方",
+                        "{here} begins the local transaction for order {transaction:#} ({en}) without consulting \
+                         Payments",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），不询问收款服务",
                     ),
                 })
             }
@@ -163,75 +166,72 @@ impl Happening<'_> {
                 let row = self.sender_before()?.desk().table().row_of(transaction);
                 Some(match row {
                     Some(_) => say!(
-                        "The receiver has done {transaction}: {here} strikes its row off",
-                        "接收方已执行 {transaction}：{here} 把那一行记为完成",
+                        "Payments has processed order {transaction:#}, so {here} marks the outbox row as done",
+                        "收款服务已处理订单 {transaction:#}，{here:#}把该行标记为完成",
                     ),
                     None => say!(
-                        "{here} hears that {transaction} is done, and has no open row of it",
-                        "{here} 得知 {transaction} 已执行，消息表里没有它未完成的行",
+                        "{here} receives a callback for order {transaction:#}, which has no pending outbox row",
+                        "{here:#}收到订单 {transaction:#} 的回执，消息表里已没有对应的待处理行",
                     ),
                 })
             }
             consumer::Message::Refused { transaction } => Some(say!(
-                "The receiver refuses {transaction}. {here} has committed it and cannot undo that here: it keeps a \
-                 record for people",
-                "接收方拒绝了 {transaction}。{here} 早已提交，无法撤销，只能留下记录，待人工处理",
+                "Payments refuses order {transaction:#}. {here} has already committed and can't roll back, so it \
+                 flags the order for manual handling",
+                "收款服务拒绝了订单 {transaction:#}。{here:#}已提交，无法回滚，只能记录下来待人工处理",
             )),
         }
     }
 
-    fn table(&self, from: &'static str, message: &Table) -> Option<Text> {
+    fn table(&self, from: &Text, message: &Table) -> Option<Text> {
         let here = self.here;
         Some(match message {
             Table::Poll => match self.rows_sent()? {
-                0 => say!(
-                    "{from} queries the table of messages and finds nothing to send",
-                    "{from} 查询消息表，没有待发送的行",
-                ),
-                new => say!(
-                    "{from} queries the table of messages and finds {new} to send",
-                    "{from} 查询消息表，有 {new} 行待发送",
-                ),
+                0 => say!("{from} polls the outbox and finds nothing to send", "{from:#}轮询消息表，没有待发送的行",),
+                new => {
+                    say!("{from} polls the outbox and finds {new} to send", "{from:#}轮询消息表，有 {new} 行待发送",)
+                }
             },
             Table::Capture => say!(
-                "{from} follows the log of {here}'s database: it will see every row as it commits, in that order",
-                "{from} 跟踪 {here} 的数据库日志：每一行提交时都能看到，顺序就是提交的顺序",
+                "{from} tails the binlog of {here} (CDC) and will see every row in commit order",
+                "{from:#}订阅{here:#}的 binlog（CDC），按提交顺序收到每一行",
             ),
             Table::Rows { rows } if rows.is_empty() => {
-                say!("{here} has nothing to send and looks again later", "{here} 没有要发送的消息，稍后再查")
+                say!("{here} has nothing to send and will poll again later", "{here:#}没有要发送的消息，稍后再查")
             }
             Table::Rows { rows } => {
                 let count = rows.len();
                 match self.moment.sent().next() {
                     Some((_, Message::Table(Table::MarkSent { .. }))) => say!(
-                        "{here} marks {count} as sent before it sends anything: if it dies in between, they are \
-                         never sent",
-                        "{here} 先把 {count} 行标记为已发送，再发送：如果在两者之间宕机，就再也不会发送",
+                        "{here} marks {count} as sent before publishing: a crash in between loses the message",
+                        "{here:#}先把 {count} 行标记为已发送，再发送：两步之间宕机就会丢消息",
                     ),
                     _ => say!(
-                        "{here} has {count} to send, and marks each only afterwards: a message may be sent twice, \
-                         and none is left out",
-                        "{here} 有 {count} 行要发送，发完才打标记：消息可能重复，但不会遗漏",
+                        "{here} has {count} to send and marks each only after sending: at-least-once delivery",
+                        "{here:#}有 {count} 行要发送，发完才标记：至少投递一次，可能重复",
                     ),
                 }
             }
             Table::MarkSent { transaction, .. } => {
-                say!("{from} marks the row of {transaction} as sent", "{from} 把 {transaction} 的行标记为已发送",)
+                say!(
+                    "{from} marks the outbox row of order {transaction:#} as sent",
+                    "{from:#}把订单 {transaction:#} 的行标记为已发送",
+                )
             }
             Table::Marked { transaction, .. } => match self.moment.sends("publish") {
                 true => say!(
-                    "The table says that {transaction} is sent, and only now does {here} send it",
-                    "消息表里已记为已发送，{here} 这时才发送 {transaction}",
+                    "The row is already marked as sent, and only now does {here} publish order {transaction:#}",
+                    "消息表里已记为已发送，{here:#}这时才发送订单 {transaction:#}",
                 ),
                 false => say!(
-                    "The table has {transaction} as sent: {here} is done with it",
-                    "{transaction} 在消息表里已记为已发送，{here} 的工作完成",
+                    "Order {transaction:#} is marked as sent in the outbox, so {here} is done with it",
+                    "订单 {transaction:#} 在消息表里已记为已发送，{here:#}的工作完成",
                 ),
             },
         })
     }
 
-    /// How many rows a relay is given in this event, if it is answered.
+    /// The number of rows returned to a relay in this event, if there is a response.
     fn rows_sent(&self) -> Option<usize> {
         self.moment.sent().find_map(|(_, message)| match message {
             Message::Table(Table::Rows { rows }) => Some(rows.len()),
@@ -245,42 +245,42 @@ impl Happening<'_> {
             Record::Local { posting, row: Some(_) } => {
                 let transaction = posting.transaction;
                 say!(
-                    "{transaction} is committed, and its message is a row of the same transaction: a crash of \
-                     {here} cannot lose it",
-                    "{transaction} 已提交，消息作为一行在同一个事务里提交：{here} 宕机也不会丢",
+                    "Order {transaction:#} and its outbox row commit in one transaction, so the message survives a \
+                     crash of {here}",
+                    "订单 {transaction:#} 与消息表记录在同一个事务里提交，{here:#}宕机也不会丢消息",
                 )
             }
             Record::Local { posting, row: None } => {
                 let transaction = posting.transaction;
                 say!(
-                    "{transaction} is committed at {here}, and no row of its database has the message",
-                    "{transaction} 在 {here} 已提交，而数据库里没有它的消息",
+                    "Order {transaction:#} commits at {here}, but its message is not in the database",
+                    "订单 {transaction:#} 在{here:#}已提交，而数据库里没有它的消息",
                 )
             }
             Record::Row(Change::Sent { transaction, kept: true, .. }) => say!(
-                "{transaction} is marked as sent; {here} keeps the row until the receiver has answered",
-                "{transaction} 已标记为已发送；收到接收方回执之前，{here} 保留这一行",
+                "Order {transaction:#} is marked as sent; {here} keeps the row until the callback arrives",
+                "订单 {transaction:#} 已标记为已发送；收到回执之前，{here:#}保留该行",
             ),
             Record::Row(Change::Sent { transaction, .. }) => say!(
-                "{transaction} is marked as sent, and {here} keeps no row of it: the rest is up to the broker",
-                "{transaction} 已标记为已发送，{here} 不再保留：之后由消息队列负责",
+                "Order {transaction:#} is marked as sent and {here} drops the row: the broker now owns delivery",
+                "订单 {transaction:#} 已标记为已发送，{here:#}不再保留：之后由消息队列负责",
             ),
             Record::Row(Change::Rejected { transaction }) => say!(
-                "{here} has no stock for {transaction} and refuses it: nothing is committed",
-                "{here} 库存不足，拒绝 {transaction}：没有提交任何数据",
+                "{here} refuses order {transaction:#}: it is out of stock, and nothing is committed",
+                "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交任何数据",
             ),
             Record::Row(Change::Refused { transaction, .. }) => say!(
-                "{transaction} is on record as refused by the receiver: the goods are gone, the money has not come, \
-                 and people must settle it",
-                "{transaction} 记为被接收方拒绝：货已出库，款没有收到，待人工处理",
+                "Order {transaction:#} is recorded as refused by Payments: stock is deducted but nothing is charged, \
+                 which needs manual handling",
+                "订单 {transaction:#} 记为被收款服务拒绝：库存已扣，款未收到，待人工处理",
             ),
             Record::Row(Change::Done { transaction, .. }) => say!(
-                "{transaction} is finished, and the disk of {here} has it: its message is not sent again",
-                "{transaction} 已完成，{here} 的消息表已记下，不会再发送"
+                "{here} persists order {transaction:#} as done and won't resend its message",
+                "订单 {transaction:#} 已完成，{here:#}的消息表已记下，不会再发送"
             ),
             Record::Row(Change::Again { transaction, .. }) => say!(
-                "The row of {transaction} is to be sent again: a relay will find it",
-                "{transaction} 的那一行重新标为待发送，等中继来取"
+                "The outbox row of order {transaction:#} is pending again, for a relay to pick up",
+                "订单 {transaction:#} 的消息重新标记为待发送，等待中继投递"
             ),
             Record::Row(_) => return None,
         })
@@ -290,18 +290,18 @@ impl Happening<'_> {
         let here = self.here;
         match timer {
             SenderTimer::Work(transaction) => say!(
-                "The local transaction of {transaction} is finished at {here} and commits; the number of its row \
-                 was drawn when it began",
-                "{transaction} 的本地事务在 {here} 执行完毕并提交；消息的行号在事务开始时就已分配",
+                "{here} commits the local transaction for order {transaction:#}; its row ID was assigned when the \
+                 transaction began",
+                "{here:#}提交订单 {transaction:#} 的本地事务；消息的自增 ID 在事务开始时就已分配",
             ),
             SenderTimer::Rescan(transaction) => say!(
-                "No callback about {transaction} in time: the message or the callback may be lost. {here} sends it \
-                 again",
-                "{transaction} 到时仍没有回执：可能消息丢了，也可能回执丢了。{here} 重发",
+                "The callback for order {transaction:#} times out: the message or the callback may be lost, so \
+                 {here} resends",
+                "订单 {transaction:#} 的回执超时：消息或回执可能丢了，{here:#}重发",
             ),
             SenderTimer::Republish(transaction) => say!(
-                "The broker has not acknowledged {transaction}: {here} sends it again from memory",
-                "消息队列没有确认 {transaction}：{here} 从内存中取出重发",
+                "The broker hasn't acknowledged order {transaction:#}, so {here} resends it from memory",
+                "消息队列没有确认订单 {transaction:#}：{here:#}从内存中取出重发",
             ),
         }
     }
@@ -310,18 +310,18 @@ impl Happening<'_> {
         let here = self.here;
         match timer {
             RelayTimer::Interval => {
-                say!("Time for {here} to query the table of messages again", "{here} 到了下一次查询消息表的时间",)
+                say!("{here} polls the outbox again", "{here:#}再次轮询消息表",)
             }
             RelayTimer::Republish(transaction) => say!(
-                "The broker has not acknowledged {transaction}: {here} sends it again, and the broker may have it \
-                 twice",
-                "消息队列没有确认 {transaction}：{here} 重发，消息队列里可能会有两份",
+                "The broker hasn't acknowledged order {transaction:#}, so {here} resends it, which may create a \
+                 duplicate",
+                "消息队列没有确认订单 {transaction:#}，{here:#}重发，可能产生重复消息",
             ),
         }
     }
 
-    /// What a fault means to this protocol, where it means more than to any other.
-    fn strike(&self) -> Option<Text> {
+    /// Narrates faults that have a protocol-specific effect.
+    fn fault(&self) -> Option<Text> {
         let index = self.moment.step().node.index();
         let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
         let here = self.here;
@@ -329,21 +329,21 @@ impl Happening<'_> {
             let rows = disk.table.rows().count();
             return (rows > 0).then(|| {
                 say!(
-                    "{here} dies; its disk keeps the table of messages, with {rows} to finish",
-                    "{here} 宕机；磁盘上的消息表还在，有 {rows} 条未完成的消息",
+                    "{here} crashes; its outbox survives on disk, with {rows} to finish",
+                    "{here:#}宕机；磁盘上的消息表还在，有 {rows} 条未完成的消息",
                 )
             });
         }
         if let (Some((Some(was), _)), Some((None, _))) = (look::<Relay>(before), look::<Relay>(after)) {
             return Some(match was.is_idle() {
                 true => say!(
-                    "{here} dies with no message in hand; what is to be sent stands in the table",
-                    "{here} 宕机，没有正在发送的消息；待发送的都在消息表里",
+                    "{here} crashes with nothing in flight; pending messages are in the outbox",
+                    "{here:#}宕机，没有正在发送的消息；待发送的都在消息表里",
                 ),
                 false => say!(
-                    "{here} dies with messages in hand that are not confirmed; the table says which are still to be \
-                     sent",
-                    "{here} 宕机，有消息还没得到确认；哪些仍待发送，以消息表为准",
+                    "{here} crashes with unacknowledged messages in flight; the outbox records which are still \
+                     pending",
+                    "{here:#}宕机，有消息还没得到确认；哪些仍待发送，以消息表为准",
                 ),
             });
         }

@@ -1,4 +1,4 @@
-//! The sender's table of messages: what is to be sent, what was sent and is not done, what is done.
+//! The outbox table.
 
 use faultline_components::database::Transaction;
 use faultline_components::messaging::Event;
@@ -7,96 +7,95 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
-/// A row's number. It is drawn when the row is inserted, not when its transaction commits, as `AUTO_INCREMENT` does.
+/// A row ID. Like `AUTO_INCREMENT`, it is assigned on insert, not on commit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RowId(pub u32);
 
-/// Where a row stands.
+/// The status of an outbox row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Status {
-    /// To be sent.
+    /// Pending.
     New,
-    /// Sent; the receiver has not said that it is done.
+    /// Sent, awaiting the receiver's callback.
     Sent,
 }
 
-/// A row.
+/// An outbox row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
     pub event: Event,
     pub status: Status,
 }
 
-/// A change of the table. `kept` says whether a row stays after it was sent, until the receiver has said that it is
-/// done.
+/// An outbox update. With `kept`, a sent row stays until its callback arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Change {
     #[kind("row-inserted")]
     #[about(event)]
     Insert { row: RowId, event: Event },
-    /// A change of the table: this row was sent.
+    /// An outbox update: the row was sent.
     #[word("row-sent" = "row sent", "行：已发送", "消息表的改动：这一行已发送。")]
     #[about(transaction)]
     Sent { row: RowId, transaction: Transaction, kept: bool },
-    /// A change of the table: no callback for this row, it is to be sent again.
-    #[word("row-again" = "row again", "行：待重发", "消息表的改动：这一行没有收到回执，要重发。")]
+    /// An outbox update: the callback timed out, so the row is pending again.
+    #[word("row-again" = "row pending", "行：待重发", "消息表的改动：这一行没有收到回执，要重发。")]
     #[about(transaction)]
     Again { row: RowId, transaction: Transaction },
-    /// A change of the table: the receiver has done its part.
+    /// An outbox update: the receiver applied the order.
     #[word("row-done" = "row done", "行：完成", "消息表的改动：接收方已执行。")]
     #[about(transaction)]
     Done { row: RowId, transaction: Transaction },
-    /// A change of the table: the receiver refuses its part.
+    /// An outbox update: the receiver refused the order.
     #[word("row-refused" = "row refused", "行：被拒绝", "消息表的改动：接收方拒绝执行。")]
     #[about(transaction)]
     Refused { row: RowId, transaction: Transaction },
-    /// The sender has refused this order, and says the same if asked again.
-    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的答复。")]
+    /// The sender refused this order, and a retry gets the same response.
+    #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的响应。")]
     Rejected { transaction: Transaction },
 }
 
-/// The table.
+/// The outbox.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Outbox {
-    /// No row has this number or a higher one.
+    /// The lowest unused row ID.
     next: RowId,
     rows: SortedMap<RowId, Row>,
-    /// The row of each order: an index.
+    /// An index from order to row.
     by_order: SortedMap<Transaction, RowId>,
-    /// How far a relay has come that remembers a number instead of looking at each row.
+    /// The cursor of a relay that tracks the highest ID instead of each row's status.
     position: RowId,
-    /// The latest rows that are over, and whether the receiver did its half.
+    /// Recently finished rows, and whether the receiver applied each.
     over: VecDeque<(Event, bool)>,
     refused: Ranges,
     rejected: Ranges,
 }
 
 impl Outbox {
-    /// How many rows that are over can still be read.
+    /// The number of finished rows retained.
     const KEPT: usize = 16;
 
-    /// The number of the next row.
+    /// The next row ID.
     pub fn next(&self) -> RowId {
         self.next
     }
 
-    /// The rows that are not over, in the order of their numbers.
+    /// Unfinished rows, in ID order.
     pub fn rows(&self) -> impl Iterator<Item = (RowId, Row)> + '_ {
         self.rows.iter().map(|(id, row)| (*id, *row))
     }
 
-    /// The latest rows that are over, and whether the receiver did its half.
+    /// Recently finished rows, and whether the receiver applied each.
     pub fn over(&self) -> impl Iterator<Item = (Event, bool)> + '_ {
         self.over.iter().copied()
     }
 
-    /// The row of an order, if it is not over.
+    /// The order's row, if it is unfinished.
     pub fn row_of(&self, transaction: Transaction) -> Option<(RowId, Row)> {
         let id = *self.by_order.get(&transaction)?;
         self.rows.get(&id).map(|row| (id, *row))
     }
 
-    /// How far a relay has come that remembers a number.
+    /// The cursor of a relay that tracks the highest ID.
     pub fn position(&self) -> RowId {
         self.position
     }
@@ -181,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_nobody_answers_for_is_over_when_it_is_sent() {
+    fn without_callbacks_a_row_is_finished_once_sent() {
         let (mut outbox, row, transaction) = (Outbox::default(), RowId(4), Transaction(9));
         outbox.apply(&Change::Insert { row, event: event(9) });
         outbox.apply(&Change::Sent { row, transaction, kept: false });

@@ -1,4 +1,4 @@
-//! What this protocol adds to the properties of messages: order, and a table that does not grow for ever.
+//! Outbox properties: per-product ordering, and eventual draining.
 
 use super::LocalMessageTable;
 use super::outbox::Status;
@@ -10,25 +10,22 @@ use faultline_components::messaging;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The identifiers of the properties that this protocol adds.
+/// Per-product ordering.
 pub const IN_ORDER: Claim = always(
     "in-order-for-each-product",
-    "The receiver books the orders for one product in the order in which the sender committed them",
-    "同一商品的订单，接收方的执行顺序与发送方的提交顺序一致",
+    "Per-key ordering: Payments applies each product's orders in the order that Stock committed them",
+    "按键有序：同一商品的订单，收款服务的执行顺序与库存服务的提交顺序一致",
 )
-.so_far("Every product's orders are in order yet", "同一商品的订单目前没乱序")
-.broken("Orders for a product were mixed up", "同一商品的订单乱序了")
-.held("Orders for a product stayed in order", "同一商品的订单没乱序")
+.so_far("No reordering so far", "同一商品的订单目前没乱序")
+.broken("A product's orders were reordered", "同一商品的订单乱序了")
+.held("Each product's orders stayed in order", "同一商品的订单没乱序")
 .source("Richardson, Microservices Patterns, 2018, §3.3; Debezium, Outbox Event Router");
-pub const OUTBOX_EMPTY: Claim = eventually(
-    "the-table-empties",
-    "In the end no message is left in the sender's table",
-    "最终，消息表里没有未完成的消息",
-)
-.so_far("A message waits in the table", "消息表里有待办消息")
-.broken("A message still waits in the table", "消息表里还有待办消息")
-.held("No message waits in the table", "消息表里没有待办消息")
-.source("Richardson, Microservices Patterns, 2018, §3.3");
+pub const OUTBOX_EMPTY: Claim =
+    eventually("the-table-empties", "The outbox eventually drains", "最终，消息表里没有未完成的消息")
+        .so_far("A message is pending in the outbox", "消息表里有待处理消息")
+        .broken("A message is stuck in the outbox", "有消息滞留在消息表里")
+        .held("The outbox is drained", "消息表里没有待处理消息")
+        .source("Richardson, Microservices Patterns, 2018, §3.3");
 
 /// All properties.
 pub static PROPERTIES: [Property; 8] = [
@@ -42,8 +39,7 @@ pub static PROPERTIES: [Property; 8] = [
     flexible::answered::<LocalMessageTable>(),
 ];
 
-/// Which orders the sender has committed for each product and the receiver has not done, in order; and the latest that
-/// the receiver has done.
+/// Per product, the orders committed but not yet applied, in commit order, and the last one applied.
 #[derive(Clone, Default, Serialize)]
 struct InOrder {
     reader: Reader,
@@ -51,7 +47,7 @@ struct InOrder {
 }
 
 impl InOrder {
-    /// Whoever the receiver passes over is taken off the list: what it does later comes too late.
+    /// Drops the orders that the receiver skipped: applying them later is a reordering.
     fn done(&mut self, row: RowNumber, transaction: Transaction) -> Option<Transaction> {
         let waiting = self.committed.get_mut(&row)?;
         let place = waiting.iter().position(|waits| *waits == transaction)?;

@@ -1,7 +1,6 @@
-//! A relay: takes rows from the sender's table to the broker, or straight to the receiver, and marks them afterwards.
+//! The relay, which publishes outbox rows to the broker or the receiver and then marks them as sent.
 //!
-//! It keeps nothing. Whatever it had in hand when it dies is still new in the table, so it is sent again, perhaps
-//! twice.
+//! It has no durable state. Rows in flight at a crash are still pending in the outbox, so they are resent.
 
 use super::message::{Message, RelayTimer, Table};
 use super::outbox::RowId;
@@ -12,37 +11,37 @@ use faultline_components::messaging::Event;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// A relay's memory.
+/// A relay's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Relay {
     #[serde(skip)]
     settings: Settings,
-    /// What the broker has not acknowledged, in order. Of each product's messages only the first is under way: the next
-    /// one would overtake it if it were lost.
+    /// Unacknowledged messages, in order. Only the first of each product is in flight, so that a retry can't be
+    /// overtaken.
     in_hand: SortedMap<RowId, Event>,
-    /// It was given as many rows as it takes, so there may be more.
+    /// The last batch was full.
     may_be_more: bool,
-    /// By mistake: what it has asked to be marked as sent, and not sent.
+    /// Rows being marked before they are sent (a deliberate mistake).
     marking: SortedMap<RowId, Event>,
 }
 
 impl Relay {
-    /// Whether it has an order's message in hand.
+    /// Whether the relay holds the order's message.
     pub fn has(&self, transaction: Transaction) -> bool {
         self.orders().any(|order| order == transaction)
     }
 
-    /// The orders whose messages it has yet to hand over.
+    /// The orders whose messages are not yet handed off.
     pub fn orders(&self) -> impl Iterator<Item = Transaction> + '_ {
         self.in_hand.values().chain(self.marking.values()).map(|event| event.transaction)
     }
 
-    /// Whether it has nothing in hand.
+    /// Whether the relay holds no messages.
     pub fn is_idle(&self) -> bool {
         self.in_hand.is_empty() && self.marking.is_empty()
     }
 
-    /// Asks the table, unless it still has something in hand; and will ask again.
+    /// Polls the outbox unless messages are still in flight, and schedules the next poll.
     fn look(&self, turn: &mut Turn<Self>) {
         match self.settings.relaying {
             Relaying::Polling => {
@@ -55,7 +54,7 @@ impl Relay {
         }
     }
 
-    /// Sends, and marks what is sent: after the broker has acknowledged it, or at once where nobody acknowledges.
+    /// Sends a batch. Rows are marked after the broker's acknowledgement, or immediately with direct calls.
     fn take(&mut self, row: RowId, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         match (self.settings.transport, self.settings.mistake) {
@@ -98,14 +97,14 @@ impl Relay {
         turn.send_connected(SENDER_NODE, Message::Table(Table::MarkSent { row, transaction }));
     }
 
-    /// Done with a full batch: there may be more, and it does not wait for its interval.
+    /// Polls again immediately after a full batch.
     fn go_on(&mut self, turn: &mut Turn<Self>) {
         if self.is_idle() && std::mem::take(&mut self.may_be_more) {
             self.look(turn);
         }
     }
 
-    /// The row is marked. Only who marks first has something to do now.
+    /// Handles a marked row, which matters only if it was marked before sending.
     fn marked(&mut self, row: RowId, turn: &mut Turn<Self>) {
         if let Some(event) = self.marking.remove(&row) {
             self.send(event, turn);
@@ -113,7 +112,7 @@ impl Relay {
         }
     }
 
-    /// The broker has it: now it may be marked, and the next one sent.
+    /// Handles the broker's acknowledgement: marks the row and sends the next.
     fn published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some((row, event)) = self.row_of(transaction).and_then(|row| Some((row, self.in_hand.remove(&row)?)))
         else {
@@ -168,7 +167,7 @@ impl Role for Relay {
         }
     }
 
-    /// Whoever captures changes must connect again; whoever polls does so anyway.
+    /// A CDC relay must reconnect; a polling relay does so on its next poll.
     fn disconnected(&mut self, _peer: NodeId, turn: &mut Turn<Self>) {
         turn.set(RelayTimer::Interval, self.settings.poll_interval);
     }

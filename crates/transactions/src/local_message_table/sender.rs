@@ -1,5 +1,4 @@
-//! The sender: its half of an order and the row that says so, in one local transaction; and its table of messages, for
-//! relays to read.
+//! The sender, which commits each order together with its outbox row and serves the outbox to relays.
 
 use super::message::{Message, SenderTimer, Table};
 use super::outbox::{Change, Outbox, Row, RowId, Status};
@@ -13,28 +12,28 @@ use faultline_components::messaging::{CLIENT, Event, SENDER, client, consumer};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// A local transaction that has not committed: it has drawn its row's number already.
+/// An open local transaction, with its row ID already assigned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     order: Order,
     row: RowId,
 }
 
-/// The sender's memory.
+/// The sender's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sender {
     #[serde(skip)]
     settings: Settings,
     desk: Desk<Outbox>,
     open: SortedMap<Transaction, Open>,
-    /// Orders that wait for the lock of their product's row, first come first served.
+    /// Orders waiting for their product's row lock, in FIFO order.
     waiting: Vec<(Transaction, Order)>,
     next_row: RowId,
-    /// Rows that a relay has locked until it has marked them or its connection is gone.
+    /// Rows locked by a relay until it marks them or disconnects.
     locked: SortedMap<RowId, NodeId>,
-    /// Who is told of every row as it commits.
+    /// The CDC subscriber.
     capturing: Option<NodeId>,
-    /// Without a table of messages: what the broker has not acknowledged.
+    /// Unacknowledged messages, when there is no outbox.
     unsent: SortedMap<Transaction, Event>,
 }
 
@@ -43,18 +42,17 @@ impl Sender {
         &self.desk
     }
 
-    /// Whether it has an order's message in memory alone, and will send it.
+    /// Whether the order's message is only in memory, waiting to be sent.
     pub fn will_send(&self, transaction: Transaction) -> bool {
         self.unsent.contains_key(&transaction)
     }
 
-    /// Whether no relay will ever take a row: only by mistake.
+    /// Whether every relay will skip the row (a deliberate mistake).
     pub fn passes_over(&self, outbox: &Outbox, row: RowId) -> bool {
         self.settings.mistake == Mistake::SkipGaps && row <= outbox.position()
     }
 
-    /// An order, perhaps repeated: its number says whether it is.
-    /// Whether an order's local transaction is open, or waits for that of another order for the same product.
+    /// Whether the order's local transaction is open or waiting for its product's row lock.
     pub fn is_at_work_on(&self, transaction: Transaction) -> bool {
         self.open.contains_key(&transaction) || self.waiting.iter().any(|(waits, _)| *waits == transaction)
     }
@@ -77,8 +75,7 @@ impl Sender {
         }
     }
 
-    /// The local transaction begins: it locks its product's row and draws a number for its message; how long it then
-    /// works is drawn by lot.
+    /// Begins the local transaction: locks the product's row, assigns a row ID and picks a random duration.
     fn begin(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if self.open.values().any(|open| open.order.row == order.row) {
             self.waiting.push((transaction, order));
@@ -99,7 +96,7 @@ impl Sender {
         }
     }
 
-    /// Commits, if the shelf allows it: goods and message in one record. Only then is it told.
+    /// Commits the deduction and the message in one record if there is stock, and only then responds.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Open { order, row }) = self.open.remove(&transaction) else { return };
         self.end(transaction, order, row, turn);
@@ -132,7 +129,7 @@ impl Sender {
         turn.send_connected(CLIENT, Message::Client(client::Message::Result { transaction, outcome }));
     }
 
-    /// A mistake: the message is in memory only, beside the transaction instead of in it.
+    /// The dual-write mistake: the message is only in memory, outside the transaction.
     fn publish_from_memory(&mut self, event: Event, turn: &mut Turn<Self>) {
         self.unsent.insert(event.transaction, event);
         self.publish_again(event.transaction, turn);
@@ -145,7 +142,7 @@ impl Sender {
         }
     }
 
-    /// The rows that a relay may send now: committed ones, of course, that nobody has marked meanwhile.
+    /// Committed, unmarked rows that a relay may send now.
     fn sendable(&self, committed: &Outbox) -> Vec<(RowId, Event)> {
         let table = self.desk.table();
         let is_new = |transaction| table.row_of(transaction).is_some_and(|(_, row)| row.status == Status::New);
@@ -165,7 +162,7 @@ impl Sender {
         turn.send_connected(relay, Message::Table(Table::Rows { rows }));
     }
 
-    /// Whoever captures changes first gets all that is not sent.
+    /// A new CDC subscriber first receives all pending rows.
     fn captured(&mut self, relay: NodeId, turn: &mut Turn<Self>) {
         self.capturing = Some(relay);
         for row in self.sendable(&turn.disk().table) {
@@ -189,7 +186,7 @@ impl Sender {
         turn.send_connected(relay, Message::Table(Table::Marked { row, transaction }));
     }
 
-    /// The receiver has said what became of it.
+    /// Handles the receiver's callback.
     fn heard(&mut self, transaction: Transaction, refused: bool, turn: &mut Turn<Self>) {
         turn.cancel(SenderTimer::Rescan(transaction));
         let Some((row, _)) = self.desk.table().row_of(transaction) else { return };
@@ -201,7 +198,7 @@ impl Sender {
         self.desk.write(Record::Row(change), turn);
     }
 
-    /// Sent long ago, and nothing was heard: it will be sent again.
+    /// The callback has timed out, so the row is resent.
     fn rescan(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some((row, Row { event, status: Status::Sent })) = self.desk.table().row_of(transaction) else { return };
         self.desk.write(Record::Row(Change::Again { row, transaction }), turn);
@@ -217,7 +214,7 @@ impl Role for Sender {
     type Durable = Tables<Outbox>;
     type Setup = Settings;
 
-    /// After a crash: open local transactions never were, and whatever was sent without an answer is watched again.
+    /// Recovery: open transactions are rolled back, and callback timers restart.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let desk = Desk::recovered(&settings.business(), SENDER, turn.disk());
         for (_, row) in desk.table().rows().filter(|(_, row)| row.status == Status::Sent) {
@@ -225,7 +222,7 @@ impl Role for Sender {
         }
         Sender {
             settings: *settings,
-            // Numbers start from 1, and those of rows that never committed are not drawn again as long as it runs.
+            // IDs start at 1. Those of uncommitted rows are not reused until a restart.
             next_row: desk.table().next().max(RowId(1)),
             desk,
             open: SortedMap::new(),

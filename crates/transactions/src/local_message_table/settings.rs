@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! Parameters, their defaults and their sources.
 
 use super::message::Message;
 use super::properties;
@@ -13,11 +13,11 @@ use faultline_protocol::prelude::*;
 pub const SENDER_NODE: NodeId = NodeId(1);
 /// The only topic.
 pub const TOPIC: broker::Topic = 0;
-/// How many relays there can be.
+/// The maximum number of relays.
 pub const RELAYS_MAX: u8 = 2;
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The settings of one run, in form order.
     pub struct Settings {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
@@ -27,20 +27,20 @@ settings! {
         transport: Transport = choice("transport")
             .named("Transport", "传输方式")
             .help(
-                "Whether messages go through a broker, or the relay calls the receiver itself. Then only the sender's \
-                 table keeps them.",
+                "Whether messages go through a broker, or the relay calls the receiver directly. With direct calls, \
+                 only the outbox stores them.",
                 "消息经由消息队列转发，还是由中继直接调用接收方。直接调用时，只有发送方的消息表保存着消息。",
             )
             .source(
-                "eBay's original has a message queue (Pritchett 2008); a table works with direct calls as well",
+                "eBay's design uses a message queue (Pritchett 2008); an outbox also works with direct calls",
                 "eBay 最初的方案使用消息队列（Pritchett 2008）；消息表也可以配合直接调用",
             ),
         relaying: Relaying = choice("relaying")
-            .named("Relaying", "中继方式")
+            .named("Relay mode", "中继方式")
             .help(
-                "How a relay learns of new rows: it queries the table at an interval, or it reads the database's log \
-                 and sees every row as it commits (change data capture).",
-                "中继怎样得知新的消息：定时查询消息表，或者读取数据库日志，每一行提交时就能看到（CDC，变更数据捕获）。",
+                "How a relay finds new rows: by polling the outbox, or by tailing the binlog (change data capture, \
+                 CDC).",
+                "中继如何发现新消息：定时轮询消息表，或者订阅 binlog（变更数据捕获，CDC）。",
             )
             .source(
                 "microservices.io: polling publisher, transaction log tailing; Debezium: outbox event router",
@@ -48,63 +48,63 @@ settings! {
             ),
         relays: u8 = number("relays", 1..=RELAYS_MAX as u32, 1)
             .named("Relays", "中继数量")
-            .help("How many relays read the table.", "有几个中继读取消息表。")
-            .source("one keeps the order of messages; two survive a death", "一个能保持消息顺序，两个能容忍一个宕机"),
+            .help("The number of relays that read the outbox.", "有几个中继读取消息表。")
+            .source("one preserves message order; two tolerate a crash", "一个能保持消息顺序，两个能容忍一个宕机"),
         locks_rows: bool = unless("row-locks", const { &[
             word("skip-locked", "skip locked", "跳过已锁的行"),
             word("none", "none", "不加锁"),
         ] })
             .named("Row locks", "行锁")
             .help(
-                "Whether a relay locks the rows that it takes, so that another skips them (FOR UPDATE SKIP LOCKED).",
+                "Whether a relay locks the rows it reads, so that other relays skip them (FOR UPDATE SKIP LOCKED).",
                 "中继取走的行是否加锁，让其他中继跳过它们（FOR UPDATE SKIP LOCKED）。",
             )
             .cited("MySQL 8, PostgreSQL 9.5: SELECT … FOR UPDATE SKIP LOCKED"),
         poll_interval: Span = time("poll-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(1))
             .named("Poll interval", "轮询间隔")
-            .help("How often a relay queries the table.", "中继每隔多久查询一次消息表。")
+            .help("How often a relay polls the outbox.", "中继每隔多久查询一次消息表。")
             .source(
-                "no product's default: such jobs usually run every 1 to 5 s",
+                "no standard default: such jobs usually run every 1 to 5 s",
                 "没有统一的默认值：这类定时任务通常 1 到 5 s 一次",
             ),
         batch: u32 = number("batch", 1..=10_000, 100)
-            .named("Batch", "每批行数")
-            .help("How many rows a relay takes at most.", "中继一次最多取多少行。")
-            .source("a common limit of such a query", "这类查询常用的上限"),
+            .named("Batch size", "每批行数")
+            .help("The maximum number of rows per poll.", "中继一次最多取多少行。")
+            .source("a common LIMIT for such a query", "这类查询常用的上限"),
         callback: bool = on("callback")
             .named("Callback", "回执")
             .help(
-                "Whether the receiver tells the sender that it has done its part. Until then the sender sends again. \
-                 Without callbacks the broker's acknowledgement is enough.",
+                "Whether the receiver confirms each message to the sender, which resends until it does. Without \
+                 callbacks, the broker's acknowledgement is enough.",
                 "接收方执行之后是否通知发送方。开启时，没收到回执就会重发；关闭时，消息队列确认收到就算完成。",
             )
             .source(
-                "on, so that a lost message is noticed; Debezium's outbox has none",
+                "on, to detect lost messages; Debezium's outbox has none",
                 "默认开启，消息丢了也能发现；Debezium 的 outbox 没有回执",
             ),
         rescan: Span = time("rescan", Span::millis(10)..=shared::TIME_MAX, Span::seconds(10))
-            .named("Rescan", "重扫间隔")
+            .named("Rescan interval", "重扫间隔")
             .help(
-                "How long after it was sent a message without a callback is sent again.",
+                "How long to wait for a callback before resending a message.",
                 "消息发出后多久没有回执就重发。",
             )
             .source("as dtm retries a branch: RetryInterval, 10 s", "与 dtm 重试分支相同：RetryInterval，10 s"),
         publish_retry: Span = time("publish-retry", Span::millis(10)..=shared::TIME_MAX, Span::seconds(3))
-            .named("Publish retry", "发布重试")
+            .named("Publish timeout", "发送超时")
             .help(
-                "How long a relay waits for the broker's acknowledgement before it sends again.",
+                "How long a relay waits for the broker's acknowledgement before resending.",
                 "中继等多久没有得到消息队列的确认就重发。",
             )
             .source("RocketMQ producer: sendMsgTimeout, 3 s", "RocketMQ 生产者：sendMsgTimeout，3 s"),
         redeliver: Span = shared::REDELIVER,
         work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)
-            .named("Local work", "本地事务时长")
+            .named("Transaction duration", "本地事务时长")
             .help(
-                "How long the sender's local transaction works on average, from drawing the row's number to its \
-                 commit; none to twice as much, drawn for each order.",
-                "发送方本地事务从分配行号到提交的平均时长；每个订单在 0 到两倍之间随机抽取。",
+                "The mean time from assigning the row ID to the commit. Each order takes a random time from zero to \
+                 twice this.",
+                "本地事务从分配自增 ID 到提交的平均耗时；每个订单在 0 到两倍之间随机取值。",
             )
-            .source("none: the commit takes the time of a disk write", "0：提交只需一次刷盘的时间"),
+            .source("0: a commit takes one disk write", "0：提交只需一次刷盘的时间"),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,
         latency_model: LatencyModel = shared::LATENCY_MODEL,
         latency: Span = shared::LATENCY,
@@ -118,40 +118,40 @@ settings! {
     }
 }
 
-/// One line of the protocol, written wrongly; those of the receiver are its own.
+/// Deliberate one-line bugs, including the receiver's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// no table: send, then commit
+    /// no outbox: send, then commit
     #[mistake("send-before-commit", "不用消息表：先发消息，再提交", messaging::claim::COMMITTED_FIRST)]
     SendBeforeCommit,
-    /// no table: commit, then send
+    /// no outbox: commit, then send
     #[mistake("send-after-commit", "不用消息表：先提交，再发消息", messaging::claim::IN_HANDS)]
     SendAfterCommit,
-    /// mark a row as sent before it is sent
+    /// mark a row as sent before sending it
     #[mistake("mark-before-send", "还没发送就标记为已发送", messaging::claim::IN_HANDS)]
     MarkBeforeSend,
-    /// send only rows above the highest number sent so far
-    #[mistake("skip-gaps", "只发送行号大于上次最大值的行", messaging::claim::IN_HANDS)]
+    /// send only rows above the highest ID sent so far
+    #[mistake("skip-gaps", "只发送 ID 大于上次最大值的行", messaging::claim::IN_HANDS)]
     SkipGaps,
-    /// the sender does not look at an order's number
+    /// the sender doesn't deduplicate by order ID
     #[mistake("forgets-orders", "发送方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
     ForgetsOrders,
-    /// the receiver has no inbox
+    /// the receiver has no dedup table
     #[mistake("no-inbox", "接收方没有去重表", flexible::claim::NO_EFFECT_TWICE)]
     NoInbox,
-    /// book the payment, then write the inbox in a second transaction
+    /// charge, then write the dedup table in a second transaction
     #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", flexible::claim::NO_EFFECT_TWICE)]
     InboxAfterEffect,
-    /// write the inbox, then book the payment in a second transaction
+    /// write the dedup table, then charge in a second transaction
     #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::claim::IN_HANDS)]
     InboxBeforeEffect,
-    /// acknowledge the message before the payment is booked
+    /// acknowledge the message before charging
     #[mistake("acknowledge-first", "先确认消费，再收款", messaging::claim::IN_HANDS)]
     AcknowledgeFirst,
-    /// the topic has no keys, so that messages may overtake
+    /// the topic has no keys, so messages can be reordered
     #[mistake("out-of-order", "主题不按键分区，消息可能乱序", properties::IN_ORDER)]
     OutOfOrder,
 }
@@ -162,29 +162,29 @@ pub enum Transport {
     /// a broker
     #[word("broker", "消息队列")]
     Broker,
-    /// a call to the receiver
+    /// direct calls
     #[word("direct", "直接调用接收方")]
     Direct,
 }
 
-/// How a relay learns of rows.
+/// How a relay finds new rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Relaying {
     /// polling
     #[word("polling", "轮询")]
     Polling,
-    /// change capture
+    /// CDC (log tailing)
     #[word("capture", "变更捕获")]
     Capture,
 }
 
 impl Settings {
-    /// The shop.
+    /// The business model.
     pub fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse)
     }
 
-    /// Whether the receiver says that it is done: where nothing but the table remembers messages, only it can.
+    /// Whether the receiver sends callbacks, which direct calls require.
     pub fn calls_back(&self) -> bool {
         self.callback || self.transport == Transport::Direct
     }
@@ -198,12 +198,12 @@ impl Settings {
         NodeId(SENDER_NODE.0 + 1 + self.relays + u8::from(self.transport == Transport::Broker))
     }
 
-    /// Whom a message goes to next: the broker, or the receiver.
+    /// The next hop: the broker or the receiver.
     pub fn next_hop(&self) -> NodeId {
         self.broker_node().unwrap_or(self.receiver_node())
     }
 
-    /// What goes there.
+    /// The message for the next hop.
     pub fn forward(&self, event: Event) -> Message {
         match self.transport {
             Transport::Broker => Message::Broker(broker::message::Message::Publish { topic: TOPIC, body: event }),
@@ -211,7 +211,7 @@ impl Settings {
         }
     }
 
-    /// What the broker is told.
+    /// The broker's configuration.
     pub fn broker(&self) -> broker::server::Setup {
         let subscription = Subscription {
             topic: TOPIC,
@@ -227,7 +227,7 @@ impl Settings {
         }
     }
 
-    /// What the receiver is told.
+    /// The receiver's configuration.
     pub fn receiver(&self) -> consumer::Setup {
         consumer::Setup {
             business: self.business(),
@@ -244,11 +244,11 @@ impl Settings {
         }
     }
 
-    /// Why these values do not go together, if they do not.
+    /// The reason why these settings conflict, if any.
     pub fn conflict(&self) -> Option<Text> {
         if self.relaying == Relaying::Capture && self.relays > 1 {
             return Some(Text::new(
-                "relaying=capture reads one log in its order, and needs relays=1",
+                "relaying=capture reads one log in order and needs relays=1",
                 "relaying=capture 按顺序读取一份日志，只能用 relays=1",
             ));
         }
@@ -257,12 +257,12 @@ impl Settings {
         }
         if !self.callback {
             return Some(Text::new(
-                "transport=direct needs callback=on: only the receiver can say that a message has arrived",
+                "transport=direct needs callback=on: only the receiver can confirm delivery",
                 "transport=direct 需要 callback=on：只有接收方能说明消息已经送达",
             ));
         }
         matches!(self.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit).then_some(Text::new(
-            "a sender without a table of messages needs transport=broker",
+            "a sender without an outbox needs transport=broker",
             "不用消息表的发送方需要 transport=broker",
         ))
     }

@@ -1,4 +1,4 @@
-//! The local message table, run: what it costs, what random faults do to it, and what the search for faults finds.
+//! Outbox tests: message counts, random faults and fault search.
 
 use super::{LocalMessageTable, properties};
 use crate::tests as trial;
@@ -16,7 +16,7 @@ fn run(parameters: &[(&str, &str)], faults: &[&str], until: Span) -> Run {
 }
 
 #[test]
-fn without_faults_every_message_goes_once() {
+fn each_message_is_sent_once_without_faults() {
     let run = run(&[("orders", "5"), ("at-once", "5")], &[], Span::seconds(10));
     for kind in ["publish", "published", "mark-sent", "marked", "deliver", "consumed", "done"] {
         assert_eq!(trial::count(&run, kind), 5, "{kind}");
@@ -25,7 +25,7 @@ fn without_faults_every_message_goes_once() {
 }
 
 #[test]
-fn what_is_captured_goes_at_once_and_what_is_polled_for_waits_for_the_poll() {
+fn cdc_publishes_immediately_and_polling_waits_for_the_interval() {
     let consistent_after = |relaying| {
         let run = run(&[("relaying", relaying)], &[], Span::seconds(10));
         let done = run.trace.messages.iter().find(|message| message.name.kind == "consumed").expect("it is consumed");
@@ -42,7 +42,7 @@ fn a_message_that_is_lost_is_not_overtaken_by_the_next_of_its_product() {
     assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in the first few seconds.
 fn any_fault() -> impl Strategy<Value = String> {
     trial::any_fault(
         &["a", "r1", "mq", "b"],
@@ -54,8 +54,7 @@ fn any_fault() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens to messages, processes, power and network: nothing is lost, nothing done twice, nothing
-    /// overtaken.
+    /// No message, process, power or network fault causes loss, duplicate effects or reordering.
     #[test]
     fn no_fault_breaks_a_safety_property(
         faults in prop::collection::vec(any_fault(), 0..7),
@@ -73,9 +72,9 @@ proptest! {
         trial::is_safe(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(6)))?;
     }
 
-    /// Once faults stop and nodes come back, both halves of everything are done, with a broker and without.
+    /// Once faults stop and nodes restart, every order completes, with or without a broker.
     #[test]
-    fn after_the_faults_everything_is_settled(
+    fn every_order_completes_once_faults_stop(
         faults in prop::collection::vec(any_fault(), 0..6),
         seed in 0u64..1_000,
         transport in prop::sample::select(vec!["broker", "direct"]),

@@ -4,7 +4,7 @@ use super::message::{Database, Message};
 use super::producer::Producer;
 use super::settings::Settings;
 use super::store::{Store, Verdicts};
-use super::{Broker, Till, in_hands};
+use super::{Broker, Payments, in_hands};
 use faultline_components::broker::server::Server;
 use faultline_components::business::Business;
 use faultline_components::database::Transaction;
@@ -24,7 +24,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let (client, _) = world.node::<Client<Message>>(CLIENT)?;
     let (store, stock) = world.node::<Store>(settings.database_node())?;
     let (server, disk) = world.node::<Broker>(settings.broker_node())?;
-    let (_, payments) = world.node::<Till>(settings.receiver_node())?;
+    let (_, payments) = world.node::<Payments>(settings.receiver_node())?;
     let mut cards = vec![business.client_card(client.and_then(Client::tally))];
     for (producer, _) in nodes().filter_map(|node| world.node::<Producer>(node)) {
         let orders = producer.and_then(|producer| listed(&mut producer.orders()));
@@ -65,7 +65,7 @@ fn database_card(business: Business, store: Option<&Store>, disk: &Tables<Verdic
 }
 
 pub(super) fn label(message: &Message, moment: &Moment, business: &Business) -> MessageLabel {
-    let received = |label| qualified(label, duplicate::<Till>(moment, Transaction::of(message)));
+    let received = |label| qualified(label, duplicate::<Payments>(moment, Transaction::of(message)));
     let (name, content) = match message {
         Message::Client(message) => return client_label(business, message),
         Message::Broker(message) => return received(broker_label(business, message)),

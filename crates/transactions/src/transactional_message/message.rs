@@ -1,4 +1,4 @@
-//! What the cast says to each other, and what it sets timers for.
+//! Messages and timers.
 
 use faultline_components::broker::{self, Offset};
 use faultline_components::business::Order;
@@ -7,7 +7,7 @@ use faultline_components::database::Transaction;
 use faultline_components::messaging::{Event, client, consumer};
 use faultline_protocol::prelude::*;
 
-/// A message: of the client, of the broker, of the receiver, or between a producer and its database.
+/// Any message of this protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
     #[inner]
@@ -20,20 +20,20 @@ pub enum Message {
     Database(Database),
 }
 
-/// What producers and the database that they share say to each other, on connections.
+/// Messages between producers and their shared database, over connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Database {
-    /// Carry out this order's local transaction.
+    /// Execute this order's local transaction.
     #[request("execute", "执行（execute）", "执行这个订单的本地事务。")]
     Execute { transaction: Transaction, order: Order },
-    /// How the local transaction ended.
+    /// The outcome of the local transaction.
     #[word("executed", "执行结果（executed）", "本地事务的结果。")]
     Executed { transaction: Transaction, outcome: Outcome },
-    /// How did this order's local transaction end?
+    /// A query for the outcome of this order's local transaction.
     #[request("query", "查询（query）", "这个订单的本地事务结果如何？")]
     Query { transaction: Transaction, half: Offset },
-    /// What the database says of it: committed, ruled out, or no row.
-    #[word("standing", "事务状态（standing）", "数据库的回答：已提交、已确定不会提交，或者没有记录。")]
+    /// The transaction's status in the database: committed, aborted, or no row.
+    #[word("standing" = "status", "事务状态（status）", "数据库的回答：已提交、已确定不会提交，或者没有记录。")]
     Standing { transaction: Transaction, half: Offset, outcome: Option<Outcome> },
 }
 
@@ -45,18 +45,18 @@ carries! {
     }
 }
 
-/// What a producer waits for.
+/// A producer's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum ProducerTimer {
     /// The broker has not acknowledged a half message.
-    #[word("send-timeout" = "send time-out", "发送超时", "消息队列没有确认收到半消息。")]
+    #[word("send-timeout" = "send timeout", "发送超时", "消息队列没有确认收到半消息。")]
     SendTimeout(Transaction),
-    /// Time to register with the broker again.
+    /// The producer's periodic registration with the broker.
     #[word("heartbeat", "心跳", "生产者定时向消息队列注册。")]
     Heartbeat,
 }
 
-/// The local transaction has done its work and ends.
+/// The local transaction finishes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
-#[word("work", "执行", "本地事务执行完毕。")]
+#[word("work" = "local work", "执行", "本地事务执行完毕。")]
 pub struct Work(pub Transaction);

@@ -1,21 +1,17 @@
 //! # Transactional messages (RocketMQ)
 //!
-//! **The problem.** As with the [local message table](super::local_message_table): a local commit, and word of it for
-//! another service, must both happen or neither. But the sender's database is not to have a table of messages, nor the
-//! sender a relay.
+//! **The problem.** As with the [outbox](super::local_message_table), a local commit and its message must be atomic,
+//! but here without an outbox table or a relay.
 //!
-//! **The idea.** The broker keeps the message before the outcome is known. The producer sends a *half message*, which
-//! the broker stores and shows to no consumer; once it is stored the producer runs its local transaction, and then says
-//! commit or rollback. That is said once, one way, and may be lost. So the broker goes through its half messages every
-//! 30 s (60 s before RocketMQ 5.1.1) and asks any producer of the group how the transaction ended: the *check-back*. The answer is in the database,
-//! which all producers of the group share.
+//! **The idea.** The producer sends a *half message*, which the broker stores but hides from consumers. It then runs
+//! its local transaction and sends commit or rollback, once and one-way. In case that is lost, the broker scans its
+//! half messages every 30 s (60 s before RocketMQ 5.1.1) and sends a *check-back* to any producer in the group, which
+//! answers from the shared database.
 //!
-//! **What can go wrong.** Nobody can tell a transaction that never began from one that is still open: for both there is
-//! no row. Who takes that for a rollback loses the message of a transaction that commits a moment later; who answers
-//! "unknown" is asked again, 15 times, and then the message is parked. The cure is to settle the question by asking it:
-//! write a tombstone under the transaction's key, so that it cannot commit any more. An answer from a producer's memory
-//! is worth nothing, for any other may be asked. And as ever the receiver can be told twice, and cannot undo the sender
-//! if its business refuses.
+//! **What can go wrong.** A missing row can mean that the transaction never began or that it is still open. Answering
+//! rollback loses the message if it commits later. Answering unknown causes up to 15 check-backs, after which the
+//! message is parked. A tombstone on the transaction's unique key makes rollback safe. Answering from memory is wrong,
+//! because any instance can be asked. Messages can be duplicated, and the receiver can't roll back the sender.
 //!
 //! **Where to read.** [`producer`], its database [`store`], and the broker's side of it,
 //! [`parts::broker::halves`](faultline_components::broker::halves). Then [`settings`].
@@ -51,13 +47,13 @@ use producer::Producer;
 use settings::{PRODUCER, Settings};
 use store::Store;
 
-/// The protocol of this folder.
+/// RocketMQ's transactional message protocol.
 pub struct TransactionalMessage;
 
 faultline_protocol::scenarios!(TransactionalMessage, "transactional_message");
 
 type Broker = Server<Message, Event>;
-type Till = Receiver<Message>;
+type Payments = Receiver<Message>;
 
 static INTERVENTIONS: &[Intervention] = &[shared::CLEAN];
 
@@ -104,7 +100,7 @@ impl Definition for TransactionalMessage {
         nodes.extend([
             node::<Store>("db", database, Position::Service(1), fsync, settings),
             node::<Broker>("mq", Text::new("Broker", "消息队列"), Position::Store, fsync, &settings.broker()),
-            node::<Till>("b", receiver, Position::Service(2), fsync, &settings.receiver()),
+            node::<Payments>("b", receiver, Position::Service(2), fsync, &settings.receiver()),
         ]);
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }
@@ -124,14 +120,14 @@ impl Definition for TransactionalMessage {
     fn panels(_moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
         let (database, receiver_node) = (settings.database_node(), settings.receiver_node());
         let store = Look::node::<Store>(world, database);
-        let receiver = Look::node::<Till>(world, receiver_node);
+        let receiver = Look::node::<Payments>(world, receiver_node);
         let broker = Look::node::<Broker>(world, settings.broker_node());
-        let (Some((store, shelf)), Some((receiver, till)), Some((server, disk))) = (store, receiver, broker) else {
+        let (Some((store, stock)), Some((receiver, payments)), Some((server, disk))) = (store, receiver, broker) else {
             return Vec::new();
         };
-        let sender_place = Place { node: database, working: store.map(|store| store.desk().tables()), stored: shelf };
+        let sender_place = Place { node: database, working: store.map(|store| store.desk().tables()), stored: stock };
         let receiver_place =
-            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: till };
+            Place { node: receiver_node, working: receiver.map(|receiver| receiver.desk().tables()), stored: payments };
         let nodes = || (0..world.nodes().len() as u8).map(NodeId);
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
         let ledger = show::ledger(&settings.business(), &sender_place, &receiver_place, in_hands);
@@ -140,19 +136,19 @@ impl Definition for TransactionalMessage {
         let node = settings.broker_node();
         let mut boxes = broker::show::half_mailboxes(node, log, &settings.checking());
         boxes.extend(broker::show::mailboxes(node, log, is_delivered));
-        boxes.push(show::inbox(receiver_node, &till.table));
+        boxes.push(show::inbox(receiver_node, &payments.table));
         vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
     }
 }
 
-/// Whether somebody who runs, or some disk, has the message of an order, and will bring it on or show it to people.
+/// Whether a live node or a disk holds the order's message, for delivery or manual handling.
 fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
     nodes.any(|node| {
         if let Some((producer, _)) = look.node::<Producer>(node) {
             producer.is_some_and(|producer| producer.will_commit(transaction))
         } else if let Some((server, disk)) = look.node::<Broker>(node) {
             server.map_or(disk, Server::log).keeps(transaction.subject())
-        } else if let Some((receiver, disk)) = look.node::<Till>(node) {
+        } else if let Some((receiver, disk)) = look.node::<Payments>(node) {
             let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
             working || disk.table.has_rejected(transaction)
         } else {
@@ -163,8 +159,8 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
 
 impl flexible::Probe for TransactionalMessage {
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Books> {
-        let shelf = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
-        shelf().or_else(|| view.node::<Till>(node).map(|(_, disk)| &disk.books))
+        let stock = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
+        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {
@@ -176,7 +172,7 @@ impl messaging::Probe for TransactionalMessage {
     fn done<'a>(view: &View<'a>, service: Service) -> Option<&'a Ranges> {
         match service {
             Service::Sender => view.nodes().find_map(|node| view.node::<Store>(node)).map(|(_, disk)| &disk.done),
-            Service::Receiver => view.nodes().find_map(|node| view.node::<Till>(node)).map(|(_, disk)| &disk.done),
+            Service::Receiver => view.nodes().find_map(|node| view.node::<Payments>(node)).map(|(_, disk)| &disk.done),
         }
     }
 

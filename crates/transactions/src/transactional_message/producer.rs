@@ -1,7 +1,7 @@
-//! A producer of the group: half message, local transaction, end; and answers when the broker asks how one ended.
+//! The producer, which sends a half message, runs the local transaction, sends the outcome and answers check-backs.
 //!
-//! The end is said once, one way, and may be lost: that is what the check-back is for. It may be asked of any producer
-//! of the group, also of one that never heard of the transaction, so the answer has to come from the database.
+//! The outcome is sent once, one-way, and can be lost. The check-back can go to any producer in the group, so the
+//! answer must come from the database.
 
 use super::message::{Database, Message, ProducerTimer};
 use super::settings::{BROKER_RETRIES, HEARTBEAT, Mistake, SEND_TIMEOUT, Settings, TOPIC};
@@ -13,44 +13,44 @@ use faultline_components::messaging::{CLIENT, Event, client};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// An order that is under way here.
+/// An order in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct UnderWay {
     order: Order,
-    /// How often its half message was sent.
+    /// The number of times its half message was sent.
     sends: u8,
     /// The half messages that were acknowledged. With the first, the local transaction begins.
     halves: Vec<Offset>,
     executing: bool,
 }
 
-/// A producer's memory.
+/// A producer's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Producer {
     #[serde(skip)]
     settings: Settings,
     under_way: SortedMap<Transaction, UnderWay>,
-    /// Only for who answers from memory: how the transactions ended that this producer ran.
+    /// Outcomes of this producer's transactions, used only by the from-memory mistake.
     ended: SortedMap<Transaction, Outcome>,
 }
 
 impl Producer {
-    /// Whether it will tell the broker to commit an order's message, once it knows that the order is committed.
+    /// Whether the producer will send commit once it learns that the order has committed.
     pub fn will_commit(&self, transaction: Transaction) -> bool {
         self.under_way.get(&transaction).is_some_and(|under_way| under_way.executing && !under_way.halves.is_empty())
     }
 
-    /// Whether anything is under way here.
+    /// Whether any order is in progress.
     pub fn is_busy(&self) -> bool {
         !self.under_way.is_empty()
     }
 
-    /// Whether an order is under way here.
+    /// Whether the order is in progress.
     pub fn has(&self, transaction: Transaction) -> bool {
         self.under_way.contains_key(&transaction)
     }
 
-    /// The orders that are under way here.
+    /// The orders in progress.
     pub fn orders(&self) -> impl Iterator<Item = Transaction> + '_ {
         self.under_way.keys().copied()
     }
@@ -63,7 +63,7 @@ impl Producer {
         }
     }
 
-    /// Sends the half message, a few times if need be. Without it the local transaction must not begin.
+    /// Sends the half message, with retries. The local transaction must not begin without it.
     fn send_half(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(under_way) = self.under_way.get_mut(&transaction).filter(|under_way| !under_way.executing) else {
             return;
@@ -76,7 +76,7 @@ impl Producer {
         } else if self.settings.mistake == Mistake::RunsAnyway {
             self.execute(transaction, turn);
         } else {
-            // The client will order again, under the same number.
+            // The client will retry with the same order ID.
             self.under_way.remove(&transaction);
         }
     }
@@ -99,7 +99,7 @@ impl Producer {
         }
     }
 
-    /// The local transaction has ended: the broker is told, once; and the client.
+    /// Sends the local transaction's outcome to the broker, once, and to the client.
     fn executed(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         let Some(under_way) = self.under_way.remove(&transaction) else { return };
         self.ended.insert(transaction, outcome);
@@ -114,7 +114,7 @@ impl Producer {
         turn.send(self.settings.broker_node(), Message::Broker(end));
     }
 
-    /// The broker asks how a transaction ended that this producer may never have heard of.
+    /// Handles a check-back, possibly for another producer's transaction.
     fn asked(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
         if self.settings.mistake == Mistake::FromMemory {
             let known = self.ended.get(&transaction).copied();
@@ -126,7 +126,7 @@ impl Producer {
         }
     }
 
-    /// What the database says; no row is no answer.
+    /// Answers a check-back from the database's response. A missing row is inconclusive.
     fn standing(&self, transaction: Transaction, half: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
         let absent = match self.settings.mistake {
             Mistake::AbsentRollsBack => Some(Outcome::Abort),
@@ -135,7 +135,7 @@ impl Producer {
         self.end(transaction, half, outcome.or(absent), turn);
     }
 
-    /// The database is gone, and with it the knowledge how local transactions ended: unknown.
+    /// The database has disconnected, so pending outcomes are unknown.
     fn database_is_gone(&mut self, turn: &mut Turn<Self>) {
         let executing = |under_way: &UnderWay| under_way.executing;
         let lost: Vec<(Transaction, UnderWay)> = self

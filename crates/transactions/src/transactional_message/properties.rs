@@ -1,4 +1,4 @@
-//! What this protocol adds to the properties of messages: half messages stay hidden, and everything comes to an end.
+//! Transactional message properties: half messages stay hidden, and every message is eventually resolved.
 
 use super::message::Message;
 use super::{Broker, TransactionalMessage};
@@ -11,24 +11,24 @@ use faultline_components::ranges::Ranges;
 use faultline_components::{flexible, messaging};
 use faultline_protocol::prelude::*;
 
-/// The identifiers of the properties that this protocol adds.
+/// Half messages are invisible until they are committed.
 pub const HALF_HIDDEN: Claim = always(
     "half-messages-stay-hidden",
-    "No consumer sees a half message that nobody has committed",
+    "Consumers never see an uncommitted half message",
     "未提交的半消息，消费者看不到",
 )
-.so_far("Only committed messages are seen so far", "目前只看到已提交的消息")
-.broken("An uncommitted message was seen", "没提交的消息被看到了")
-.held("Only committed messages were seen", "只看到了已提交的消息")
+.so_far("Only committed messages delivered so far", "目前只投递了已提交的消息")
+.broken("An uncommitted message was delivered", "投递了未提交的消息")
+.held("Only committed messages were delivered", "只投递了已提交的消息")
 .source("Apache RocketMQ, Transaction message 事务消息");
 pub const SETTLED: Claim = eventually(
     "every-message-is-settled",
-    "Every half message is resolved or parked, every message consumed or a dead letter",
+    "Eventually every half message is resolved or parked, and every message is consumed or dead-lettered",
     "最终，每条半消息都有结果或被搁置，每条消息都被消费或进入死信队列",
 )
-.so_far("A message is not settled yet", "有消息还没有着落")
-.broken("A message is left unsettled", "有消息一直没有着落")
-.held("Every message is settled", "消息都有着落")
+.so_far("A message is still pending", "有消息尚未处理完")
+.broken("A message was never resolved", "有消息始终未处理完")
+.held("Every message is resolved", "消息都已处理完")
 .source("Apache RocketMQ, TransactionalMessageServiceImpl, SubscriptionGroupConfig");
 
 /// All properties.
@@ -44,7 +44,7 @@ pub static PROPERTIES: [Property; 8] = [
 ];
 
 fn half_hidden() -> Box<dyn Monitor> {
-    // The transactions that somebody has told the broker to commit.
+    // The transactions for which a producer has sent commit.
     watching(Ranges::default(), |committed, view| {
         match view.delivered().and_then(|message| message.payload.get::<Message>()) {
             Some(Message::Broker(Brokered::End { subject, outcome: Some(Outcome::Commit), .. })) => {
@@ -63,7 +63,7 @@ fn half_hidden() -> Box<dyn Monitor> {
     })
 }
 
-/// The first message that is not settled, and whether it is a half message.
+/// The first unresolved message, and whether it is a half message.
 fn first_open(log: &Log<Event>) -> Option<(Transaction, bool)> {
     let half = log.halves().next().map(|(_, half)| (half.body.transaction, true));
     half.or_else(|| log.waiting().next().map(|(_, entry)| (entry.body.transaction, false)))

@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! Parameters, their defaults and their sources.
 
 use super::properties;
 use faultline_components::broker::{self, Checking, Flush, Retry, Subscription};
@@ -12,16 +12,16 @@ use faultline_protocol::prelude::*;
 pub const PRODUCER: NodeId = NodeId(1);
 /// The only topic.
 pub const TOPIC: broker::Topic = 0;
-/// How long a producer waits for the broker before it sends a half message again: as RocketMQ's gRPC client for Java does
-/// from 5.0.8 on (`requestTimeout`). The classic client gives up when its `sendMsgTimeout` of 3 s is over.
+/// The timeout before a half message is resent, as in RocketMQ's Java gRPC client since 5.0.8 (`requestTimeout`). The
+/// classic client fails after its `sendMsgTimeout` of 3 s.
 pub const SEND_TIMEOUT: Span = Span::seconds(3);
-/// How often a producer sends again after that (RocketMQ's proxy: `grpcClientProducerMaxAttempts`, 3).
+/// The number of resends (RocketMQ's proxy: `grpcClientProducerMaxAttempts`, 3).
 pub const BROKER_RETRIES: u8 = 2;
 /// How often a producer registers (RocketMQ: `heartbeatBrokerInterval`).
 pub const HEARTBEAT: Span = Span::seconds(30);
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The settings of one run, in form order.
     pub struct Settings {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
@@ -31,27 +31,27 @@ settings! {
         producers: u8 = number("producers", 1..=2, 2)
             .named("Producers", "生产者实例")
             .help(
-                "How many instances the producer group has; they share a database, and any of them may be asked.",
+                "The number of instances in the producer group. They share a database, and any of them can receive a \
+                 check-back.",
                 "生产者组有几个实例。它们共用一个数据库，回查可能问到其中任何一个。",
             )
             .source("two: one can answer for the other", "两个：一个宕机，另一个可以作答"),
         check: Check = choice("check-back")
             .named("Check-back", "回查方式")
             .help(
-                "What a producer answers to a check-back if the database has no row of the transaction. “Unknown” \
-                 leaves it open. A tombstone is a row under the transaction's key: it cannot commit any more, and \
-                 rollback is the truth.",
+                "How a producer answers a check-back when the transaction has no row: UNKNOWN, or rollback after \
+                 writing a tombstone that takes the unique key and blocks the commit.",
                 "回查时数据库里没有这个事务的记录，生产者怎么回答。回答未知，等下次回查；或者先写一条墓碑记录占住事务\
                  的唯一键，让它再也无法提交，再回答回滚。",
             )
             .source(
-                "RocketMQ documentation: UNKNOW for what is not decided; dtm: QueryPrepared inserts the row",
+                "RocketMQ documentation: UNKNOW while undecided; dtm: QueryPrepared inserts the row",
                 "RocketMQ 文档：结果未定时返回 UNKNOW；dtm：QueryPrepared 会插入这一行",
             ),
         immunity: Span = time("immunity", Span::millis(1)..=shared::TIME_MAX, Span::seconds(6))
             .named("Immunity time", "首次回查时间")
             .help(
-                "The broker does not ask about a half message that is younger than this.",
+                "The minimum age of a half message before its first check-back.",
                 "半消息存下之后，至少过这么久才回查。",
             )
             .cited("RocketMQ BrokerConfig: transactionTimeOut, 6 s"),
@@ -66,24 +66,24 @@ settings! {
             .cited("RocketMQ 5: CHECK_IMMUNITY_TIME_IN_SECONDS"),
         check_interval: Span = time("check-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(30))
             .named("Check interval", "回查间隔")
-            .help("How often the broker goes through the half messages.", "消息队列每隔多久扫描一次半消息。")
+            .help("How often the broker scans its half messages.", "消息队列每隔多久扫描一次半消息。")
             .source(
-                "RocketMQ BrokerConfig: transactionCheckInterval, 30 s from 5.1.1 on, 60 s before",
+                "RocketMQ BrokerConfig: transactionCheckInterval, 30 s since 5.1.1, 60 s before",
                 "RocketMQ BrokerConfig：transactionCheckInterval，5.1.1 起 30 s，之前 60 s",
             ),
         checks: u8 = number("checks", 1..=100, 15)
-            .named("Checks", "回查次数")
+            .named("Max check-backs", "回查次数")
             .help(
-                "How often it asks about a half message before it parks it.",
+                "The number of check-backs before a half message is parked.",
                 "一条半消息最多回查几次，用完之后搁置。",
             )
             .cited("RocketMQ BrokerConfig: transactionCheckMax, 15"),
         flushing: Flushing = choice("flush")
-            .named("Flush", "刷盘方式")
+            .named("Flush mode", "刷盘方式")
             .help(
-                "Whether the broker's disk has a message before it is acknowledged. Asynchronously RocketMQ writes \
-                 every 500 ms, but only once 16 KiB have gathered, as on a busy broker. On a quiet one a message may \
-                 wait for 10 s, and a power cut loses it.",
+                "Whether a message is flushed to disk before it is acknowledged. Asynchronous flush runs every 500 \
+                 ms, but only once 16 KiB have accumulated. On a quiet broker a message can wait 10 s, and a power \
+                 failure loses it.",
                 "消息是否先落盘再确认。异步刷盘时，RocketMQ 每 500 ms 检查一次，攒够 16 KiB 才写，消息多时就是每 500 \
                  ms 落盘；消息少时最多要等 10 s，其间断电就会丢失。",
             )
@@ -94,21 +94,21 @@ settings! {
         failures: u8 = number("failures", 0..=20, 0)
             .named("Consumer failures", "消费失败次数")
             .help(
-                "How often the receiver fails on each message before it works; after 17 failures the message is a \
-                 dead letter.",
+                "How many times the receiver fails on each message before succeeding. After 17 failures the message \
+                 is dead-lettered.",
                 "接收方对每条消息先失败几次才成功；失败 17 次就进入死信队列。",
             )
             .source("none; RocketMQ retries 16 times (retryMaxTimes)", "0；RocketMQ 最多重试 16 次（retryMaxTimes）"),
         redeliver: Span = shared::REDELIVER.source(
-            "30 s: RocketMQ's consumer repeats a pull that is not answered (CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND). What a \
-             living consumer has received and never finishes comes again after 15 min (consumeTimeout)",
+            "30 s: RocketMQ's consumer retries an unanswered pull (CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND). A message \
+             that a live consumer never finishes is redelivered after 15 min (consumeTimeout)",
             "30 s：RocketMQ 消费者的拉取请求超时后重新拉取（CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND）。消费者在线、收到后却一直没处理完的\
              消息，要等 15 分钟（consumeTimeout）",
         ),
         work: Span = time("work", Span::ZERO..=Span::seconds(3_600), Span::ZERO)
-            .named("Local work", "本地事务时长")
+            .named("Transaction duration", "本地事务时长")
             .help("How long a local transaction stays open.", "本地事务从开始到提交的时长。")
-            .source("none: the commit takes the time of a disk write", "0：提交只需一次刷盘的时间"),
+            .source("0: a commit takes one disk write", "0：提交只需一次刷盘的时间"),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,
         latency_model: LatencyModel = shared::LATENCY_MODEL,
         latency: Span = shared::LATENCY,
@@ -121,7 +121,7 @@ settings! {
     }
 }
 
-/// When the broker has a message on its disk.
+/// The broker's flush mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Flushing {
     /// asynchronous, busy broker (500 ms)
@@ -138,7 +138,7 @@ pub enum Flushing {
 /// What a producer answers when the database has no row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
-    /// answer “unknown”
+    /// answer UNKNOWN
     #[word("unknown", "回答未知")]
     Unknown,
     /// write a tombstone, then answer rollback
@@ -146,7 +146,7 @@ pub enum Check {
     Tombstone,
 }
 
-/// One line of the protocol, written wrongly; those of the receiver are its own.
+/// Deliberate one-line bugs, including the receiver's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
@@ -167,27 +167,27 @@ pub enum Mistake {
     /// the broker delivers half messages
     #[mistake("shows-halves", "消息队列直接投递半消息", properties::HALF_HIDDEN)]
     ShowsHalves,
-    /// the receiver has no inbox
+    /// the receiver has no dedup table
     #[mistake("no-inbox", "接收方没有去重表", flexible::claim::NO_EFFECT_TWICE)]
     NoInbox,
-    /// book the payment, then write the inbox in a second transaction
+    /// charge, then write the dedup table in a second transaction
     #[mistake("inbox-after-effect", "先收款，再用另一个事务写去重表", flexible::claim::NO_EFFECT_TWICE)]
     InboxAfterEffect,
-    /// write the inbox, then book the payment in a second transaction
+    /// write the dedup table, then charge in a second transaction
     #[mistake("inbox-before-effect", "先写去重表，再用另一个事务收款", messaging::claim::IN_HANDS)]
     InboxBeforeEffect,
-    /// acknowledge the message before the payment is booked
+    /// acknowledge the message before charging
     #[mistake("acknowledge-first", "先确认消费，再收款", messaging::claim::IN_HANDS)]
     AcknowledgeFirst,
 }
 
 impl Settings {
-    /// The shop.
+    /// The business model.
     pub fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse)
     }
 
-    /// How the broker asks about half messages.
+    /// The check-back configuration.
     pub fn checking(&self) -> Checking {
         Checking {
             immune_for: self.immunity,
@@ -219,7 +219,7 @@ impl Settings {
         NodeId(PRODUCER.0 + self.producers + 2)
     }
 
-    /// What the broker is told.
+    /// The broker's configuration.
     pub fn broker(&self) -> broker::server::Setup {
         let subscription = Subscription {
             topic: TOPIC,
@@ -231,7 +231,7 @@ impl Settings {
         broker::server::Setup { flush: self.flush(), subscriptions: vec![subscription], checking: self.checking() }
     }
 
-    /// What the receiver is told.
+    /// The receiver's configuration.
     pub fn receiver(&self) -> consumer::Setup {
         consumer::Setup {
             business: self.business(),
@@ -248,11 +248,12 @@ impl Settings {
         }
     }
 
-    /// Why these values do not go together, if they do not.
+    /// The reason why these settings conflict, if any.
     pub fn conflict(&self) -> Option<Text> {
         let answers_otherwise = matches!(self.mistake, Mistake::AbsentRollsBack | Mistake::FromMemory);
         (self.check == Check::Tombstone && answers_otherwise).then_some(Text::new(
-            "check-back=tombstone says what no row means, so it does not go with a mistake about just that",
+            "check-back=tombstone already defines the answer for a missing row, so it can't be combined with this \
+             mistake",
             "check-back=tombstone 已规定查不到时如何回答，不能与这方面的错误同时选用",
         ))
     }

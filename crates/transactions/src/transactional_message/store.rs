@@ -1,9 +1,8 @@
-//! The producers' database: local transactions, and what became of each, for whoever asks.
+//! The producers' database, which runs local transactions and records their outcomes.
 //!
-//! An open local transaction is invisible, so "no row" means that it never began, or that it has not committed yet, or
-//! that it never will. Only a *tombstone* settles that: a row under the transaction's own unique key, written by
-//! whoever asks, so that a local transaction that comes later cannot commit any more. One that is open holds the key
-//! already, and whoever wants to write a tombstone waits for it.
+//! An open transaction is invisible, so a missing row is ambiguous: it may not have begun, may still commit, or may
+//! never commit. A *tombstone* resolves this by taking the transaction's unique key, so that a late transaction can't
+//! commit. An open transaction already holds the key, so the tombstone's writer waits.
 
 use super::message::{Database, Message, Work};
 use super::settings::{Check, Settings};
@@ -20,10 +19,10 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// A row about a transaction that did not commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
-    /// The business refused an order, and that is on record.
+    /// A record that the order was refused.
     #[abort("order-rejected" = "order rejected", "订单：已拒绝", "业务拒绝了这个订单，并留有记录。")]
     Rejected { transaction: Transaction },
-    /// A row under a transaction's key, so that it cannot commit any more.
+    /// A row that takes a transaction's unique key, so that it can no longer commit.
     #[abort("tombstone", "墓碑（tombstone）", "占住事务唯一键的一行记录，事务之后再也无法提交。")]
     Tombstone { transaction: Transaction },
 }
@@ -60,7 +59,7 @@ impl Durable for Verdicts {
     }
 }
 
-/// A local transaction that has not ended: who waits for its end, and who waits to write a tombstone.
+/// An open local transaction and its waiters: for the outcome, or to write a tombstone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     order: Order,
@@ -68,7 +67,7 @@ struct Open {
     questions: Vec<(NodeId, Offset)>,
 }
 
-/// The database's memory.
+/// The database's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Store {
     #[serde(skip)]
@@ -92,14 +91,14 @@ impl Store {
         self.open.keys().copied()
     }
 
-    /// How it ended, if it has.
+    /// The transaction's outcome, if it has ended.
     fn outcome(&self, transaction: Transaction) -> Option<Outcome> {
         let tables = self.desk.tables();
         let committed = tables.has(transaction).then_some(Outcome::Commit);
         committed.or_else(|| tables.table.rules_out(transaction).then_some(Outcome::Abort))
     }
 
-    /// What is not durable yet must be so before anybody hears of it.
+    /// Syncs pending writes before responding.
     fn make_sure(&self, turn: &mut Turn<Self>) {
         if self.desk.tables() != turn.disk() {
             turn.fsync();
@@ -122,7 +121,7 @@ impl Store {
         }
     }
 
-    /// Commits, if the shelf allows it; then whoever waits is told.
+    /// Commits if there is stock, then responds to the waiters.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(open) = self.open.remove(&transaction) else { return };
         let outcome = match self.desk.allows(Operation::Message, open.order) {
@@ -181,7 +180,7 @@ impl Role for Store {
     type Durable = Tables<Verdicts>;
     type Setup = Settings;
 
-    /// After a crash: open local transactions never were.
+    /// Recovery: open transactions are rolled back.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let desk = Desk::recovered(&settings.business(), SENDER, turn.disk());
         Store { settings: *settings, desk, open: SortedMap::new() }

@@ -1,5 +1,4 @@
-//! Transactional messages, run: the schedules, the order of the records, random faults, and what the search for faults
-//! finds.
+//! Transactional message tests: schedules, record order, random faults and fault search.
 
 use super::{TransactionalMessage, message::Message};
 use crate::tests as trial;
@@ -17,14 +16,14 @@ fn run(parameters: &[(&str, &str)], faults: &[&str], until: Span) -> Run {
     Run::of(trial::scenario_with(ONLY[0], parameters, faults, until))
 }
 
-/// At what second the messages of a kind were sent.
+/// The send times of one kind of message, in seconds.
 fn seconds_of(run: &Run, kind: &str) -> Vec<u64> {
     let sent = run.trace.messages.iter().filter(|message| message.name.kind == kind);
     sent.map(|message| run.trace.steps[message.sent as usize].at.as_micros() / 1_000_000).collect()
 }
 
 #[test]
-fn without_faults_every_message_goes_once() {
+fn each_message_is_sent_once_without_faults() {
     let run = run(&[("orders", "5"), ("at-once", "5")], &[], Span::seconds(60));
     for kind in ["half", "half-stored", "execute", "executed", "end-commit", "deliver", "consumed"] {
         assert_eq!(trial::count(&run, kind), 5, "{kind}");
@@ -47,7 +46,7 @@ fn the_message_is_copied_into_its_topic_before_the_half_message_is_resolved() {
 
 /// `BrokerConfig`: first check at the first scan with an age above 6 s, then every 30 s, 15 times; parked on the 16th visit.
 #[test]
-fn a_half_message_that_nobody_answers_for_is_asked_about_fifteen_times_and_parked_after_eight_minutes() {
+fn an_unresolved_half_message_is_checked_fifteen_times_and_parked_after_eight_minutes() {
     let faults = ["drop=a1:end-commit.1:mq", "crash=a1@1s", "crash=db@1s"];
     let run = run(&[("answer-timeout", "1000s")], &faults, Span::seconds(900));
     let checks: Vec<u64> = (1..=15).map(|check| 30 * check).collect();
@@ -91,7 +90,7 @@ fn a_commit_is_accepted_only_within_the_message_immunity_time() {
 /// `FlushRealTimeService`: every 500 ms where 16 KiB have gathered, every 10 s where they have not. The producer's commit is
 /// lost, so all depends on the half message, and the power fails five seconds later.
 #[test]
-fn a_quiet_broker_loses_to_a_power_cut_what_a_busy_one_has_on_disk() {
+fn a_power_failure_loses_unflushed_messages_only_on_a_quiet_broker() {
     let faults = ["drop=a1:end-commit.1:mq", "power=mq@5s", "restart=mq@6s"];
     for (flush, is_kept) in [("async", true), ("async-quiet", false), ("sync", true)] {
         let run = run(&[("flush", flush), ("answer-timeout", "100s")], &faults, Span::seconds(70));
@@ -122,8 +121,8 @@ fn a_consumer_that_always_fails_is_retried_by_rocketmqs_levels() {
     assert_eq!(gaps.iter().sum::<u64>(), 4 * 3_600 + 45 * 60 + 40);
 }
 
-/// As in the source of `EndTransactionProcessor`: a commit is carried out whatever the operation topic says. So the
-/// race of a check-back loses the message only if the late commit is lost too.
+/// As in `EndTransactionProcessor`, a commit is applied regardless of the op topic. So a racing check-back loses the
+/// message only if the late commit is lost too.
 #[test]
 fn a_late_commit_is_delivered_although_the_check_back_rolled_it_back() {
     let parameters = [("mistake", "absent-rolls-back"), ("work", "40s"), ("answer-timeout", "100s")];
@@ -133,7 +132,7 @@ fn a_late_commit_is_delivered_although_the_check_back_rolled_it_back() {
 }
 
 #[test]
-fn the_check_back_goes_to_a_producer_that_lives() {
+fn the_check_back_goes_to_a_live_producer() {
     let run = run(&[("answer-timeout", "100s")], &["crash=a1@before:end-commit.1:mq"], Span::seconds(40));
     let asked =
         run.trace.messages.iter().find(|message| {
@@ -142,8 +141,8 @@ fn the_check_back_goes_to_a_producer_that_lives() {
     assert_eq!(asked.map(|message| run.topology.name(message.name.to)), Some("a2"));
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds; the broker loses no power, for by default it
-/// would lose what it has acknowledged.
+/// A random fault in the first few seconds. The broker never loses power, since asynchronous flush would lose
+/// acknowledged messages.
 fn any_fault() -> impl Strategy<Value = String> {
     let messages = [
         "a1:half.1:mq",
@@ -160,8 +159,7 @@ fn any_fault() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens to messages, processes and network: nothing is lost, nothing done twice, nothing shown too
-    /// early.
+    /// No message, process or network fault causes loss, duplicate effects or early delivery.
     #[test]
     fn no_fault_breaks_a_safety_property(
         faults in prop::collection::vec(any_fault(), 0..7),

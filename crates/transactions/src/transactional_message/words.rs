@@ -1,13 +1,13 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! Summary, model scope and glossary.
 
 use faultline_components::messaging::words;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "The producer first sends a half message: the broker stores it and shows it to no consumer. Then the local \
-     transaction runs, and the producer tells the broker once how it ended. If that is lost, the broker asks any \
-     producer of the group, every 30 s (60 s before RocketMQ 5.1.1), up to 15 times. “No row” is no answer to that: \
-     the transaction may still be open.",
+    "The producer sends a half message, which the broker stores but hides from consumers. It then runs the local \
+     transaction and sends commit or rollback, once. If that is lost, the broker checks back with any producer in \
+     the group, every 30 s (60 s before RocketMQ 5.1.1), up to 15 times. A missing row doesn't mean rollback: the \
+     transaction may still be open.",
     "生产者先发半消息，消息队列存下它，但消费者看不到。然后执行本地事务，并把结果通知消息队列一次。如果这次通知丢了，\
      消息队列就每 30 秒（RocketMQ 5.1.1 之前是 60 秒）向生产者组的任意实例回查，最多 15 次。回查时查不到记录，并不等\
      于没有提交：事务可能还没结束。",
@@ -15,35 +15,34 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "The half topic, the op topic and what is parked, in one append-only log; check-backs by RocketMQ's \
-         schedule, each of which appends the half message anew.",
+        "The half topic, the op topic and parked messages, in one append-only log; check-backs on RocketMQ's \
+         schedule, each re-appending the half message.",
         "半消息主题、Op 主题和回查超限后的搁置主题，都在一份只追加的日志里；按 RocketMQ 的间隔回查，每次回查都重新追\
          加半消息。",
     ),
     Text::new(
-        "A commit that comes late is carried out whatever was recorded before, as in EndTransactionProcessor.",
+        "A late commit is applied regardless of earlier records, as in EndTransactionProcessor.",
         "迟到的提交照样执行，不管之前记录了什么，与 EndTransactionProcessor 一致。",
     ),
     Text::new(
-        "Two producers that share a database, and what a check-back can see of a local transaction there. A half \
-         message without an answer is sent again after 3 s, as the gRPC client for Java does from 5.0.8 on; the \
-         classic client gives up instead.",
-        "共用一个数据库的两个生产者，以及回查时能看到本地事务的哪些痕迹。半消息 3 秒没有应答就重发，与 5.0.8 起的 \
+        "Two producers that share a database, and what a check-back can see there. An unacknowledged half message is \
+         resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
+        "共用一个数据库的两个生产者，以及回查时能看到本地事务的哪些痕迹。半消息 3 秒没有响应就重发，与 5.0.8 起的 \
          Java gRPC 客户端一致；经典客户端此时直接报错，不重发。",
     ),
     Text::new(
-        "Consumer retries by delay levels, dead letters, synchronous and asynchronous flush.",
+        "Consumer retries by delay level, the dead-letter queue, synchronous and asynchronous flush.",
         "按延迟级别的消费重试、死信队列、同步与异步刷盘。",
     ),
 ];
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Slaves, and sends that are stored but reported as timed out (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE).",
+        "Replicas, and sends that are stored but reported as timed out (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE).",
         "从节点，以及已存储但返回超时状态的发送（FLUSH_DISK_TIMEOUT、SLAVE_NOT_AVAILABLE）。",
     ),
     Text::new(
-        "Several queues of a topic, consumers that pull, batches of op records, and the end of the log after 72 h.",
+        "Multiple queues per topic, consumer pulls, batched op records, and log expiry after 72 h.",
         "一个主题的多个队列、消费者的拉取过程、Op 消息的批量写入、72 小时后日志过期。",
     ),
     Text::new(

@@ -1,5 +1,5 @@
-//! A consumer group with generations. When a member comes or goes, all give their partitions up and join again; then
-//! the next generation begins, and offsets of earlier ones are refused.
+//! A consumer group with generations. On a membership change, all members release their partitions and rejoin (eager
+//! rebalancing). The next generation rejects offset commits from earlier ones.
 
 use super::Partition;
 use faultline_protocol::prelude::*;
@@ -26,13 +26,13 @@ pub enum Phase {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Refusal {
-    /// UNKNOWN_MEMBER_ID: the group has gone on without this consumer.
+    /// UNKNOWN_MEMBER_ID: this consumer was removed from the group.
     #[word("unknown-member" = "unknown member", "已不在组内", "UNKNOWN_MEMBER_ID：这个消费者已被移出消费组。")]
     UnknownMember,
-    /// ILLEGAL_GENERATION: that generation is over.
+    /// ILLEGAL_GENERATION: the consumer's generation is stale.
     #[word("illegal-generation" = "old generation", "generation 过期", "ILLEGAL_GENERATION：这一代已经结束。")]
     IllegalGeneration,
-    /// REBALANCE_IN_PROGRESS: give up the partitions and join again.
+    /// REBALANCE_IN_PROGRESS: release the partitions and rejoin.
     #[word("rebalancing", "重平衡中", "REBALANCE_IN_PROGRESS：请交出分区，重新加入。")]
     Rebalancing,
 }
@@ -41,7 +41,7 @@ impl Group {
     pub fn rebalance(&mut self) {
         let joined = match self.phase {
             Phase::Preparing { .. } => return,
-            // They have not been given anything since they joined.
+            // They have received no assignment since joining.
             Phase::Completing => self.members.clone(),
             Phase::Stable => SortedSet::new(),
         };
@@ -56,7 +56,7 @@ impl Group {
         }
     }
 
-    /// Begins the next generation if all have joined, and says so.
+    /// Begins the next generation if all members have joined, and returns whether it did.
     pub fn complete(&mut self) -> bool {
         let Phase::Preparing { joined } = &self.phase else { return false };
         let is_complete = !self.members.is_empty() && self.members.difference(joined).next().is_none();
@@ -83,7 +83,8 @@ impl Group {
         if self.phase == Phase::Stable { Ok(()) } else { Err(Refusal::Rebalancing) }
     }
 
-    /// Neighbouring partitions for each member, the first having one more: the default of Kafka and of RocketMQ.
+    /// Range assignment, the default of Kafka and RocketMQ: contiguous partitions, with the remainder going to the
+    /// first members.
     pub fn assignment(&self, partitions: u32) -> Vec<(NodeId, Range<Partition>)> {
         let members = self.members.len() as u32;
         let start = |place: u32| place * (partitions / members) + place.min(partitions % members);

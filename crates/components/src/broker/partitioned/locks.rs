@@ -10,10 +10,10 @@ pub const LASTS: Span = Span::seconds(60);
 pub const TRUSTED: Span = Span::seconds(30);
 /// How often a consumer renews its locks and asks for those that it lacks (`rocketmq.client.rebalance.lockInterval`).
 pub const RENEWED: Span = Span::seconds(20);
-/// After how much silence a consumer is taken for gone (`channelExpiredTimeout`).
+/// The session timeout (`channelExpiredTimeout`).
 pub const SESSION: Span = Span::seconds(120);
 
-/// Who has which queue, and until when. In memory only.
+/// Each queue's lock holder and expiry. In memory only.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Locks(SortedMap<Partition, (NodeId, WallTime)>);
 
@@ -34,7 +34,7 @@ impl Locks {
         self.is_with(queue, consumer) && self.0.remove(&queue).is_some()
     }
 
-    /// Who holds a queue's lock, and until when.
+    /// A queue's lock holder and expiry.
     pub fn holder(&self, queue: Partition, now: WallTime) -> Option<(NodeId, WallTime)> {
         self.0.get(&queue).copied().filter(|(_, until)| now <= *until)
     }
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn a_renewal_by_the_holder_begins_the_sixty_seconds_anew() {
+    fn a_renewal_restarts_the_sixty_seconds() {
         let mut locks = held();
         assert!(locks.renew(0, HOLDER, at(20_000)));
         assert!(!locks.renew(0, STRANGER, at(40_000)));

@@ -1,4 +1,4 @@
-//! What the broker of a partitioned topic keeps on disk.
+//! The durable state of a partitioned topic.
 
 use super::Partition;
 use super::sequences::{Admission, Batch, Sequences};
@@ -8,17 +8,17 @@ use faultline_sim::sorted::SortedMap;
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record<B: Body> {
-    /// A message at the end of its partition.
+    /// A message appended to its partition.
     #[word("append", "追加消息", "把消息追加到分区末尾。")]
     Append { body: B, partition: Partition, producer: NodeId, batch: Option<Batch> },
-    /// Where the next reader of a partition begins.
+    /// The committed offset, where the partition's next consumer starts.
     #[word("offset", "消费位移", "分区的下一个消费者从这里开始读。")]
     #[about]
     Offset { partition: Partition, offset: u32 },
     /// The group's new generation.
     #[word("generation", "新 generation", "消费组的新一代。")]
     Generation(u32),
-    /// The topic has so many partitions now.
+    /// The topic's new partition count.
     #[word("partitions", "分区数", "主题现在的分区数量。")]
     Partitions(u32),
 }
@@ -29,7 +29,7 @@ pub struct Log<B> {
     offsets: SortedMap<Partition, u32>,
     sequences: SortedMap<(NodeId, Partition), Sequences>,
     pub generation: u32,
-    /// None while it is the number with which the topic was made.
+    /// `None` until the initial partition count changes.
     pub partitions: Option<u32>,
 }
 
@@ -46,7 +46,7 @@ impl<B> Default for Log<B> {
 }
 
 impl<B> Log<B> {
-    /// The partitions that have messages, with these by their offsets.
+    /// The non-empty partitions, with their messages by offset.
     pub fn used(&self) -> impl Iterator<Item = (Partition, &[B])> {
         self.messages.iter().map(|(partition, messages)| (*partition, &messages[..]))
     }
@@ -55,7 +55,7 @@ impl<B> Log<B> {
         self.offsets.get(&partition).copied().unwrap_or(0)
     }
 
-    /// How many messages lie behind the committed offsets.
+    /// The consumer lag: messages past the committed offsets.
     pub fn lag(&self) -> u32 {
         self.used().map(|(partition, messages)| messages.len() as u32 - self.committed(partition)).sum()
     }

@@ -1,5 +1,4 @@
-//! What is said to and by the broker of a partitioned topic: with producers in datagrams, with consumers on
-//! connections.
+//! Messages of a partitioned topic: datagrams for producers, connections for consumers.
 
 use super::Partition;
 use super::group::Refusal;
@@ -16,17 +15,17 @@ pub enum Message<B: Body + Named> {
     /// The message is in its partition, on disk.
     #[word("stored", "已保存", "消息已写入分区并落盘。")]
     Stored { body: B },
-    /// Refused: its sequence number is not the next.
+    /// Rejected: the sequence number leaves a gap.
     #[word("out-of-sequence" = "out of sequence", "序号不连续", "序号接不上，拒绝写入。")]
     OutOfSequence { body: B },
-    /// Tells a producer how many partitions there are now.
+    /// Tells a producer the current partition count.
     #[word("metadata", "元数据", "告诉生产者现在有多少个分区。")]
     #[about]
     Metadata { partitions: u32 },
-    /// A consumer wants its share of the partitions.
+    /// A consumer requests a partition assignment.
     #[request("join-group" = "join group", "加入消费组", "消费者请求分配分区。")]
     Join,
-    /// The partitions that are meant for this consumer.
+    /// The partitions assigned to this consumer.
     #[word("assigned", "分配结果", "分给这个消费者的分区。")]
     #[about]
     Assigned { generation: u32, partitions: Range<Partition> },
@@ -34,30 +33,30 @@ pub enum Message<B: Body + Named> {
     #[request("heartbeat", "心跳", "消费者还活着。")]
     #[about]
     Heartbeat { generation: u32 },
-    /// To a heartbeat or a commit; those that succeed are not answered.
+    /// The error response to a heartbeat or a commit. Successes get no response.
     #[inner]
     Refused(Refusal),
     #[named_by(body)]
     Deliver { body: B, partition: Partition, offset: u32 },
-    /// Nothing before this offset need be delivered again.
+    /// Messages before this offset won't be redelivered.
     #[request("commit-offset" = "commit offset", "提交位移", "这个位移之前的消息不必再投递。")]
     #[about]
     Commit { partition: Partition, offset: u32, generation: Option<u32> },
-    /// Asks for the locks of queues, and renews those that are held.
+    /// Acquires queue locks and renews those already held.
     #[request("lock", "锁队列", "申请队列锁，并为已有的锁续期。")]
     #[about]
     Lock { acquire: Vec<Partition>, renew: Vec<Partition> },
-    /// Those of the locks that the consumer has now.
+    /// The requested locks that the consumer now holds.
     #[word("locked", "加锁结果", "消费者现在持有其中哪些锁。")]
     #[about]
     Locked { acquired: Vec<Partition>, renewed: Vec<Partition> },
-    /// Gives the locks of queues back.
+    /// Releases queue locks.
     #[request("unlock", "解锁队列", "归还队列锁。")]
     #[about]
     Unlock { queues: Vec<Partition> },
 }
 
-/// A consumer has been silent for too long.
+/// A consumer's session has timed out.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[word("session", "会话超时", "消费者太久没有消息。")]
 pub struct Session(Subject, pub NodeId);

@@ -1,9 +1,9 @@
 //! A topic in partitions, each a log that one consumer of a group reads in order from a committed offset.
 //!
-//! A key keeps its order as long as it keeps its partition ([`partitioner`]) and its producer's retries do not overtake
-//! ([`sequences`]). Who reads a partition is settled either by *generations*, as in Kafka ([`group`]), or by a *lock*
-//! on each, as in RocketMQ's ordered consumption ([`locks`]). Both guard the broker alone: a consumer that has lost its
-//! partition without knowing it can still write to its database.
+//! Per-key order holds while a key keeps its partition ([`partitioner`]) and producer retries aren't reordered
+//! ([`sequences`]). Partition ownership uses either *generations*, as in Kafka ([`group`]), or per-queue *locks*, as in
+//! RocketMQ's ordered consumption ([`locks`]). Both fence only the broker: a consumer that has unknowingly lost its
+//! partition can still write to its database.
 //!
 //! Sources: Apache Kafka, source: `BuiltInPartitioner`, `ProducerAppendInfo`, `ClassicGroup`, `RangeAssignor`. · Apache
 //! RocketMQ, source: `RebalanceLockManager`, `ProcessQueue`, `ConsumeMessageOrderlyService`.

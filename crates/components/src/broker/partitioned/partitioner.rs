@@ -1,4 +1,4 @@
-//! Which partition a key belongs to. The producer decides that, and libraries differ.
+//! Partitioners, which map keys to partitions in the producer and differ between libraries.
 
 use super::Partition;
 use crate::crc32::crc32;

@@ -1,4 +1,4 @@
-//! Kafka's idempotent producer, as the broker sees it: by sequence numbers it knows a retry, and a gap.
+//! The broker's side of Kafka's idempotent producer: sequence numbers detect duplicates and gaps.
 
 use serde::Serialize;
 

@@ -26,24 +26,24 @@ pub struct Setup {
     pub consumers: Vec<NodeId>,
 }
 
-/// How it is settled who reads a partition.
+/// The mechanism that assigns partitions to consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ownership {
     Generations { session: Span },
     Locks,
 }
 
-/// Such a broker in a protocol whose messages are `M`, of messages that carry `B`.
+/// A partitioned broker. `M` is the protocol's message type, and `B` the payload.
 #[derive(Clone, Serialize)]
 pub struct Server<M, B> {
     #[serde(skip)]
     setup: Setup,
-    /// With what is not durable yet.
+    /// Includes unsynced records.
     log: Log<B>,
     /// With locks, only its members count.
     group: Group,
     locks: Locks,
-    /// Who reads each partition, and the offset that it gets next.
+    /// Each partition's consumer and its next offset.
     readers: SortedMap<Partition, (NodeId, u32)>,
     #[serde(skip)]
     messages: PhantomData<M>,
@@ -67,7 +67,7 @@ impl Owners<'_> {
 }
 
 impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
-    /// The log, with what is not durable yet.
+    /// The log, including unsynced records.
     pub fn log(&self) -> &Log<B> {
         &self.log
     }
@@ -104,7 +104,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         turn.send(producer, M::carrying(Message::Stored { body }));
     }
 
-    /// Hands each reader what is durable, as far as it has room.
+    /// Delivers durable messages up to each consumer's prefetch limit.
     fn deliver(&mut self, turn: &mut Turn<Self>) {
         let mut due = Vec::new();
         for (partition, messages) in turn.disk().used() {
@@ -124,7 +124,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         self.readers.insert(partition, (consumer, self.log.committed(partition)));
     }
 
-    /// An offset is not waited for: one that a power loss takes only repeats messages.
+    /// Offset commits aren't synced: losing one only causes redelivery.
     fn commit(
         &mut self,
         from: NodeId,
@@ -284,7 +284,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Role for Server<M, B> {
         self.deliver(turn);
     }
 
-    /// Kafka waits for the session's end. RocketMQ takes the consumer for gone at once, but leaves it its locks.
+    /// Kafka waits for the session timeout. RocketMQ removes the consumer at once, but its locks remain.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Self>) {
         self.readers.retain(|_, (reader, _)| *reader != peer);
         if self.setup.ownership == Ownership::Locks {

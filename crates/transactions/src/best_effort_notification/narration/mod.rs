@@ -1,4 +1,4 @@
-//! What happened at an event and why it matters, in one sentence.
+//! Narration: one sentence per event.
 
 mod attempts;
 
@@ -15,13 +15,13 @@ use faultline_components::messaging::{CLIENT, Event, narration as shared};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Happening { moment, here: moment.name(moment.step().node) };
+    let event = Narrator { moment, here: &moment.display_name(moment.step().node) };
     match moment.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
-            event.deliver(moment.name(moment.trace.message(message).name.from), moment.delivered()?)
+            event.deliver(&moment.display_name(moment.trace.message(message).name.from), moment.delivered()?)
         }
-        StepKind::Strike(_) => event.strike(),
+        StepKind::Strike(_) => event.fault(),
         _ => {
             if let Some(record) = moment.durable() {
                 event.durable_at_sender(record)
@@ -40,13 +40,13 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// An event at its node.
-struct Happening<'a> {
+/// The event being narrated, and the display name of its node.
+struct Narrator<'a> {
     moment: &'a Moment<'a>,
-    here: &'static str,
+    here: &'a Text,
 }
 
-impl Happening<'_> {
+impl Narrator<'_> {
     fn notifier(&self) -> Option<&Notifier> {
         Some(self.moment.runs::<Notifier>()?.0)
     }
@@ -56,58 +56,57 @@ impl Happening<'_> {
         if self.moment.step().at == Instant::START {
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "The payment is booked at another company, whose server nobody here controls: the sender \
-                     commits first and tells it afterwards",
-                    "收款方是另一家公司的服务器，发送方控制不了它：所以先提交，再尽力通知",
+                    "Payments runs on another company's server, so Stock commits first and notifies it afterwards, \
+                     on a best-effort basis",
+                    "收款服务在另一家公司的服务器上，所以库存服务先提交，再尽最大努力通知",
                 )
             });
         }
         if let Some((_, notices)) = self.moment.runs::<Notifier>() {
             return Some(match notices.first_open() {
                 Some(_) => say!(
-                    "{here} is back, and its table says who is still to be notified, and when",
-                    "{here} 恢复，通知表里记着还要通知哪些订单、下次在什么时候",
+                    "{here} restarts and reloads its pending notifications and their retry times",
+                    "{here:#}重启，通知表里记着还要通知哪些订单、下次在什么时候",
                 ),
-                None => say!(
-                    "{here} is back, and its table has no order that is still to be notified",
-                    "{here} 恢复，通知表里没有待通知的订单",
-                ),
+                None => {
+                    say!("{here} restarts with no pending notifications", "{here:#}重启，通知表里没有待通知的订单",)
+                }
             });
         }
         if self.moment.runs::<Sender>().is_some() {
             return Some(say!(
-                "{here} is back, and sends to the broker whatever it has not seen acknowledged",
-                "{here} 恢复，把尚未得到消息队列确认的消息重新发出",
+                "{here} restarts and republishes every message that the broker hasn't acknowledged",
+                "{here:#}重启，把尚未得到消息队列确认的消息重新发出",
             ));
         }
         if self.moment.runs::<Receiver>().is_some() {
             return Some(say!(
-                "{here} is back; of what it has missed it learns only if it is notified again, or if it asks",
-                "{here} 恢复；宕机期间漏掉的通知，只能等对方重发，或者自己去查询",
+                "{here} restarts; it can learn of missed orders only from a retry or by querying",
+                "{here:#}重启；宕机期间漏掉的通知，只能等对方重发，或者自己去查询",
             ));
         }
         shared::narrate::<Message>(self.moment)
     }
 
-    fn deliver(&self, from: &'static str, message: &Message) -> Option<Text> {
+    fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
         match message {
             Message::Client(message) => self.client(*message),
             Message::Broker(Brokered::Deliver { body, .. }) => {
                 let (here, transaction) = (self.here, body.transaction);
                 Some(match (self.moment.writes("notice"), self.moment.sends("consumed")) {
                     (true, _) => say!(
-                        "{here} writes {transaction} into its table, and acknowledges it to the broker once it is \
-                         on disk",
-                        "{here} 把 {transaction} 写入通知表，落盘之后才向消息队列确认",
+                        "{here} writes order {transaction:#} to its notification table and acknowledges the message \
+                         once it is on disk",
+                        "{here:#}把订单 {transaction:#} 写入通知表，落盘之后才向消息队列确认",
                     ),
                     (false, true) if self.moment.sends("notify") => say!(
-                        "{here} acknowledges {transaction} to the broker and keeps it in memory only: a crash would \
-                         lose it",
-                        "{here} 向消息队列确认了 {transaction}，却只放在内存里：一旦宕机就丢了",
+                        "{here} acknowledges order {transaction:#} to the broker but keeps it only in memory, so a \
+                         crash would lose it",
+                        "{here:#}向消息队列确认了订单 {transaction:#}，却只放在内存里：一旦宕机就丢了",
                     ),
                     _ => say!(
-                        "{here} has {transaction} already, and only acknowledges it again",
-                        "{here} 已经有了 {transaction}，只是再确认一次",
+                        "{here} already has order {transaction:#} and only acknowledges it again",
+                        "{here:#}已经有了订单 {transaction:#}，只是再确认一次",
                     ),
                 })
             }
@@ -115,8 +114,8 @@ impl Happening<'_> {
                 let transaction = Transaction(subject.0);
                 let here = self.here;
                 Some(say!(
-                    "The broker has {transaction}: the rest is up to the notifier, and {here} is free",
-                    "消息队列已存下 {transaction}：之后由通知服务负责，{here} 不用再管",
+                    "The broker has stored order {transaction:#}: {here} is done, and the notifier takes over",
+                    "消息队列已存下订单 {transaction:#}：之后由通知服务负责，{here:#}不用再管",
                 ))
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
@@ -132,17 +131,17 @@ impl Happening<'_> {
                 let (en, zh) = (what.en, what.zh);
                 Some(match (self.moment.writes("local-commit"), self.moment.writes("order-rejected")) {
                     (true, _) => say!(
-                        "{here} takes the goods of {transaction} off the shelf ({en}) and asks nobody: the receiver \
-                         will only be told",
-                        "{here} 为 {transaction} 出库（{zh}），不需要接收方同意：接收方只会收到通知",
+                        "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is \
+                         only notified",
+                        "{here:#}为订单 {transaction:#} 扣库存（{zh}），无需收款服务同意，事后才通知它",
                     ),
                     (_, true) => say!(
-                        "{here} has no stock for {transaction} and refuses it: there is nothing to notify anybody of",
-                        "{here} 库存不足，拒绝 {transaction}：没有提交，也就无需通知",
+                        "{here} refuses order {transaction:#} as out of stock, so there is nothing to notify",
+                        "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交，也就无需通知",
                     ),
                     _ => say!(
-                        "{here} knows {transaction} by its number and answers from its tables",
-                        "{here} 凭订单号认出 {transaction}，直接返回已有的结果",
+                        "{here} recognises order {transaction:#} by its ID and returns the stored result",
+                        "{here:#}凭订单号认出订单 {transaction:#}，直接返回已有的结果",
                     ),
                 })
             }
@@ -150,27 +149,26 @@ impl Happening<'_> {
         }
     }
 
-    fn notice(&self, from: &'static str, notice: &Notice) -> Option<Text> {
+    fn notice(&self, from: &Text, notice: &Notice) -> Option<Text> {
         let here = self.here;
         Some(match notice {
             Notice::Notify { event, .. } => self.notified(*event)?,
             Notice::Success { transaction } => self.answered(from, *transaction, true)?,
             Notice::Failure { transaction } => self.answered(from, *transaction, false)?,
             Notice::Query => say!(
-                "{from} asks by itself which orders are committed, and {here} answers from its own table",
-                "{from} 主动查询已提交的订单，{here} 按自己的订单表返回",
+                "{from} queries for committed orders, and {here} responds from its order table",
+                "{from:#}主动查询已提交的订单，{here:#}按自己的订单表返回",
             ),
             Notice::Statement { events } => {
                 let count = events.len();
                 match self.moment.writes("local-commit") {
                     true => say!(
-                        "The statement lists {count} committed; {here} finds what it was never notified of, and \
-                         does it now",
-                        "账单上有 {count} 笔已提交的订单；{here} 发现有漏掉的，现在补上",
+                        "The statement lists {count} as committed; {here} finds what it missed and applies it now",
+                        "账单上有 {count} 笔已提交的订单；{here:#}发现有漏掉的，现在补上",
                     ),
                     false => say!(
-                        "The statement lists {count} committed; {here} has missed nothing",
-                        "账单上有 {count} 笔已提交的订单；{here} 没有遗漏",
+                        "The statement lists {count} as committed; {here} has missed nothing",
+                        "账单上有 {count} 笔已提交的订单；{here:#}没有遗漏",
                     ),
                 }
             }
@@ -186,28 +184,27 @@ impl Happening<'_> {
         let is_known = was_done || before.is_some_and(|tables| tables.table.has_rejected(transaction));
         Some(match (was_done, self.moment.writes("local-commit"), self.moment.writes("rejected")) {
             (true, true, _) => say!(
-                "{here} has booked {transaction} before, does not recognise it, and books it again",
-                "{here} 之前已为 {transaction} 收过款，这次没有认出来，又收了一次",
+                "{here} has already charged for order {transaction:#}, but misses the duplicate and charges again",
+                "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
             ),
             (false, true, _) => say!(
-                "The notification is genuine and the order new to {here}: it books the payment of {transaction} \
-                 ({en})",
-                "通知是真的，订单也是第一次见：{here} 为 {transaction} 收款（{zh}）",
+                "The notification is authentic and new, so {here} charges for order {transaction:#} ({en})",
+                "通知验签通过且不是重复通知，{here:#}为订单 {transaction:#} 收款（{zh}）",
             ),
             (_, _, true) => say!(
-                "{here} refuses the payment, since its account is over its limit; the sender has committed \
-                 {transaction} already",
-                "{here} 的账户超出限额，拒绝收款；而发送方早已提交了 {transaction}",
+                "{here} refuses the payment because the account is over its limit, but Stock has already committed \
+                 order {transaction:#}",
+                "{here:#}的账户超出限额，拒绝收款；而发送方早已提交了订单 {transaction:#}",
             ),
             _ if self.moment.sends("failure") && !is_known => say!(
-                "{here} fails on {transaction}: it has changed nothing, and answers with an error",
-                "{here} 处理 {transaction} 失败：没有改动任何数据，返回错误",
+                "{here} fails to process order {transaction:#}, changes nothing and returns an error",
+                "{here:#}处理订单 {transaction:#} 失败：没有改动任何数据，返回错误",
             ),
             _ if is_known => say!(
-                "{here} knows the number of {transaction}, changes nothing, and answers again",
-                "{here} 认得 {transaction} 的订单号，不再处理，只返回应答",
+                "{here} recognises order {transaction:#} as a duplicate and only repeats its response",
+                "{here:#}识别出订单 {transaction:#} 是重复通知，只返回响应",
             ),
-            // It died before it had done anything.
+            // It crashed before doing anything.
             _ => return None,
         })
     }
@@ -218,16 +215,19 @@ impl Happening<'_> {
             Record::Local { posting, .. } => {
                 let transaction = posting.transaction;
                 say!(
-                    "{transaction} is committed at {here}; whether the receiver is up at all plays no part in it",
-                    "{transaction} 在 {here} 已提交；接收方是否在线，对此没有影响",
+                    "Order {transaction:#} commits at {here}, whether or not Payments is up",
+                    "订单 {transaction:#} 在{here:#}已提交；收款服务是否在线，对此没有影响",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => {
-                say!("{here} has it on record that it refused {transaction}", "{here} 记下了对 {transaction} 的拒绝",)
+                say!(
+                    "{here} records its refusal of order {transaction:#}",
+                    "{here:#}记下了对订单 {transaction:#} 的拒绝",
+                )
             }
             Record::Row(Row::HandedOver { transaction }) => say!(
-                "{here} has it on record that the broker has {transaction}",
-                "{here} 记下：{transaction} 的消息已存入消息队列"
+                "{here} records that the broker has stored order {transaction:#}",
+                "{here:#}记下：订单 {transaction:#} 的消息已存入消息队列"
             ),
             Record::Row(_) => return None,
         })
@@ -237,13 +237,13 @@ impl Happening<'_> {
         let here = self.here;
         match timer {
             ReceiverTimer::Work(transaction) => say!(
-                "{here} has finished its work on {transaction} and answers only now; the notifier may have stopped \
-                 waiting",
-                "{here} 处理完 {transaction}，现在才返回应答；通知服务可能早已超时",
+                "{here} finishes processing order {transaction:#} and only now responds; the notifier may have timed \
+                 out",
+                "{here:#}处理完订单 {transaction:#}，现在才返回响应；通知服务可能早已超时",
             ),
             ReceiverTimer::Reconcile => say!(
-                "{here} reconciles: it asks the sender for all orders that are committed",
-                "{here} 开始对账：向发送方查询已提交的全部订单",
+                "{here} starts reconciliation by querying Stock for all committed orders",
+                "{here:#}开始对账：向发送方查询已提交的全部订单",
             ),
         }
     }
@@ -251,13 +251,13 @@ impl Happening<'_> {
     fn republish(&self, transaction: Transaction) -> Text {
         let here = self.here;
         say!(
-            "The broker has not acknowledged {transaction}: {here} sends it again from its table",
-            "消息队列没有确认 {transaction}：{here} 从订单表中取出并重发",
+            "The broker hasn't acknowledged order {transaction:#}, so {here} resends it from its order table",
+            "消息队列没有确认订单 {transaction:#}：{here:#}从订单表中取出并重发",
         )
     }
 
-    /// What a fault means to this protocol, where it means more than to any other.
-    fn strike(&self) -> Option<Text> {
+    /// Narrates faults that have a protocol-specific effect.
+    fn fault(&self) -> Option<Text> {
         let index = self.moment.step().node.index();
         let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
         let here = self.here;
@@ -265,8 +265,8 @@ impl Happening<'_> {
             let forgets = look::<Notifier>(after).is_some_and(|(is, disk)| is.is_none() && disk.first_open().is_none());
             return (forgets && was.table().first_open().is_some()).then(|| {
                 say!(
-                    "{here} dies, and its list of orders still to be notified was in memory only",
-                    "{here} 宕机，待通知的订单只在内存里，随之丢失",
+                    "{here} crashes and loses its pending notifications, which were only in memory",
+                    "{here:#}宕机，待通知的订单只在内存里，随之丢失",
                 )
             });
         }
@@ -274,21 +274,21 @@ impl Happening<'_> {
         let (is, disk) = look::<Receiver>(after)?;
         if was > 0 && disk.table.rows().next().is_none() && is.is_some() {
             return Some(say!(
-                "The inbox of {here} is emptied: a notification that is repeated will look new",
-                "{here} 的去重表被清空：重复的通知会被当成新的",
+                "The dedup table of {here} is cleared, so a duplicate notification will look new",
+                "{here:#}的去重表被清空：重复的通知会被当成新的",
             ));
         }
         if self.moment.sends("failure") && is?.checks_signatures() {
             return Some(say!(
-                "Somebody notifies {here} of an order without the sender's signature: {here} rejects it",
-                "有人冒充发送方通知 {here}，签名不对：{here} 拒绝处理",
+                "{here} rejects a forged notification: the signature is invalid",
+                "{here:#}收到伪造的通知，验签失败，拒绝处理",
             ));
         }
         self.moment.writes("local-commit").then(|| {
             say!(
-                "Somebody notifies {here} of an order that nobody has placed; {here} checks no signature and books \
-                 the payment",
-                "有人伪造了一个从未下过的订单；{here} 没有验签，照样收了款",
+                "{here} doesn't verify the signature of a forged notification, and records a payment for a \
+                 nonexistent order",
+                "{here:#}收到伪造的通知却没有验签，为不存在的订单记了一笔收款",
             )
         })
     }

@@ -1,13 +1,13 @@
-//! What events at the producers' database mean, and its answers to producers.
+//! Narration of the producers' database and its responses.
 
-use super::Happening;
+use super::Narrator;
 use crate::transactional_message::message::Database;
 use crate::transactional_message::store::{Row, Store};
 use faultline_components::messaging::tables::Record;
 use faultline_protocol::prelude::*;
 
-impl Happening<'_> {
-    pub(super) fn database(&self, from: &'static str, message: Database) -> Option<Text> {
+impl Narrator<'_> {
+    pub(super) fn database(&self, from: &Text, message: Database) -> Option<Text> {
         let here = self.here;
         let store = || Some(self.moment.ran::<Store>()?.0);
         Some(match message {
@@ -15,94 +15,98 @@ impl Happening<'_> {
                 let ruled_out = store()?.desk().table().rules_out(transaction);
                 match (ruled_out, store()?.desk().tables().has(transaction)) {
                     (true, _) => say!(
-                        "{transaction} comes too late: a row under its key rules it out, and it cannot commit",
-                        "{transaction} 来晚了：唯一键已被占住，无法提交",
+                        "Order {transaction:#} arrives too late: its unique key is taken, so it can't commit",
+                        "订单 {transaction:#} 来晚了：唯一键已被占住，无法提交",
                     ),
                     (false, true) => say!(
-                        "{here} has committed {transaction} before: its key says so, and nothing is done twice",
-                        "{here} 之前已提交过 {transaction}：唯一键冲突，不会重复执行",
+                        "{here} has already committed order {transaction:#}: the unique key rejects the duplicate",
+                        "{here:#}之前已提交过订单 {transaction:#}：唯一键冲突，不会重复执行",
                     ),
                     (false, false) if store()?.has_open(transaction) => say!(
-                        "{here} has the local transaction of {transaction} open already: {from} waits for its end",
-                        "{transaction} 的本地事务已在 {here} 执行：{from} 等待它的结果"
+                        "Order {transaction:#} already has an open transaction at {here}, so {from} waits for its \
+                         result",
+                        "订单 {transaction:#} 的本地事务已在{here:#}执行：{from:#}等待它的结果"
                     ),
                     (false, false) => say!(
-                        "{here} begins the local transaction of {transaction}; until it commits, nobody else can \
-                         see it",
-                        "{here} 开始执行 {transaction} 的本地事务；提交之前，其他连接看不到它",
+                        "{here} begins the local transaction for order {transaction:#}, invisible to other \
+                         connections until it commits",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务；提交之前，其他连接看不到它",
                     ),
                 }
             }
             Database::Executed { transaction, outcome: Outcome::Commit } if self.is_cut_short(transaction) => say!(
-                "{here} learns that {transaction} is committed; the broker does not know it yet",
-                "{here} 得知 {transaction} 已提交；消息队列还不知道"
+                "{here} learns that order {transaction:#} has committed; the broker doesn't know yet",
+                "{here:#}得知订单 {transaction:#} 已提交；消息队列还不知道"
             ),
             Database::Executed { transaction, outcome: Outcome::Commit } => match self.moment.sends("end-commit") {
                 true => say!(
-                    "{transaction} is committed: {here} tells the broker once, one way, and the client",
-                    "{transaction} 已提交：{here} 单向通知消息队列一次，并答复客户端",
+                    "Order {transaction:#} has committed: {here} sends the broker a one-way commit and responds to \
+                     the client",
+                    "订单 {transaction:#} 已提交：{here:#}向消息队列单向发送 commit，并响应客户端",
                 ),
                 false => say!(
-                    "{transaction} is committed, and {here} tells no broker: there is no half message to commit",
-                    "{transaction} 已提交，但 {here} 没有半消息可以提交，消息队列不会得知",
+                    "Order {transaction:#} has committed, but {here} has no half message to commit, so the broker \
+                     never learns of it",
+                    "订单 {transaction:#} 已提交，但{here:#}没有半消息可以提交，消息队列不会得知",
                 ),
             },
             Database::Executed { transaction, .. } => say!(
-                "The local transaction of {transaction} did not commit: {here} tells the client, and rolls the half \
-                 message back if it has one",
-                "{transaction} 的本地事务没有提交：{here} 答复客户端，并回滚已存下的半消息",
+                "The local transaction for order {transaction:#} didn't commit: {here} responds to the client and \
+                 rolls back any half message",
+                "订单 {transaction:#} 的本地事务没有提交：{here:#}响应客户端，并回滚已存下的半消息",
             ),
             Database::Query { transaction, .. } => {
                 let (before, open) = (store()?.desk().tables(), store()?.has_open(transaction));
                 if before.has(transaction) {
                     say!(
-                        "{here} has a row of {transaction}: it is committed, whoever ran it",
-                        "{here} 查到了 {transaction} 的记录：不管由谁执行，它已经提交",
+                        "{here} finds the row for order {transaction:#}: it has committed, whichever producer ran it",
+                        "{here:#}查到了订单 {transaction:#} 的记录：不管由谁执行，它已经提交",
                     )
                 } else if before.table.rules_out(transaction) {
                     say!(
-                        "{here} has it on record that {transaction} will never commit",
-                        "{here} 有记录表明 {transaction} 不会提交",
+                        "{here} has a record that order {transaction:#} will never commit",
+                        "{here:#}有记录表明订单 {transaction:#} 不会提交",
                     )
                 } else if self.moment.writes("tombstone") {
                     say!(
-                        "No row of {transaction}: a tombstone under its key now keeps it from committing",
-                        "没有 {transaction} 的记录：写入一条墓碑占住唯一键，它再也无法提交",
+                        "Order {transaction:#} has no row, so a tombstone takes its unique key and prevents it from \
+                         committing",
+                        "没有订单 {transaction:#} 的记录：写入一条墓碑占住唯一键，它再也无法提交",
                     )
                 } else if open && !self.moment.sends("standing") {
                     say!(
-                        "{transaction} is open and holds its key: {from} waits until it ends",
-                        "{transaction} 还没提交，占着唯一键：{from} 要等它结束",
+                        "Order {transaction:#} is uncommitted and holds its unique key, so {from} waits",
+                        "订单 {transaction:#} 还没提交，占着唯一键：{from:#}要等它结束",
                     )
                 } else if open {
                     say!(
-                        "{from} sees no row of {transaction}, though it is open: from outside that looks as if it \
-                         had never begun",
-                        "{from} 查不到 {transaction} 的记录。它其实还没提交，但从外面看，与从未开始没有区别",
+                        "{from} finds no row for order {transaction:#}: an open transaction looks the same as one \
+                         that never began",
+                        "{from:#}查不到订单 {transaction:#} 的记录：未提交的事务与从未开始的事务无法区分",
                     )
                 } else {
                     say!(
-                        "No row of {transaction}: it may come yet, or never",
-                        "没有 {transaction} 的记录：以后可能会有，也可能永远没有",
+                        "Order {transaction:#} has no row: it may or may not commit later",
+                        "没有订单 {transaction:#} 的记录：之后可能提交，也可能不会",
                     )
                 }
             }
             Database::Standing { transaction, outcome, .. } => match (outcome, self.moment.sends("end-unknown")) {
                 (Some(Outcome::Commit), _) => say!(
-                    "{here} answers from the database: {transaction} is committed",
-                    "{here} 按数据库的记录回答：{transaction} 已提交",
+                    "{here} answers commit: the database shows that order {transaction:#} has committed",
+                    "{here:#}按数据库的记录回答：订单 {transaction:#} 已提交",
                 ),
                 (Some(Outcome::Abort), _) => say!(
-                    "{here} answers rollback: the database has it that {transaction} will not commit",
-                    "{here} 回答回滚：数据库的记录表明 {transaction} 不会提交",
+                    "{here} answers rollback: the database shows that order {transaction:#} will never commit",
+                    "{here:#}回答回滚：数据库的记录表明订单 {transaction:#} 不会提交",
                 ),
                 (None, true) => say!(
-                    "There is no row, so {here} answers “unknown”: the broker will ask again",
-                    "查不到记录，{here} 回答未知：等下次回查",
+                    "{here} finds no row and answers UNKNOWN, so the broker will check back again",
+                    "查不到记录，{here:#}返回 UNKNOWN，等待下次回查",
                 ),
                 (None, false) => say!(
-                    "{here} answers rollback since there is no row, and {transaction} may still commit",
-                    "{here} 因为查不到记录就回答回滚，而 {transaction} 还可能提交",
+                    "{here} finds no row and answers rollback, but order {transaction:#} can still commit",
+                    "{here:#}因为查不到记录就回答回滚，而订单 {transaction:#} 还可能提交",
                 ),
             },
         })
@@ -114,17 +118,17 @@ impl Happening<'_> {
             Record::Local { posting, .. } => {
                 let transaction = posting.transaction;
                 say!(
-                    "{transaction} is committed at {here}: whoever asks can see it now",
-                    "{transaction} 在 {here} 已提交，从此可以查到",
+                    "Order {transaction:#} commits at {here} and is now visible to queries",
+                    "订单 {transaction:#} 在{here:#}已提交，从此可以查到",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => say!(
-                "{here} has no stock for {transaction}, and keeps the refusal on record for check-backs",
-                "{here} 库存不足，拒绝 {transaction}，并留下记录供回查",
+                "{here} refuses order {transaction:#} as out of stock, and records that for check-backs",
+                "{here:#}库存不足，拒绝订单 {transaction:#}，并留下记录供回查",
             ),
             Record::Row(Row::Tombstone { transaction }) => say!(
-                "The tombstone of {transaction} is on disk: from here on it cannot commit",
-                "{transaction} 的墓碑已落盘：从此它无法提交",
+                "The tombstone for order {transaction:#} is on disk, so the order can no longer commit",
+                "订单 {transaction:#} 的墓碑已落盘：从此它无法提交",
             ),
         }
     }
