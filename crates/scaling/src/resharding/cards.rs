@@ -16,7 +16,7 @@ pub(super) fn cards(view: &View, layout: &Layout) -> Vec<Card> {
     let (map, settings) = (Map::of(view, layout), &layout.settings);
     let checkpoint = view.nodes().find_map(|node| view.node::<Mover>(node)?.1.checkpoint());
     let copied_up_to = checkpoint.map_or(0, Checkpoint::copied_up_to);
-    // A steady workload edits random rows, so no single one tells its story.
+    // A steady workload edits random rows, so no single row is representative.
     let edited = (settings.writers() > 0 && settings.work != Work::Steady).then(|| EditedRow::of(view, &map));
     let card = |node: NodeId| {
         if let Some((client, _)) = view.node::<Client>(node) {
@@ -35,7 +35,7 @@ pub(super) fn cards(view: &View, layout: &Layout) -> Vec<Card> {
 /// The row that a scripted workload writes first.
 struct EditedRow {
     key: Key,
-    /// What the last committed write made of it.
+    /// Its value after the last committed write.
     latest: Option<Row>,
     /// The shard that serves it.
     home: u8,
@@ -82,7 +82,7 @@ impl EditedRow {
         };
         let value = (row.is_some() || is_home).then(|| row_value(row));
         let kind = if alert.is_some() { BandKind::Wrong } else { BandKind::Value };
-        // After the switch nobody reads what is left behind.
+        // After cutover, rows left on the old shard are never read.
         let is_in_use = is_home || map.epoch == 0 || alert.is_some();
         let band = value.clone().filter(|_| is_in_use).map(|value| Band::new(kind, joined(&name, ": ", &value), value));
         let value = match (value, self.latest) {
@@ -140,7 +140,7 @@ fn mover_card(checkpoint: Option<&Checkpoint>, copied_up_to: Key, layout: &Layou
         (Stage::Follow | Stage::Stop, _) if layout.settings.way == Way::Log => {
             band(BandKind::Waiting, ["catching up on the log", "catch-up"], ["追增量日志", "追日志"])
         }
-        (Stage::Compare, _) => band(BandKind::Waiting, ["comparing rows", "comparing"], ["校验数据", "校验"]),
+        (Stage::Compare, _) => band(BandKind::Waiting, ["verifying rows", "verifying"], ["校验数据", "校验"]),
         (Stage::Rest | Stage::Done, 1) => {
             band(BandKind::Value, ["switched to the new routing", "switched"], ["已切换到新路由", "已切换"])
         }

@@ -1,4 +1,4 @@
-//! An instance of the application: it routes by its own table, and makes one request after the other.
+//! An application instance, which routes sequential requests by its own routing table.
 
 use super::message::{Message, Reply, Request, Timer, Verb};
 use super::placement::{Epoch, Layout};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 const STAGGER: Span = Span::millis(1);
 /// Between two requests of steady work: both instances together make some 200 a second.
 const STEADY_GAP: Span = Span::millis(7);
-/// From the last write to the read that looks what has become of it.
+/// The delay between the last write and the read that checks it.
 const READ_AFTER: Span = Span::millis(500);
 
 #[derive(Clone, Serialize)]
@@ -21,11 +21,11 @@ pub struct Client {
     layout: Arc<Layout>,
     place: u8,
     epoch: Epoch,
-    /// Redis: the slots whose servers it has been told.
+    /// Redis: slot owners learned from redirects.
     slots: SortedMap<u16, u8>,
-    /// How many requests are over.
+    /// The number of completed requests.
     done: u32,
-    /// What is under way, and to which shard.
+    /// The request in flight, and its shard.
     pub pending: Option<(NodeId, Request)>,
     /// These three are for the state card only.
     #[serde(skip)]

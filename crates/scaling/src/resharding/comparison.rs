@@ -1,4 +1,4 @@
-//! One more shard: all ways under the same writes, faults and seeds.
+//! The comparison of all migration strategies under the same writes, faults and seeds.
 
 use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
 use faultline_protocol::prelude::*;
@@ -9,41 +9,41 @@ pub static COMPARISON: Comparison = Comparison {
     id: "one-more-shard",
     family: Family::Scaling,
     question: Text::new(
-        "Four shards become five: what moves, how long do writes stand, and what is lost?",
+        "Four shards become five: what moves, how long are writes blocked, and what is lost?",
         "4 个分片扩到 5 个：要迁多少，停写多久，会丢什么？",
     ),
     about: Text::new(
-        "100 rows are copied a second, and messages take 0.5 to 1.5 ms. Rows are placed by id mod N unless a way says \
-         otherwise. Each number is the median over the seeds, and opens the run that it comes from.",
-        "每秒复制 100 行，消息耗时 0.5 到 1.5 毫秒。未注明的方案都按 id 取模分片。\
+        "The backfill copies 100 rows/s, and messages take 0.5 to 1.5 ms. Placement is ID mod N unless stated \
+         otherwise. Each number is the median across seeds, and links to its run.",
+        "每秒复制 100 行，消息耗时 0.5 到 1.5 毫秒。未注明的方案都按 ID 取模分片。\
          每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Copy and follow the log: nothing is lost, and writes stand for milliseconds. Stopping is as safe, and takes \
-         as long as the copy. Every kind of two writes lets deleted rows come back. A ring or slots move a fifth of \
-         the rows instead of four fifths.",
-        "首选全量复制加追日志：数据不丢，停写只有毫秒级。停写迁移同样可靠，但复制多久就停多久。\
-         三种双写都会让删除的数据复活。用哈希环或槽，迁移量从五分之四降到五分之一。",
+        "Use a backfill with CDC: nothing is lost, and writes block for milliseconds. Stopping writes is as safe, but \
+         the downtime lasts the whole copy. All dual-write variants can resurrect deleted rows. Consistent hashing or \
+         slots move a fifth of the rows instead of four fifths.",
+        "首选全量复制加增量同步：数据不丢，停写只有毫秒级。停写迁移同样可靠，但复制多久就停多久。\
+         三种双写都会让删除的数据复活。用一致性哈希或槽，迁移量从五分之四降到五分之一。",
     ),
     ways: &[
         way(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
-        way(Text::new("Two writes, UPDATE", "双写 UPDATE"), &["way=update"]),
-        way(Text::new("Two writes, upsert", "双写 upsert"), &["way=upsert"]),
-        way(Text::new("Two writes, if newer", "双写比版本"), &["way=newer"]),
-        way(Text::new("Copy and log", "复制 + 追日志"), &["way=log"]),
-        way(Text::new("Copy and log, on a ring", "复制 + 追日志，哈希环"), &["way=log", "placement=ring"]),
-        way(Text::new("Redis' slots", "Redis 槽迁移"), &["way=slots"]),
+        way(Text::new("Dual writes, UPDATE", "双写 UPDATE"), &["way=update"]),
+        way(Text::new("Dual writes, upsert", "双写 upsert"), &["way=upsert"]),
+        way(Text::new("Dual writes, versioned", "双写校验版本"), &["way=newer"]),
+        way(Text::new("Backfill + CDC", "全量 + 增量"), &["way=log"]),
+        way(Text::new("Backfill + CDC, hash ring", "全量 + 增量，哈希环"), &["way=log", "placement=ring"]),
+        way(Text::new("Redis slots", "Redis 槽迁移"), &["way=slots"]),
     ],
     searched: None,
     trials: &[
         Trial {
-            title: Text::new("What moves", "迁移量"),
-            note: Text::new("1,000 rows, and nobody writes.", "1000 行数据，没有写入。"),
+            title: Text::new("Data moved", "迁移量"),
+            note: Text::new("1,000 rows, no writes.", "1000 行数据，没有写入。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "rows=1000"])],
             columns: &[Column::Cost("share-moved"), Column::Cost("writes-stopped"), Column::Cost("move-time")],
         },
         Trial {
-            title: Text::new("Writes go on", "边写边迁"),
+            title: Text::new("Under write load", "边写边迁"),
             note: Text::new(
                 "20 rows. Two instances make 15 requests each; one in twenty is a delete.",
                 "20 行数据。两个实例各发 15 个请求，其中 5% 是删除。",

@@ -1,4 +1,4 @@
-//! Which row is where, by what is on the shards' disks: what monitors judge and the panel shows.
+//! The row-to-shard map, built from durable state for the properties and the panel.
 
 use super::placement::{Epoch, Layout};
 use super::shard::Shard;
@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 pub struct Map<'a> {
     pub layout: &'a Layout,
-    /// By the places of their shards.
+    /// Indexed by shard.
     pub stores: Vec<&'a Store>,
     /// That of the newest table that any shard has.
     pub epoch: Epoch,
@@ -29,7 +29,7 @@ impl<'a> Map<'a> {
         self.stores[usize::from(place)].row(self.layout, place, key)
     }
 
-    /// The shard that answers for a row: the one that the newest table names, or the one to which that says `ASK`.
+    /// The shard that serves a row: its owner in the newest routing table, or that owner's `ASK` target.
     pub fn home(&self, key: Key) -> u8 {
         let owner = self.layout.owner(self.epoch, key);
         let asks = self.stores[usize::from(owner)].has_open_slots && self.row(owner, key).is_none();

@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every way.
+//! Measures computed from the trace, the same forevery strategy.
 
 use super::message::{Message, Reply, Report, Timer};
 use super::mover::{Checkpoint, Stage};
@@ -41,13 +41,13 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     vec![
         share("share-moved", "Share of rows moved", "迁移的数据占比", moved, scanned),
         count("rows-moved", "Rows moved", "迁移的行数", Some(moved)),
-        line("writes-stopped", "Time without writes", "停写时长", Unit::Micros, writes_stopped(trace)),
-        line("longest-wait", "Longest wait of a write", "写入的最长等待", Unit::Micros, longest_wait(trace)),
-        line("move-time", "Time to the end of the move", "迁移总耗时", Unit::Micros, move_time(trace)),
-        count("redirections", "Redirections (MOVED, ASK)", "重定向次数（MOVED、ASK）", Some(redirections)),
-        count("shards-asked", "Shards asked by the query", "查询访问的分片数", (asked > 0).then_some(asked)),
-        count("rows-sent", "Rows sent for the query", "各分片返回的总行数", (asked > 0).then_some(rows_sent)),
-        share("fullest-shard", "Rows on the fullest shard", "最满分片的数据占比", fullest, shards().sum()),
+        line("writes-stopped", "Write downtime", "停写时长", Unit::Micros, writes_stopped(trace)),
+        line("longest-wait", "Longest write wait", "写入的最长等待", Unit::Micros, longest_wait(trace)),
+        line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(trace)),
+        count("redirections", "Redirects (MOVED, ASK)", "重定向次数（MOVED、ASK）", Some(redirections)),
+        count("shards-asked", "Shards queried", "查询访问的分片数", (asked > 0).then_some(asked)),
+        count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (asked > 0).then_some(rows_sent)),
+        share("fullest-shard", "Rows on the largest shard", "最大分片的数据占比", fullest, shards().sum()),
         count("tables-used", "Tables with rows", "有数据的表", tables_that(true)),
         count("tables-empty", "Empty tables", "空表", tables_that(false)),
     ]
@@ -57,7 +57,7 @@ fn percent(part: u64, whole: u64) -> Total {
     Total { value: (100 * part + whole / 2).checked_div(whole), goes_on: false }
 }
 
-/// From N shards to M, a row stays by the remainder with a chance of N / lcm(N, M); otherwise only the newcomers'
+/// From N shards to M, modulo placement keeps a row with probability N / lcm(N, M); otherwise only the new shards'
 /// share moves.
 pub(super) fn expected_share(settings: &Settings) -> Option<Measure> {
     let (before, after) = (u64::from(settings.shards), u64::from(settings.all_shards()));
@@ -65,12 +65,12 @@ pub(super) fn expected_share(settings: &Settings) -> Option<Measure> {
         Placement::Modulo => (1..=before).map(|times| times * after).find(|multiple| multiple % before == 0)?,
         Placement::Ring | Placement::Slots => after,
     };
-    let (name, share) = (Text::new("By the closed form", "理论值"), percent(whole - before, whole));
+    let (name, share) = (Text::new("Theoretical value", "理论值"), percent(whole - before, whole));
     let applies = settings.added > 0 && settings.shard_key == ShardKey::Id;
     applies.then(|| Measure::of("share-expected", name, Unit::Percent, share, Ending::Quiescent))
 }
 
-/// For how long some shard was read-only.
+/// Total time during which at least one shard was read-only.
 fn writes_stopped(trace: &Trace) -> Total {
     let (mut stopped, mut since, mut total) = (SortedSet::new(), Instant::START, 0);
     for step in &trace.steps {
@@ -89,7 +89,7 @@ fn writes_stopped(trace: &Trace) -> Total {
     Total { value: Some(total + if goes_on { trace.end().since(since).as_micros() } else { 0 }), goes_on }
 }
 
-/// From a write's first sending to its answer, over all redirections.
+/// The longest time from sending a write to its response, including redirects.
 fn longest_wait(trace: &Trace) -> Total {
     let (mut began, mut overdue, mut longest) = (SortedMap::new(), SortedSet::new(), None);
     let is_limit = |timer| trace.local(timer).payload.get() == Some(&Timer::Limit);

@@ -1,19 +1,19 @@
-//! # One more shard
+//! # Sharding and online resharding
 //!
-//! **The problem.** Rows live on the shard that their key names. The number of shards changes, so some rows belong
-//! elsewhere, and customers go on writing while these are carried over.
+//! **The problem.** The shard key determines each row's shard. When the shard count changes, some rows must migrate
+//! while clients keep writing.
 //!
-//! **The idea.** *Placement* decides how many rows move: by the remainder nearly all, on a ring or by slots only the
-//! newcomer's share. The *way* decides whether they arrive intact. Copy them batch by batch, and apply the old shard's
-//! log to what is copied. Then stop writes, apply the rest of the log, and change the routing table. Each table has an
-//! *epoch*, and a shard refuses a row that its table puts elsewhere. Redis' `MIGRATE` needs no log: keys go over one
-//! by one, and a server says `ASK` for those that are gone.
+//! **The idea.** *Placement* decides how many rows move: most with modulo, only the new shard's share with consistent
+//! hashing or slots. The *strategy* decides whether they arrive intact. Backfill in batches and replay the old shard's
+//! binlog (change data capture). Then block writes, catch up, and cut over. Each routing table has an
+//! *epoch*, and a shard rejects rows that it does not own. Redis `MIGRATE` needs no log: keys move one
+//! by one, and the source answers `ASK` for those that have left.
 //!
-//! **What can go wrong.** An application that writes to both shards races with the copy and with itself: updates are
-//! lost, deleted rows come back. And whatever the way, a query without the shard key asks every shard.
+//! **What can go wrong.** Dual writes race with the backfill and with each other: updates are lost and deleted rows
+//! are resurrected. With any strategy, a query without the shard key is a scatter-gather.
 //!
-//! **Where to read.** [`placement`] says where rows live; [`mover`] has the stages of each way; [`shard`] decides who
-//! may write; [`slots`] has Redis' rules; [`queries`] is what sharding costs when nothing moves.
+//! **Where to read.** [`placement`] maps rows to shards; [`mover`] is the migrator; [`shard`] checks ownership;
+//! [`slots`] has the Redis Cluster rules; [`queries`] has cross-shard queries.
 //!
 //! **Sources.** Vitess, *VReplication* and *Reshard*. · *Redis cluster specification*. · Karger and others,
 //! *Consistent Hashing and Random Trees*, 1997.
@@ -52,7 +52,7 @@ use settings::{Settings, Work};
 use shard::Shard;
 use std::sync::Arc;
 
-/// The protocol of this folder.
+/// The resharding protocol.
 pub struct Resharding;
 
 faultline_protocol::scenarios!(Resharding, "resharding");

@@ -1,7 +1,7 @@
-//! The mover: it copies rows, follows the log, and changes the routing table.
+//! The migrator, which backfills rows, replays the binlog and cuts over.
 //!
-//! A way is a sequence of [stages](Stage). In each the mover asks the shards, and loads what they send into the rows'
-//! next owners. It writes a checkpoint before every stage, and after a crash does that stage again.
+//! A strategy is a sequence of [stages](Stage). In each, the migrator reads from the shards and writes to the rows'
+//! next owners. It writes a checkpoint before every stage, and redoes that stage after a crash.
 
 use super::message::{Call, Message, Order, Report, Round, Tail, Timer};
 use super::placement::{Epoch, Layout};
@@ -12,15 +12,15 @@ use faultline_sim::sorted::{SortedMap, map_of};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-/// From the switch to going back, or to a late repair.
-const AFTERWARDS: Span = Span::millis(300);
+/// The delay from cutover to a rollback or a late repair.
+const POST_CUTOVER_DELAY: Span = Span::millis(300);
 const RETRY_AFTER: Span = Span::seconds(1);
-/// In one stage; then it waits for an operator.
+/// Retries per stage; after that it waits for an operator.
 const RETRIES_MAX: u8 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// Redis: the new servers are told first, so that they are ready for whoever is sent there.
+    /// Redis: target nodes are marked first, so they are ready for redirected clients.
     Import,
     Migrate,
     /// One batch.
@@ -37,7 +37,7 @@ pub enum Stage {
     Done,
 }
 
-/// How far the move has come.
+/// The migration's progress.
 #[derive(Clone, Debug, Serialize, Named)]
 #[word("checkpoint", "迁移进度", "迁移进行到了哪一步。")]
 pub struct Checkpoint {
@@ -80,7 +80,7 @@ pub struct Mover {
     pub layout: Arc<Layout>,
     pub at: Checkpoint,
     round: Round,
-    /// The orders of this round that are not answered, by the place of their shard.
+    /// This round's pending commands, by shard index.
     awaited: SortedMap<u8, Order>,
     /// What is to be loaded, in the order in which it applies.
     pub changes: Vec<RowChange>,
@@ -97,7 +97,7 @@ impl Mover {
         self.awaited.len()
     }
 
-    /// What follows the stage that is over.
+    /// The stage after the completed one.
     fn next_stage(&self) -> Stage {
         let Settings { way, check, back, mistake, rows, .. } = self.layout.settings;
         let repairs_late = mistake == Mistake::RepairLate;
@@ -124,7 +124,7 @@ impl Mover {
         self.at.copied_up_to + 1..=rows.min(self.at.copied_up_to + batch)
     }
 
-    /// From where a shard's log is wanted now, if at all.
+    /// The binlog position to request from a shard, if any.
     fn position(&self, place: u8) -> Option<u32> {
         let Settings { way, back, mistake, .. } = self.layout.settings;
         let is_skipped = match self.at.stage {
@@ -134,7 +134,7 @@ impl Mover {
         (way == Way::Log && !is_skipped).then(|| self.at.positions.get(&place).copied().unwrap_or(0))
     }
 
-    /// What this stage asks of a shard.
+    /// This stage's command to a shard.
     fn order_for(&self, place: u8) -> Option<Order> {
         let is_serving = place < self.layout.shards(self.at.epoch);
         let position = self.position(place);
@@ -152,8 +152,8 @@ impl Mover {
         })
     }
 
-    /// Whether writes stand for a switch that can still be called off.
-    fn may_undo(&self) -> bool {
+    /// Whether writes are blocked for a cutover that can still be aborted.
+    fn can_abort(&self) -> bool {
         match self.at.stage {
             Stage::Stop => self.layout.settings.way != Way::Stop,
             Stage::Compare => self.at.epoch == 0,
@@ -162,9 +162,9 @@ impl Mover {
     }
 
     fn enter(&mut self, stage: Stage, turn: &mut Turn<Mover>) {
-        let was_timed = self.may_undo();
+        let was_timed = self.can_abort();
         self.at.stage = stage;
-        if was_timed && !self.may_undo() {
+        if was_timed && !self.can_abort() {
             turn.cancel(Timer::Timeout);
         }
         self.begin(!was_timed, turn);
@@ -172,7 +172,7 @@ impl Mover {
 
     fn begin(&mut self, is_untimed: bool, turn: &mut Turn<Mover>) {
         (self.changes, self.rows, self.compared, self.retries) = (Vec::new(), 0, SortedMap::new(), 0);
-        if is_untimed && self.may_undo() {
+        if is_untimed && self.can_abort() {
             turn.set(Timer::Timeout, self.layout.settings.switch_timeout);
         }
         self.at.number += 1;
@@ -180,7 +180,7 @@ impl Mover {
         turn.fsync();
         self.ask(Round::Ask, Mover::order_for, turn);
         if self.at.stage == Stage::Rest {
-            turn.set(Timer::Rest, AFTERWARDS);
+            turn.set(Timer::Rest, POST_CUTOVER_DELAY);
         }
     }
 
@@ -202,7 +202,7 @@ impl Mover {
         }
     }
 
-    /// The place of a shard that owes an answer.
+    /// The index of a shard that has not responded.
     fn awaited_at(&self, node: NodeId) -> Option<u8> {
         self.awaited.keys().copied().find(|place| self.layout.settings.shard(*place) == node)
     }
@@ -229,14 +229,14 @@ impl Mover {
         self.at.positions.insert(place, log.end);
     }
 
-    /// What makes the new shards equal to the old, as far as the comparison looks.
+    /// The repairs for the mismatches that verification covers.
     fn repairs(&self) -> Vec<RowChange> {
         let looks_both_ways = self.layout.settings.check == Check::BothWays;
         let differing = self.compared.iter().filter(|(_, [old, new])| old != new && (old.is_some() || looks_both_ways));
         differing.map(|(key, [old, _])| RowChange { key: *key, row: *old }).collect()
     }
 
-    fn time_of_batch(&self) -> Span {
+    fn batch_duration(&self) -> Span {
         Span::micros(u64::from(self.rows) * 1_000_000 / u64::from(self.layout.settings.speed))
     }
 
@@ -248,13 +248,13 @@ impl Mover {
         }
         match (self.round, self.at.stage) {
             _ if self.changes.is_empty() => self.end_stage(turn),
-            // Keys wait while Redis hands them over, so there the mover keeps its pace between batches.
-            (Round::Ask, Stage::Copy) if way != Way::Slots => turn.set(Timer::Transfer, self.time_of_batch()),
+            // Redis blocks keys while they migrate, so the migrator throttles between batches.
+            (Round::Ask, Stage::Copy) if way != Way::Slots => turn.set(Timer::Transfer, self.batch_duration()),
             (Round::Ask, Stage::Stop) => turn.set(Timer::Transfer, lag),
             (Round::Ask, _) => self.load(turn),
             (Round::Load, _) if way == Way::Slots => self.ask(Round::Forget, Mover::forget_at, turn),
             (Round::Load, _) => self.end_stage(turn),
-            (Round::Forget, _) => turn.set(Timer::Rest, self.time_of_batch()),
+            (Round::Forget, _) => turn.set(Timer::Rest, self.batch_duration()),
         }
     }
 
@@ -291,7 +291,7 @@ impl Mover {
         self.enter(self.next_stage(), turn);
     }
 
-    /// Who misses this learns of it from `MOVED`, as Redis' clients always do.
+    /// A client that misses this learns it from `MOVED`, as Redis clients always do.
     fn announce(&self, turn: &mut Turn<Mover>) {
         if self.layout.settings.way != Way::Slots {
             for client in (0..self.layout.settings.writers()).map(NodeId) {

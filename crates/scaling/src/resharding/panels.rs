@@ -1,4 +1,4 @@
-//! The map of which row lives where; of runs about new rows or about tables, lists of those.
+//! The data distribution panel: rows per shard, or lists of inserted rows or tables.
 
 use super::map::Map;
 use super::queries::counts;
@@ -7,10 +7,10 @@ use super::store::{Key, Row};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// Of more tables it is only said how many are in use.
+/// Above this many tables, only the number in use is shown.
 const LETTERS_MAX: usize = 6;
 
-const TITLE: Text = Text::new("Which row lives where", "数据分布");
+const TITLE: Text = Text::new("Data distribution", "数据分布");
 
 pub(super) fn panel(map: &Map) -> Panel {
     let settings = &map.layout.settings;
@@ -40,7 +40,7 @@ fn keys_at<'a>(map: &'a Map, place: u8) -> impl Iterator<Item = Key> + 'a {
     map.layout.keys().filter(move |key| map.row(place, *key).is_some())
 }
 
-/// What each row's writes have made of it, at whichever shard.
+/// The values written to each row, on any shard.
 type Written = SortedMap<Key, Vec<Option<Row>>>;
 
 fn written(map: &Map) -> Written {
@@ -66,7 +66,7 @@ fn rows(map: &Map, place: u8, written: &Written) -> ShardRows {
         _ => RowState::WillMove(settings.shard(map.layout.owner(1, key))),
     };
     let (mut keys, copies): (Vec<Key>, Vec<Key>) = keys_at(map, place).partition(|key| map.home(*key) == place);
-    // After the switch nobody reads what is left behind.
+    // After cutover, rows left on the old shard are never read.
     if map.epoch == 0 {
         keys.extend(copies);
     }

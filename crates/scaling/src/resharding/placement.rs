@@ -1,4 +1,4 @@
-//! Where each row lives, before shards are added and after.
+//! Row placement before and after resharding.
 
 use super::settings::{Placement, Settings, ShardKey};
 use super::slots;
@@ -12,7 +12,7 @@ pub type Epoch = u32;
 
 /// Virtual nodes of a shard, as many as ketama has.
 const POINTS: u64 = 160;
-/// Those who share the second half of the rows.
+/// The sellers that share the second half of the rows.
 const SMALL_SELLERS: u32 = 7;
 
 /// The settings, with the shard of every row under the old table and the new.
@@ -59,7 +59,7 @@ impl Layout {
         layout
     }
 
-    /// By the places of the shards.
+    /// Indexed by shard.
     pub(super) fn shares(&self) -> &[Share] {
         &self.shares
     }
@@ -68,7 +68,7 @@ impl Layout {
         1..=self.settings.rows
     }
 
-    /// The place of a row's shard by the table of that epoch.
+    /// The index of a row's shard in that epoch.
     pub fn owner(&self, epoch: Epoch, key: Key) -> u8 {
         self.owners[key as usize - 1][epoch as usize % 2]
     }

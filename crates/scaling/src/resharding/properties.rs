@@ -1,4 +1,4 @@
-//! What is judged. A write counts once it is on the disk of the shard that accepted it; a second write is only a copy.
+//! Properties. A write commits once it is durable on the shard that accepted it; a second write only replicates it.
 
 use super::map::{Map, layout_in};
 use super::message::{Message, Reply, Timer, Verb};
@@ -14,40 +14,42 @@ pub mod claim {
 
     pub const ROWS_INTACT: Claim = eventually(
         "rows-intact",
-        "Every row ends at its shard, as last written",
+        "No lost writes: every row ends up current on its shard",
         "每一行最终都在所属分片上，且是最新值",
     )
-    .so_far("A row lacks its last write so far", "有一行还缺最新的写入")
-    .broken("A committed write is lost", "已提交的写入丢了")
+    .so_far("A row is still missing its last write", "有一行还缺最新的写入")
+    .broken("A committed write is lost", "已提交的写入丢失")
     .held("Every row is at its shard, up to date", "每一行都在所属分片且最新")
-    .source("a move must not change the data");
-    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "What is deleted stays deleted", "删除的数据不会复活")
-        .so_far("A deleted row is there for now", "已删除的行暂时还在")
-        .broken("A deleted row is back", "已删除的行复活了")
-        .held("No deleted row is back", "删除的行没有复活")
-        .source("a move must not change the data");
-    pub const ONE_WRITER: Claim =
-        always("one-writer", "One shard at a time takes a row's writes", "一行数据同一时刻只有一个分片可写")
-            .so_far("No row has had two owners so far", "目前每行只有一处可写")
-            .broken("Two shards took writes for one row", "两个分片都在写同一行")
-            .held("No row had two owners", "每行始终只有一处可写")
-            .source("Vitess stops writes at the source before the target takes any");
-    pub const NO_STEP_BACK: Claim =
-        always("no-step-back", "No client reads an older value after a newer", "客户端不会先见新值、后读到旧值")
-            .so_far("No read has gone back so far", "目前没有读到倒退的值")
-            .broken("A client read an older value again", "客户端又读到了旧值")
-            .held("No read went back", "没有读到倒退的值")
-            .source("one database would give this, and clients shall not notice the move");
-    pub const SHORT_WAIT: Claim = always("short-wait", "No write waits beyond the limit", "写入的等待不超过上限")
+    .source("a migration must not change the data");
+    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted rows stay deleted", "删除的数据不会复活")
+        .so_far("A deleted row is still visible", "已删除的行暂时还在")
+        .broken("A deleted row was resurrected", "已删除的行复活了")
+        .held("No deleted row was resurrected", "删除的行没有复活")
+        .source("a migration must not change the data");
+    pub const ONE_WRITER: Claim = always(
+        "one-writer",
+        "Single writer: one shard at a time accepts a row's writes",
+        "一行数据同一时刻只有一个分片可写",
+    )
+    .so_far("No row has had two owners so far", "目前每行只有一处可写")
+    .broken("Two shards accepted writes to one row", "两个分片都在写同一行")
+    .held("No row had two owners", "每行始终只有一处可写")
+    .source("Vitess stops writes at the source before the target accepts any");
+    pub const NO_STEP_BACK: Claim = always("no-step-back", "Monotonic reads and read-your-writes", "单调读、读己之写")
+        .so_far("No stale read so far", "目前没有读到旧值")
+        .broken("A client read a stale value", "客户端读到了旧值")
+        .held("No read was stale", "没有读到旧值")
+        .source("a single database guarantees this, and a migration must be transparent to clients");
+    pub const SHORT_WAIT: Claim = always("short-wait", "No write blocks beyond the limit", "写入的等待不超过上限")
         .so_far("No write has waited too long so far", "目前没有写入等待过久")
         .broken("A write waited beyond the limit", "写入等待超过了上限")
         .held("No write waited too long", "没有写入等待过久")
         .source("Vitess, VTGate Buffering: if enabled, requests are buffered during a switch, for a limited time");
-    pub const UNIQUE_IDS: Claim = always("unique-ids", "Ids are unique over all shards", "ID 在所有分片中唯一")
-        .so_far("No id is there twice so far", "目前没有重复的 ID")
-        .broken("Two rows have the same id", "两行数据的 ID 相同")
-        .held("No id is there twice", "没有重复的 ID")
-        .source("a unique index sees only its own shard");
+    pub const UNIQUE_IDS: Claim = always("unique-ids", "IDs are unique across shards", "ID 在所有分片中唯一")
+        .so_far("No duplicate ID so far", "目前没有重复的 ID")
+        .broken("Two rows have the same ID", "两行数据的 ID 相同")
+        .held("No duplicate IDs", "没有重复的 ID")
+        .source("a unique index covers only its own shard");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -59,14 +61,14 @@ pub static PROPERTIES: &[Property] = &[
     claim::UNIQUE_IDS.watched(|| watching((), unique_ids)),
 ];
 
-/// The writes of each row, over all shards, in the order in which they became durable.
+/// Each row's writes across all shards, in the order they became durable.
 #[derive(Clone, Default, Serialize)]
 struct Commits {
     #[serde(skip)]
     layout: Option<Arc<Layout>>,
     positions: SortedMap<NodeId, u32>,
     of_row: SortedMap<Key, Vec<(NodeId, Accepted)>>,
-    /// Up to this key, the rows that nobody has written were found where the new table puts them.
+    /// Unwritten rows up to this key are known to be on their new shards.
     arrived_up_to: Key,
 }
 
@@ -96,12 +98,12 @@ impl Commits {
         self.writes(key).last().map_or(Some(Row::FIRST), |(_, accepted)| accepted.change.row)
     }
 
-    /// After how many writes the row was so.
+    /// The number of writes after which the row had this value.
     fn age(&self, key: Key, row: Option<Row>) -> u32 {
         self.writes(key).iter().rposition(|(_, accepted)| accepted.change.row == row).map_or(0, |at| at as u32 + 1)
     }
 
-    /// The first written row that is wrong at the shard that answers for it, with that shard.
+    /// The first written row that is wrong on the shard serving it, and that shard.
     fn first_wrong(&self, view: &View, is_wrong: impl Fn(Key, Option<Row>) -> bool) -> Option<(Key, u8)> {
         let map = Map::of(view, self.layout.as_ref()?);
         let mut homes = self.of_row.keys().map(|key| (*key, map.home(*key)));
@@ -127,7 +129,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
     outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
-        say!("the shard that serves row {key} lacks its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
+        say!("the shard that serves row {key} is missing its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
     })
 }
 
@@ -151,7 +153,7 @@ fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
     };
     written.into_iter().find(is_contested).map_or(Judgement::Unchanged, |key| {
         Judgement::Broken(say!(
-            "the former owner commits a write to row {key}, after its new owner has",
+            "the former owner commits a write to row {key} after the new owner has",
             "第 {key} 行已在新分片写入，原来的分片却又提交了一次写入"
         ))
     })
@@ -176,7 +178,7 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "the client reads row {key} as it was before a write that it has seen",
+        "the client reads a version of row {key} older than one it has already seen",
         "客户端读到的第 {key} 行，比它之前见过的还旧"
     ))
 }
@@ -184,7 +186,7 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
 fn short_wait(_: &mut (), view: &View) -> Judgement {
     match view.step.kind {
         StepKind::Fire(timer) if view.trace.local(timer).payload.get() == Some(&Timer::Limit) => {
-            Judgement::Broken(Text::new("the limit is over, and a write has no answer", "已到等待上限，写入还没有答复"))
+            Judgement::Broken(Text::new("a write is still blocked at the wait limit", "已到等待上限，写入仍未返回"))
         }
         _ => Judgement::Unchanged,
     }
@@ -194,6 +196,6 @@ fn unique_ids(_: &mut (), view: &View) -> Judgement {
     let mut taken = SortedSet::new();
     let mut ids = view.nodes().filter_map(|node| view.node::<Shard>(node)).flat_map(|(_, store)| &store.inserted);
     ids.find(|id| !taken.insert(**id)).map_or(Judgement::Unchanged, |id| {
-        Judgement::Broken(say!("two shards have each given a row the id {id}", "两个分片都分配了 ID {id}"))
+        Judgement::Broken(say!("two shards both assigned ID {id}", "两个分片都分配了 ID {id}"))
     })
 }

@@ -1,4 +1,4 @@
-//! What sharding costs when nothing moves: statements about more than one row, and the application that sends them.
+//! Cross-shard queries and the client that sends them.
 
 use super::message::Message;
 use super::placement::Layout;
@@ -19,13 +19,13 @@ pub enum Query {
     /// The orders of this seller.
     #[request("list", "查卖家订单", "查询这个卖家的订单。")]
     List { seller: u32 },
-    /// So many orders, from the lowest id on.
+    /// The first N orders by ID.
     #[request("first" = "first rows", "查前 N 行", "按 ID 从小到大取这么多行。")]
     First(u32),
-    /// How many rows has each table?
+    /// Counts the rows in each table.
     #[request("count", "统计行数", "统计每张表有多少行。")]
     Count,
-    /// Insert rows, and number them.
+    /// Inserts rows with auto-increment IDs.
     #[request("insert", "插入", "插入几行，由分片分配 ID。")]
     Insert,
     /// Two keys, in one command.
@@ -36,18 +36,18 @@ pub enum Query {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Found {
-    /// The rows that this shard has for the statement.
+    /// This shard's matching rows.
     #[word("result", "结果", "这个分片上符合条件的行。")]
     Rows(Vec<Key>),
     /// The number of rows in each table.
     #[word("counts", "行数", "每张表的行数。")]
     Counts(Vec<u32>),
-    /// The keys are in different slots: the command is refused.
+    /// The keys are in different slots: the command is rejected.
     #[word("cross-slot" = "CROSSSLOT", "CROSSSLOT", "两个键不在同一个槽，命令被拒绝。")]
     CrossSlot,
 }
 
-/// What a shard makes of a statement.
+/// Executes a query on one shard.
 pub fn answer(shard: &mut Shard, query: Query, turn: &mut Turn<Shard>) -> Found {
     let layout = shard.layout.clone();
     let here = layout.keys().filter(|key| shard.row(*key).is_some());
@@ -75,7 +75,7 @@ pub fn counts(layout: &Layout, keys: impl Iterator<Item = Key>) -> Vec<u32> {
     counts
 }
 
-/// The application: it sends one statement to every shard that may have rows for it, and merges the answers.
+/// The query client: it scatters one statement to the relevant shards and merges the responses.
 #[derive(Clone, Serialize)]
 pub struct Analyst {
     #[serde(skip)]

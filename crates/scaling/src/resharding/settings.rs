@@ -1,4 +1,4 @@
-//! The protocol's parameters, who is which node, and which values do not go together.
+//! Settings, node layout and validation.
 
 use super::properties::claim;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
@@ -7,90 +7,90 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         way: Way = choice("way")
-            .named("Way", "迁移方案")
-            .help("How rows get to their new shards.", "数据怎样搬到新分片。")
+            .named("Strategy", "迁移方案")
+            .help("How rows are migrated to their new shards.", "数据怎样迁移到新分片。")
             .cited("Vitess, VReplication"),
         placement: Placement = choice("placement")
             .named("Placement", "分片算法")
-            .help("How a key names its shard. Redis always goes by slots.", "怎样由键算出分片。Redis 方案总是按槽。"),
+            .help("How a key maps to a shard. Redis always uses hash slots.", "怎样由键算出分片。Redis 方案总是按槽。"),
         shards: u8 = number("shards", 1..=32, 4)
             .named("Shards", "分片数")
-            .help("How many there are at first.", "扩容前的分片数量。"),
+            .help("The shard count before resharding.", "扩容前的分片数量。"),
         added: u8 = number("added", 0..=8, 1)
             .named("Shards added", "新增分片数")
-            .help("With 0 nothing moves.", "为 0 时不迁移。"),
+            .help("With 0, nothing is migrated.", "为 0 时不迁移。"),
         rows: u32 = number("rows", 2..=100_000, 20)
             .named("Rows", "数据行数")
-            .help("Orders with ids from 1. The first half are seller 1's.", "订单 ID 从 1 开始，前一半属于卖家 1。"),
+            .help("Orders with IDs from 1. The first half belong to seller 1.", "订单 ID 从 1 开始，前一半属于卖家 1。"),
         shard_key: ShardKey = choice("shard-key")
             .named("Shard key", "分片键")
-            .help("What places a row; in Redis, the key's hash tag.", "按什么分片；在 Redis 里就是键的 hash tag。"),
+            .help("The column that rows are sharded by; in Redis, the hash tag.", "按什么分片；在 Redis 里就是键的 hash tag。"),
         work: Work = choice("work")
-            .named("The application", "应用行为")
-            .help("Single writes go to the first rows that move.", "单次写入针对的是最先迁移的那几行。"),
+            .named("Workload", "业务操作")
+            .help("Single writes target the first rows to migrate.", "单次写入针对的是最先迁移的那几行。"),
         begins: Span = time("begins", Span::ZERO..=Span::seconds(60), Span::millis(5))
             .named("First write at", "首次写入时刻")
-            .help("The move begins at 0.", "迁移从 0 时刻开始。"),
+            .help("The migration starts at 0.", "迁移从 0 时刻开始。"),
         requests: u32 = number("requests", 1..=1_000, 40)
-            .named("Requests of each", "每个应用的请求数")
-            .help("With steady work: 5 % delete, 25 % read.", "持续读写时：5% 是删除，25% 是读取。"),
+            .named("Requests per instance", "每个实例的请求数")
+            .help("In the steady workload: 5% deletes, 25% reads.", "持续读写时：5% 是删除，25% 是读取。"),
         batch: u32 = number("batch", 1..=10_000, 1_000)
-            .named("Batch", "每批行数")
-            .help("How many ids one round of the copy covers.", "每轮复制覆盖多少个 ID。"),
+            .named("Batch size", "每批行数")
+            .help("The number of IDs that one backfill batch covers.", "每轮复制覆盖多少个 ID。"),
         speed: u32 = number("speed", 1..=100_000, 100)
-            .named("Rows copied a second", "每秒复制行数")
-            .help("A batch takes so long on its way.", "决定一批数据在路上花多久。"),
+            .named("Backfill rate (rows/s)", "每秒复制行数")
+            .help("Determines how long a batch is in flight.", "决定一批数据的传输耗时。"),
         lag: Span = time("lag", Span::ZERO..=Span::seconds(60), Span::millis(5))
-            .named("Lag at the switch", "切换时的同步延迟")
+            .named("Replication lag at cutover", "切换时的同步延迟")
             .help(
-                "If some of the log is left when writes stop: how long it takes to apply.",
-                "停写时如果日志还没追完，追完需要多久。",
+                "The time to catch up, if changes remain when writes stop.",
+                "停写时如果增量还没追平，追平需要多久。",
             ),
         switch_timeout: Span = time("switch-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
-            .named("Time-out of the switch", "切换超时")
-            .help("After so long without writes the switch is called off.", "停写超过这个时长，就放弃切换。")
+            .named("Cutover timeout", "切换超时")
+            .help("The cutover is aborted if writes are blocked this long.", "停写超过这个时长，就放弃切换。")
             .cited("Vitess, SwitchTraffic: --timeout"),
         limit: Span = time("limit", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
-            .named("A write may wait", "写入等待上限")
+            .named("Write wait limit", "写入等待上限")
             .help("A longer wait counts as an outage.", "等得更久就算不可用。")
             .source(
                 "Vitess, VTGate Buffering: up to 10 s per request with --enable-buffer, which is off by default",
                 "Vitess, VTGate Buffering：开启 --enable-buffer（默认关闭）后，每个请求最多缓冲 10 秒",
             ),
         check: Check = choice("check")
-            .named("Comparison", "数据校验")
+            .named("Verification", "数据校验")
             .help(
-                "With two writes: what is compared and repaired once writes have stopped.",
+                "With dual writes: which rows are verified and repaired once writes have stopped.",
                 "双写方案中，停写后比对并修复哪些数据。",
             ),
         back: Back = choice("back")
-            .named("After the switch", "切换之后")
-            .help("Whether the old table comes back 300 ms later.", "300 毫秒后是否回滚到旧路由。"),
+            .named("Rollback", "回滚")
+            .help("Whether routing is rolled back 300 ms after cutover.", "300 毫秒后是否回滚到旧路由。"),
         remembers_ask: bool = either("on-ask", const { &[
-            word("once", "goes there once", "只跳转这一次"),
-            word("remember", "changes its table", "更新本地槽位表"),
+            word("once", "redirects once", "只跳转这一次"),
+            word("remember", "updates its slot map", "更新本地槽位表"),
         ] })
             .named("On ASK the client", "客户端收到 ASK")
-            .help("Only MOVED is meant to change the client's table.", "按规范，只有 MOVED 才更新客户端的槽位表。")
+            .help("Only MOVED should update the client's slot map.", "按规范，只有 MOVED 才更新客户端的槽位表。")
             .cited("Redis cluster specification"),
         page: u32 = number("page", 1..=1_000, 10)
             .named("Page", "页码")
-            .help("Which page of all orders is asked for, ten a page.", "查全部订单的第几页，每页十条。"),
+            .help("Which page of all orders to query, ten per page.", "查全部订单的第几页，每页十条。"),
         tables: u32 = number("tables", 1..=64, 1)
-            .named("Tables in each shard", "每库表数")
-            .help("The second level; it shows when rows are counted.", "分库之后再分表；统计行数时可以看到。"),
+            .named("Tables per shard", "每库表数")
+            .help("Second-level sharding, visible when rows are counted.", "分库之后再分表；统计行数时可以看到。"),
         table_by_quotient: bool = unless("table-by", const { &[
-            word("quotient", "(id / shards) mod tables", "(id / 库数) % 表数"),
-            word("id", "id mod tables", "id % 表数"),
+            word("quotient", "(ID / shards) mod tables", "(ID / 库数) % 表数"),
+            word("id", "ID mod tables", "ID % 表数"),
         ] })
-            .named("A row's table", "分表算法")
-            .help("How a row finds its table within its shard.", "一行数据在库内落到哪张表。"),
+            .named("Table routing", "分表算法")
+            .help("How a row maps to a table within its shard.", "一行数据在库内落到哪张表。"),
         ids_in_steps: bool = unless("ids", const { &[
-            word("steps", "in steps, each from its own start", "起点不同，步长相同"),
-            word("from-one", "1, 2, 3 at every shard", "每个分片都从 1 自增"),
+            word("steps", "own offset, common increment", "起点不同，步长相同"),
+            word("from-one", "1, 2, 3 on every shard", "每个分片都从 1 自增"),
         ] })
-            .named("New ids", "自增 ID")
-            .help("How shards number the rows that are inserted.", "各分片怎样给新插入的行编号。"),
+            .named("Auto-increment IDs", "自增 ID")
+            .help("How shards assign IDs to inserted rows.", "各分片怎样给新插入的行分配 ID。"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,
         fsync: Span = FSYNC,
@@ -100,22 +100,22 @@ settings! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
-    /// copy, then follow the log
-    #[word("log", "全量复制 + 追日志")]
+    /// backfill, then CDC from the binlog
+    #[word("log", "全量复制 + 增量同步")]
     Log,
     /// stop writes, then copy
     #[word("stop", "停写迁移")]
     Stop,
-    /// two writes, the second an UPDATE
+    /// dual writes, the second an UPDATE
     #[word("update", "双写，新库用 UPDATE")]
     Update,
-    /// two writes, the second an upsert; copy if newer
-    #[word("upsert", "双写 upsert，复制时比版本")]
+    /// dual writes with upsert; versioned backfill
+    #[word("upsert", "双写 upsert，复制时校验版本")]
     Upsert,
-    /// two writes; everything only if newer
-    #[word("newer", "双写，所有写入都比版本")]
+    /// dual writes, all with a version check
+    #[word("newer", "双写，所有写入都校验版本")]
     Newer,
-    /// Redis' slots, with ASK and MOVED
+    /// Redis slots, with ASK and MOVED
     #[word("slots", "Redis 槽迁移（ASK、MOVED）")]
     Slots,
 }
@@ -131,7 +131,7 @@ pub enum Placement {
     /// key mod shards
     #[word("modulo", "取模")]
     Modulo,
-    /// a hash ring
+    /// consistent hashing
     #[word("ring", "一致性哈希环")]
     Ring,
     /// 16,384 slots
@@ -141,20 +141,20 @@ pub enum Placement {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum ShardKey {
-    /// the order's id
+    /// the order's ID
     #[word("id", "订单 ID")]
     Id,
     /// the seller
     #[word("seller", "卖家")]
     Seller,
-    /// the shop: one for all rows
+    /// the shop: the same for all rows
     #[word("shop", "商城：所有行都相同")]
     Shop,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Work {
-    /// does nothing
+    /// idle
     #[word("nothing", "不读不写")]
     Nothing,
     /// updates a row
@@ -178,7 +178,7 @@ pub enum Work {
     /// lists the orders of seller 1
     #[word("list", "查卖家 1 的订单")]
     List,
-    /// asks for a page of all orders
+    /// queries a page of all orders
     #[word("page", "分页查全部订单")]
     Page,
     /// counts the rows of every table
@@ -194,26 +194,26 @@ pub enum Work {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
-    /// nothing
+    /// none
     #[word("none", "不校验")]
     None,
     /// every row of the old shards
-    #[word("old-rows", "逐行核对旧库的数据")]
+    #[word("old-rows", "逐行校验旧库的数据")]
     OldRows,
     /// also rows that only the new shards have
-    #[word("both-ways", "双向核对，包括新库多出的行")]
+    #[word("both-ways", "双向校验，包括新库多出的行")]
     BothWays,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Back {
-    /// stay
+    /// none
     #[word("never", "不回滚")]
     Never,
-    /// go back, with the new shards' log
-    #[word("with-log", "回滚，并反向同步日志")]
+    /// roll back with reverse replication
+    #[word("with-log", "回滚，并反向同步 binlog")]
     WithLog,
-    /// go back, changing only the table
+    /// roll back routing only
     #[word("without-log", "回滚，只改路由")]
     WithoutLog,
 }
@@ -223,21 +223,21 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// shards accept whatever they are sent
+    /// shards skip the ownership check
     #[mistake("unchecked", "分片不校验路由", claim::ONE_WRITER)]
     Unchecked,
-    /// the log is read from the end of the copy
-    #[mistake("log-from-end", "从复制结束的位点追日志", claim::NO_STEP_BACK)]
+    /// binlog replay starts after the backfill
+    #[mistake("log-from-end", "从复制结束的位点追 binlog", claim::NO_STEP_BACK)]
     LogFromEnd,
-    /// the table changes without the rest of the log
-    #[mistake("switch-early", "日志没追完就切换", claim::NO_STEP_BACK)]
+    /// cutover without catching up
+    #[mistake("switch-early", "增量没追平就切换", claim::NO_STEP_BACK)]
     SwitchEarly,
-    /// differences are repaired after the switch
+    /// differences are repaired after cutover
     #[mistake("repair-late", "切换之后还按旧库修复", claim::NO_STEP_BACK)]
     RepairLate,
 }
 
-/// The application comes first, then the mover if anything moves, then the shards.
+/// The application comes first, then the migrator if anything moves, then the shards.
 impl Settings {
     pub fn writers(&self) -> u8 {
         match self.work {
@@ -255,12 +255,12 @@ impl Settings {
         self.shards + self.added
     }
 
-    /// The node of the shard at that place, from 0.
+    /// The node of the shard with this zero-based index.
     pub fn shard(&self, place: u8) -> NodeId {
         NodeId(self.writers() + u8::from(self.is_query()) + u8::from(self.added > 0) + place)
     }
 
-    /// The placement that is in force.
+    /// The effective placement.
     pub fn placed_by(&self) -> Placement {
         if self.way == Way::Slots { Placement::Slots } else { self.placement }
     }
@@ -273,9 +273,9 @@ impl Settings {
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
         } else if needs_log && self.way != Way::Log {
-            ("going back, and mistakes with the log, need way=log", "回滚以及与日志有关的错误需要 way=log")
+            ("rollback and binlog mistakes need way=log", "回滚以及与 binlog 有关的错误需要 way=log")
         } else if compares && !self.way.writes_twice() {
-            ("comparing and repairing need a way with two writes", "校验和修复需要双写方案")
+            ("verification and repair need a dual-write strategy", "校验和修复需要双写方案")
         } else if self.mistake == Mistake::Unchecked && self.way == Way::Slots {
             ("Redis always checks a key's slot", "Redis 总会校验键所在的槽")
         } else {

@@ -1,4 +1,4 @@
-//! A shard: it serves the rows that its table gives it, and does what the mover orders.
+//! A shard, which serves the rows it owns and executes the migrator's commands.
 
 use super::message::{Message, Order, Reply, Report, Request, Scanned, Tail, Verb};
 use super::placement::Layout;
@@ -15,9 +15,9 @@ pub struct Shard {
     #[serde(skip)]
     pub layout: Arc<Layout>,
     pub place: u8,
-    /// With what is not durable yet.
+    /// Includes writes that are not yet durable.
     pub store: Store,
-    /// Requests that wait, in the order in which they came.
+    /// Blocked requests, in arrival order.
     pub held: Vec<(NodeId, Request)>,
 }
 
@@ -42,7 +42,7 @@ impl Shard {
             _ if settings.way == Way::Slots => self.route_by_slot(request),
             verb if verb.is_first_write() && self.store.is_read_only => Route::Hold,
             _ if settings.mistake == Mistake::Unchecked => Route::Serve,
-            // The client has heard of the switch before this shard.
+            // The client has heard of the cutover before this shard.
             _ if request.epoch > self.store.epoch => Route::Hold,
             _ if self.owns(request.key) => Route::Serve,
             _ => Route::Moved(self.layout.owner(self.store.epoch, request.key)),
@@ -94,7 +94,7 @@ impl Shard {
         Reply::Written(change.row)
     }
 
-    /// The replies to those requests that need wait no longer.
+    /// The replies to requests that are no longer blocked.
     fn release(&mut self, turn: &mut Turn<Shard>) -> Vec<(NodeId, Message)> {
         let mut replies = Vec::new();
         for (client, request) in std::mem::take(&mut self.held) {
@@ -126,8 +126,8 @@ impl Shard {
         Tail { changes: unread.filter(is_wanted).collect(), end }
     }
 
-    /// Every order may come twice.
-    fn obey(&mut self, order: &Order, turn: &mut Turn<Shard>) -> Report {
+    /// Commands are idempotent, because they may be retried.
+    fn execute(&mut self, order: &Order, turn: &mut Turn<Shard>) -> Report {
         match order {
             Order::Copy { keys, position } => {
                 let up_to = *keys.end();
@@ -178,13 +178,13 @@ impl Role for Shard {
         match message {
             Message::Request(request) => self.held.push((from, *request)),
             Message::Order { call, order } => {
-                answers.push((from, Message::Report { call: *call, report: self.obey(order, turn) }));
+                answers.push((from, Message::Report { call: *call, report: self.execute(order, turn) }));
             }
             Message::Query(query) => answers.push((from, Message::Found(queries::answer(self, *query, turn)))),
             _ => return,
         }
         answers.extend(self.release(turn));
-        // Also a read may rest on a row that a power loss would take back.
+        // A read may also depend on a write that is not yet durable.
         if !answers.is_empty() && self.store.records > turn.disk().records {
             turn.fsync();
         }

@@ -1,4 +1,4 @@
-//! Redis Cluster's rules: a key's slot, and who answers for it while the slot moves.
+//! Redis Cluster rules: key hashing, and request routing during slot migration.
 
 use faultline_components::crc16::crc16;
 
@@ -21,7 +21,7 @@ pub fn owner(slot: u16, at_first: u8, now: u8) -> u8 {
     if part < at_first { (scaled / SLOTS) as u8 } else { part }
 }
 
-/// What a slot is to one server.
+/// A slot's state on one node.
 #[derive(Clone, Copy, Debug)]
 pub enum Slot {
     Own,
@@ -30,11 +30,11 @@ pub enum Slot {
     At(u8),
 }
 
-/// What a server does with a request.
+/// A node's routing decision for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
     Serve,
-    /// Keeps it until it can tell.
+    /// Blocks the request until it can be routed.
     Hold,
     Moved(u8),
     Ask(u8),

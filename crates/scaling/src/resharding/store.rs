@@ -1,10 +1,10 @@
-//! What a shard has on its disk: rows, the log of the writes that it accepted, and what it knows of the move.
+//! A shard's durable state: rows, binlog and migration state.
 
 use super::placement::{Epoch, Layout};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// A row's id, from 1.
+/// A row's ID, from 1.
 pub type Key = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -19,7 +19,7 @@ impl Row {
     pub const FIRST: Row = Row { version: 1, value: 0 };
 }
 
-/// A row as it is from now on; none if it is deleted.
+/// A row's new value, or `None` if it is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct RowChange {
     pub key: Key,
@@ -56,24 +56,24 @@ impl Manner {
 #[about]
 pub enum Record {
     /// A write of the application, in the shard's log.
-    #[word("commit", "提交", "应用的一次写入，记入分片的日志。")]
+    #[word("commit", "提交", "应用的一次写入，记入分片的 binlog。")]
     Commit(Accepted),
-    /// Rows that come from another shard, or have gone to one.
+    /// Rows migrated in or out.
     #[word("carried" = "moved rows", "迁移的数据", "从其他分片迁入的行，或已迁出的行。")]
     Carried(Vec<RowChange>),
-    /// The ids of new rows.
+    /// The IDs of new rows.
     #[word("inserted", "新增行", "新插入的行的 ID。")]
     Inserted(Vec<u32>),
-    /// The shard lets writes wait.
+    /// The shard blocks writes.
     #[word("read-only", "只读", "分片暂不处理写入。")]
     ReadOnly,
-    /// The routing table that the shard goes by; it takes writes.
+    /// The shard's routing table. Writes are accepted again.
     #[word("routing", "路由", "分片采用的路由表；此后可以写入。")]
     Routing(Epoch),
     /// The slots that move are marked as importing or migrating.
     #[word("slots-open" = "slots open", "槽迁移中", "要迁移的槽已标记为导入中或迁出中。")]
     SlotsOpen,
-    /// The keys up to this one are being handed over.
+    /// Keys up to this one are locked for migration.
     #[word("locked", "锁定", "到这个键为止的数据正在移交。")]
     Locked(Key),
 }

@@ -1,4 +1,4 @@
-//! What each way withstands, by searching; how much moves; and Redis' rules, held to `tests/vectors/data`.
+//! Tests of each strategy's guarantees, the share of rows moved, and Redis rules against `tests/vectors/data`.
 
 use super::comparison::COMPARISON;
 use super::properties::claim::{NO_STEP_BACK, ONE_WRITER, ROWS_INTACT, STAYS_DELETED};
@@ -11,7 +11,7 @@ const SAFETY: [Claim; 4] = [ROWS_INTACT, STAYS_DELETED, ONE_WRITER, NO_STEP_BACK
 const SMALL: &str = "1/resharding?shards=1&rows=4";
 
 #[test]
-fn searches_find_what_each_way_loses_while_writers_go_on() {
+fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
     let works = [("update", ROWS_INTACT), ("delete", STAYS_DELETED), ("two-edits", ROWS_INTACT)];
     let ways = [
         ("update", [false, false, false]),
@@ -20,13 +20,13 @@ fn searches_find_what_each_way_loses_while_writers_go_on() {
         ("log", [true, true, true]),
     ];
     for (way, expected) in ways {
-        let stands = |(work, claim)| can_break(&format!("{SMALL}&way={way}&work={work}"), claim, "delay=1").is_none();
-        assert_eq!(works.map(stands), expected, "{way}");
+        let is_safe = |(work, claim)| can_break(&format!("{SMALL}&way={way}&work={work}"), claim, "delay=1").is_none();
+        assert_eq!(works.map(is_safe), expected, "{way}");
     }
 }
 
 #[test]
-fn the_sound_ways_keep_their_promises_under_faults() {
+fn correct_strategies_are_safe_under_faults() {
     for way in ["log", "log&back=with-log", "stop", "slots"] {
         for seed in 0..12_u64 {
             let (node, at) = (["m", "s1", "s3", "c1"][seed as usize % 4], 3 + 9 * seed);
@@ -43,7 +43,7 @@ fn the_sound_ways_keep_their_promises_under_faults() {
 }
 
 #[test]
-fn as_much_moves_as_the_closed_forms_say() {
+fn share_moved_matches_the_closed_form() {
     for (how, share, tolerance) in [
         ("placement=modulo", 80, 0),
         ("added=4", 50, 0),
@@ -58,7 +58,7 @@ fn as_much_moves_as_the_closed_forms_say() {
 }
 
 #[test]
-fn writes_stand_as_long_as_the_lag_and_at_most_for_the_time_out() {
+fn write_downtime_equals_the_lag_up_to_the_timeout() {
     for (lag, millis) in [("5ms", 5), ("20s", 20_000), ("40s", 30_000)] {
         let run = run(&format!("1/resharding-lag?lag={lag}"));
         assert!((millis..millis + 10).contains(&(measured(&run, "writes-stopped") / 1_000)), "{lag}");
@@ -67,13 +67,13 @@ fn writes_stand_as_long_as_the_lag_and_at_most_for_the_time_out() {
 }
 
 #[test]
-fn taking_ask_for_moved_costs_redirections() {
+fn treating_ask_as_moved_costs_redirects() {
     let redirections = |on_ask| measured(&run(&format!("1/resharding-ask-as-moved?on-ask={on_ask}")), "redirections");
     assert_eq!(["once", "remember"].map(redirections), [3, 5]);
 }
 
 #[test]
-fn only_a_comparison_both_ways_finds_a_deleted_row() {
+fn two_way_verification_finds_a_resurrected_row() {
     assert!(holds(&run("1/resharding-compared?check=both-ways"), STAYS_DELETED));
     assert!(holds(&run("1/resharding-paid-while-copied?check=old-rows"), ROWS_INTACT));
 }
@@ -96,7 +96,7 @@ fn queries_cost_what_the_scenarios_say() {
 }
 
 #[test]
-fn two_levels_by_the_same_number_leave_tables_empty() {
+fn same_modulus_at_both_levels_leaves_tables_empty() {
     for [shards, tables, all, _, by_id, by_quotient] in
         table(include_str!("../../../../tests/vectors/data/two_level_sharding.csv"))
     {
@@ -114,7 +114,7 @@ fn keys_have_the_slots_that_redis_gives_them() {
 }
 
 #[test]
-fn a_moving_slot_is_answered_for_as_redis_specifies() {
+fn migrating_slots_are_routed_as_redis_specifies() {
     let (a, b) = (0, 1);
     for line in table(include_str!("../../../../tests/vectors/data/redis_slot_migration.csv")) {
         let [_, state, has_key, is_asking, reply, _, _] = line.each_ref().map(String::as_str);
@@ -136,7 +136,7 @@ fn a_moving_slot_is_answered_for_as_redis_specifies() {
 }
 
 #[test]
-fn the_comparison_gives_the_advice_of_its_numbers() {
+fn comparison_advice_matches_its_measures() {
     let [quiet, busy] = [0, 1].map(|trial| &COMPARISON.trials[trial].loads[0]);
     for way in COMPARISON.ways {
         let (name, quiet) = (&way.name.en, run(&way.under(quiet)));
@@ -145,7 +145,7 @@ fn the_comparison_gives_the_advice_of_its_numbers() {
         let stopped = measured(&quiet, "writes-stopped");
         assert!(if name.contains("Stop") { stopped >= 8_000_000 } else { stopped < 20_000 }, "{name}");
         let mut runs = (1..=6).map(|seed| run(&format!("{}&seed={seed}", way.under(busy))));
-        match name.contains("Two writes") {
+        match name.contains("Dual writes") {
             true => assert!(runs.any(|run| !holds(&run, STAYS_DELETED)), "{name}"),
             false => assert!(runs.all(|run| SAFETY.iter().all(|claim| holds(&run, *claim))), "{name}"),
         }
@@ -167,7 +167,7 @@ fn the_map_shows_what_moves_and_what_is_stale() {
 }
 
 #[test]
-fn the_map_shows_a_row_that_lacks_what_its_former_owner_took() {
+fn the_map_marks_a_row_stale_after_a_write_to_its_former_owner() {
     let run = run("1/resharding-mistake-unchecked");
     let scene = run.scene(run.trace.event_at(Instant::from_micros(500_000)));
     let [Panel::Shards(map)] = &scene.panels[..] else { panic!("one map") };

@@ -1,4 +1,4 @@
-//! The application: it edits products and searches for them. Where no follower does, it also writes to the index.
+//! The application, which edits and searches products. With dual writes, it also writes to the index.
 
 use super::message::{Call, Message, Reply, Request, Statement, Timer};
 use super::plans::Action;
@@ -8,10 +8,10 @@ use faultline_components::store::{self, Answer, Query, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// The intervention that compares the index with the database, and mends it.
+/// The intervention that reconciles the index with the database.
 pub const RECONCILE: &str = "reconcile";
 
-/// What goes on when the database or the index has answered.
+/// The continuation to run when the database or the index responds.
 #[derive(Clone, Serialize)]
 enum Then {
     Nothing,
@@ -51,7 +51,7 @@ pub struct Application {
     statements: Awaited,
     writes: Awaited,
     reads: Awaited,
-    /// The product of which it has last said “saved”.
+    /// The last product that it reported as saved.
     saved: Option<Product>,
     /// The result of a search that began after that.
     list: Option<Vec<Document>>,
@@ -103,7 +103,7 @@ impl Application {
         }
     }
 
-    /// The four ways.
+    /// Saves an edit using the configured strategy.
     fn edit(&mut self, edit: Edit, also: Option<Write<Row>>, turn: &mut Turn<Application>) {
         let edit = dated(edit, turn.wall());
         let mut writes: Vec<_> = [edit.write()].into_iter().chain(also).collect();
@@ -209,7 +209,7 @@ impl Role for Application {
     type Durable = Diskless;
     type Setup = Settings;
 
-    /// What was to be done while it was down is not done.
+    /// Actions that were due while it was down are skipped.
     fn start(&settings: &Settings, turn: &mut Turn<Application>) -> Application {
         let is_past = |(at, _): &&(Span, Action)| at.as_micros() <= turn.now().as_micros();
         let application = Application {

@@ -20,7 +20,7 @@ struct Source {
     id: u8,
     row: Option<Document>,
     commits: u32,
-    /// Whether no write is on its way to the index. Until then a difference is only lag.
+    /// Whether no write to the index is in flight. Until then, a difference is only lag.
     is_settled: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The follower: it reads the database's log, and sends each change to the index until that has answered.
+//! The indexer, a CDC consumer that sends each binlog change to the index until it is acknowledged.
 
 use super::message::{Message, Reply, Request, Timer};
 use super::settings::{DATABASE, Mistake, Settings, Way};
@@ -6,14 +6,14 @@ use super::tables::{Products, Row};
 use faultline_components::store::{self, Write};
 use faultline_protocol::prelude::*;
 
-/// The intervention by which the follower loses its next change.
+/// The intervention by which the indexer loses its next change.
 pub const SKIP: &str = "skip";
-/// How often it tries, each time waiting twice as long. A real one goes on for ever; a run must end.
+/// The maximum number of attempts, with exponential backoff. A real indexer retries forever; a run must end.
 pub const ATTEMPTS_MAX: u8 = 7;
 
-/// How far the follower has read the log. All before it is in the index.
+/// The indexer's binlog position. All earlier changes are indexed.
 #[derive(Clone, Debug, Serialize, Named)]
-#[word("position", "同步位点", "同步程序读到了日志的哪里，之前的变更都已写入索引。")]
+#[word("position", "同步位点", "同步程序的 binlog 位点，之前的变更都已写入索引。")]
 pub struct Checkpoint {
     pub position: u32,
     /// The tables at that position: documents are joined from them.
@@ -99,7 +99,7 @@ impl Follower {
         }
     }
 
-    /// A conflict says that the index has this version or a newer one: that is as good as written.
+    /// A conflict means that the index has this version or a newer one, which counts as success.
     fn answered(&mut self, number: u32, reply: &Reply, turn: &mut Turn<Follower>) {
         let has_failed = matches!(reply, Reply::Conflict) && self.settings.mistake == Mistake::ConflictFails;
         if self.awaits(number) && !has_failed {

@@ -1,4 +1,4 @@
-//! A copy of the index's one shard: the primary, or its replica.
+//! An index node: the primary or replica of the single shard.
 
 use super::master::Routing;
 use super::message::{Message, Reply, Request, Timer};
@@ -19,7 +19,7 @@ pub enum Record {
     Routing(Routing),
 }
 
-/// What a copy has on disk.
+/// An index node's durable state.
 #[derive(Clone, Default, Serialize)]
 pub struct Disk {
     pub translog: Vec<Operation>,
@@ -37,7 +37,7 @@ impl Durable for Disk {
     }
 }
 
-/// An answer that waits until all writes up to `sequence` are safe.
+/// A response deferred until all writes up to `sequence` are durable.
 #[derive(Clone, Serialize)]
 struct Held {
     client: NodeId,
@@ -66,12 +66,12 @@ impl Index {
         &self.shard
     }
 
-    /// What it has last heard of the master.
+    /// The last cluster state received from the master.
     pub fn routing(&self) -> Routing {
         self.routing
     }
 
-    /// By its own belief.
+    /// According to its own, possibly stale, cluster state.
     pub fn is_primary(&self) -> bool {
         self.routing.primary == self.me
     }

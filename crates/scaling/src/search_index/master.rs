@@ -1,11 +1,11 @@
-//! The master: it says which copy is the primary, and whether the other is in sync.
+//! The master node, which tracks the primary and the in-sync set.
 
 use super::message::Message;
 use super::settings::Settings;
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
-/// The intervention by which the master gives the primary up.
+/// The intervention that promotes the replica.
 pub const FAIL_OVER: &str = "fail-over";
 
 /// Term, primary and in-sync replica, as the master has decided them.
@@ -15,7 +15,7 @@ pub const FAIL_OVER: &str = "fail-over";
 pub struct Routing {
     pub term: u32,
     pub primary: NodeId,
-    /// None once it is off the in-sync list.
+    /// None once it is off the in-sync set.
     pub replica: Option<NodeId>,
 }
 
@@ -25,12 +25,12 @@ impl Routing {
         Routing { term: 1, primary: settings.copy(0), replica: (settings.replicas > 0).then(|| settings.copy(1)) }
     }
 
-    /// What stands on the master's disk.
+    /// The cluster state on the master's disk.
     pub fn decided(settings: &Settings, disk: &Records<Routing>) -> Routing {
         disk.0.last().copied().unwrap_or(Routing::initial(settings))
     }
 
-    /// Within a term the in-sync list only shrinks.
+    /// Within a term the in-sync set only shrinks.
     pub fn is_newer_than(&self, other: &Routing) -> bool {
         (self.term, self.replica.is_none()) > (other.term, other.replica.is_none())
     }
@@ -47,7 +47,7 @@ impl Master {
         turn.write(routing);
     }
 
-    /// Nobody hears of a decision before it is durable.
+    /// Cluster state is published only once it is durable.
     fn tell(&self, copies: &[NodeId], turn: &mut Turn<Master>) {
         turn.fsync();
         copies.iter().for_each(|copy| turn.send(*copy, Message::Routing(self.routing)));
@@ -65,7 +65,7 @@ impl Role for Master {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Master>) {
-        // A primary of an earlier term may remove nobody: it learns that it is replaced.
+        // A stale primary may not fail a replica; it is told that it has been replaced.
         if matches!(message, Message::FailReplica { term } if *term == self.routing.term) {
             self.decide(Routing { replica: None, ..self.routing }, turn);
         }

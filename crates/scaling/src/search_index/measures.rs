@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every way.
+//! Measures computed from the trace, the same forevery strategy.
 
 use super::message::{Message, Reply, Request, Timer};
 use super::settings::DATABASE;
@@ -25,6 +25,6 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         count("commits", "Transactions committed", "提交的事务数", commits.count()),
         count("index-writes", "Writes sent to the index", "发给索引的写请求数", writes),
         count("conflicts", "Version conflicts (409)", "版本冲突（409）的次数", conflicts),
-        count("segments", "Segments made by refreshes", "刷新生成的段数", forced + periodic.count()),
+        count("segments", "Segments created by refreshes", "刷新生成的段数", forced + periodic.count()),
     ]
 }

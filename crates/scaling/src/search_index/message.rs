@@ -1,4 +1,4 @@
-//! What travels, and what is waited for.
+//! Messages and timers.
 
 use super::master::Routing;
 use super::settings::{Mistake, Settings, Versions};
@@ -14,24 +14,24 @@ pub enum Message {
     Request { number: u32, client: NodeId, request: Request },
     #[named_by(reply)]
     Reply { number: u32, reply: Reply },
-    /// The primary passes a numbered write on to its replica.
+    /// The primary sends a sequenced write to its replica.
     #[request("replicate", "复制", "主分片把编好序号的写入发给副本分片。")]
     Replicate(Operation),
     /// The replica has this write in its translog, on disk.
     #[word("replicated", "已复制", "副本分片已把这次写入记入 translog 并落盘。")]
     Replicated(u32),
-    /// The write is of an earlier term: there is a newer primary.
+    /// The write has a stale primary term: there is a newer primary.
     #[word("stale-term" = "stale term", "任期过时", "这次写入属于旧任期，已经有新的主分片了。")]
     #[about]
     StaleTerm(Routing),
-    /// The replica does not answer: take it off the in-sync list.
-    #[request("fail-replica" = "fail replica", "移除副本", "副本分片没有答复，请把它移出同步副本集合。")]
+    /// The replica is not responding: remove it from the in-sync set.
+    #[request("fail-replica" = "fail replica", "移除副本", "副本分片没有响应，请把它移出同步副本集合。")]
     #[about]
     FailReplica { term: u32 },
-    /// Which copy is the primary now?
-    #[request("who-leads" = "who leads?", "查询主分片", "现在哪个是主分片？")]
+    /// Asks the master for the current primary.
+    #[request("who-leads" = "find primary", "查询主分片", "现在哪个是主分片？")]
     WhoLeads,
-    /// The master's word: term, primary and in-sync replica.
+    /// The cluster state: primary term, primary and in-sync replica.
     #[word("routing", "集群状态", "主节点发布的任期、主分片和同步副本。")]
     #[about]
     Routing(Routing),
@@ -43,17 +43,17 @@ carries!(Message {
     Store: store::Message<Row>;
 });
 
-/// What the index is asked.
+/// A request to the index.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Request {
     #[named_by(body)]
     Write { id: u8, body: Body, condition: Condition },
-    /// Which products are there? Answered as of the last refresh.
+    /// Searches all products, as of the last refresh.
     #[request("search", "搜索", "搜索全部商品，结果以上一次刷新为准。")]
     Search,
-    /// One document, by its id. Answered in real time.
-    #[request("get" = "get by id", "按 ID 查", "按 ID 读取一个文档，实时可见。")]
+    /// Reads one document by ID, in real time.
+    #[request("get" = "get by ID", "按 ID 查", "按 ID 读取一个文档，实时可见。")]
     Fetch(u8),
 }
 
@@ -84,25 +84,25 @@ pub fn version(product: &Product, settings: &Settings) -> u32 {
     if settings.mistake == Mistake::Seconds { product.updated_at } else { product.version }
 }
 
-/// What the index answers.
+/// A response from the index.
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Reply {
     /// The write is acknowledged.
     #[word("written", "写入成功", "这次写入已确认。")]
     Written { id: u8, stamp: Stamp, forced_refresh: bool },
-    /// The write's version is not new enough: nothing is changed.
+    /// The write's version is stale, so the document is unchanged.
     #[word("conflict" = "409 conflict", "409 版本冲突", "写入带的版本号不够新，文档保持不变。")]
     Conflict,
     /// The documents that a search has found.
     #[word("hits", "搜索结果", "搜到的文档。")]
     Hits(Vec<Document>),
-    /// The document with this id, if there is one.
+    /// The document with this ID, if there is one.
     #[word("document", "文档", "这个 ID 对应的文档，也可能不存在。")]
     Document(Option<Document>),
 }
 
-/// A statement of the application; by its number the answer finds what waits for it.
+/// A database call. Its number matches the response to the request.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[named_by(statement)]
 pub struct Call {
@@ -116,7 +116,7 @@ impl About for Call {
     }
 }
 
-/// What the database is asked.
+/// A database statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Statement {
     /// One local transaction.
@@ -128,7 +128,7 @@ pub enum Statement {
     /// The rows of the products that a search has found.
     #[request("read-rows" = "read rows", "回表查询", "读取搜到的那些商品的记录。")]
     List,
-    /// All rows, to bring the index in line with them.
+    /// Reads all rows, to reconcile or rebuild the index.
     #[request("scan", "全表扫描", "读出全部记录，让索引与之一致。")]
     Scan,
 }
@@ -138,19 +138,19 @@ pub enum Timer {
     /// It is time for the application's next action.
     #[word("next", "下一步操作", "应用该做下一步操作了。")]
     Next,
-    /// A writer waits no longer for the index to answer.
-    #[word("timeout" = "time-out", "写入超时", "写入方不再等索引的答复。")]
+    /// The index has not responded to a write in time.
+    #[word("timeout" = "timeout", "写入超时", "写入方不再等索引的响应。")]
     Timeout(u32),
-    /// The follower connects to the database again.
+    /// The indexer reconnects to the database.
     #[word("reconnect", "重连", "同步程序重新连接数据库。")]
     Reconnect,
-    /// What was written becomes a segment that searches see.
+    /// Recent writes become a new searchable segment.
     #[word("refresh", "刷新", "已写入的内容生成一个新的段，从此可以搜到。")]
     Refresh,
     /// The periodic fsync of the translog.
     #[word("sync-translog" = "sync translog", "translog 落盘", "定时把 translog 落盘。")]
     SyncTranslog,
-    /// The primary waits no longer for its replica.
-    #[word("replica-timeout" = "replica time-out", "副本超时", "主分片不再等副本分片的答复。")]
+    /// The replica has not responded to the primary in time.
+    #[word("replica-timeout" = "replica timeout", "副本超时", "主分片不再等副本分片的响应。")]
     Replica,
 }

@@ -1,20 +1,20 @@
 //! # A search index beside the database
 //!
-//! **The problem.** Some questions the database answers badly, so a second copy of its rows is kept in another shape.
-//! That copy must follow the database, and may not invent. No transaction spans the two.
+//! **The problem.** A search index is a denormalized replica of the database's rows. It must converge to the database
+//! and contain only committed data, but no transaction spans both.
 //!
-//! **The idea.** The application writes to the database alone. A *follower* reads what was committed from the log and
-//! sends whole documents to the index, again and again until they are acknowledged. Each bears its row's *version*,
-//! and the index refuses what is not newer: so repeating and overtaking do no harm. In the index a *primary* numbers
+//! **The idea.** The application writes only to the database. An *indexer* reads commits from the binlog (change data
+//! capture) and sends whole documents to the index, at least once. Each carries its row's *external version*, and
+//! the index rejects stale versions, so duplicates and reordering are harmless. The *primary* shard sequences
 //! the writes, and acknowledges one when every *in-sync* copy has it in its *translog*. Searches see it after the next
 //! *refresh*.
 //!
-//! **What can go wrong.** An application that writes twice can die in between. Who has just saved does not find. The
-//! version of a deleted document is forgotten after a minute, and a late write brings it back. A primary that is cut
-//! off shows writes that nobody will keep.
+//! **What can go wrong.** With dual writes, the application can crash in between. Searches lack read-your-writes.
+//! A tombstone expires after a minute, and a delayed write then resurrects the document. An isolated primary allows
+//! dirty reads.
 //!
-//! **Where to read.** [`application`] and [`follower`] write; [`index`] is a copy of the one shard, [`shard`] its
-//! documents and the rule for versions, [`master`] the list of its copies.
+//! **Where to read.** [`application`] and [`follower`] (the indexer) write; [`index`] is a primary or replica,
+//! [`shard`] has its documents and version checks, and [`master`] tracks the in-sync set.
 //!
 //! **Sources.** Elasticsearch: *Reading and writing documents*, *Delete API*, *The refresh parameter*, *Translog*;
 //! `VersionType.java`. · Debezium, *Outbox Event Router*.
@@ -52,7 +52,7 @@ use properties::claim;
 use settings::{DATABASE, Settings};
 use tables::{Products, Store};
 
-/// The protocol of this folder.
+/// The search index protocol.
 pub struct SearchIndex;
 
 faultline_protocol::scenarios!(SearchIndex, "search_index");
@@ -61,7 +61,7 @@ impl Definition for SearchIndex {
     type Settings = Settings;
     const ID: &'static str = "search-index";
     const FAMILY: Family = Family::Scaling;
-    const NAME: Text = Text::new("A search index beside the database", "数据库同步到 Elasticsearch");
+    const NAME: Text = Text::new("Syncing a database to Elasticsearch", "数据库同步到 Elasticsearch");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
@@ -99,7 +99,7 @@ impl Definition for SearchIndex {
         ];
         let mut links = Vec::new();
         if settings.way.has_follower() {
-            // The follower's lag is the time that the log takes to reach it.
+            // The indexer's lag is the time that the log takes to reach it.
             let latency = settings.latency_model.around(settings.lag);
             links.push(LinkSpec { from: DATABASE, to: NodeId(nodes.len() as u8), latency });
             nodes.push(node::<Follower>("f", Text::new("Indexer", "同步程序"), Position::Service(1), fsync, settings));

@@ -1,4 +1,4 @@
-//! What the run lets one see: each product in the database, beside what the index has and what searches find.
+//! The panel of database rows, indexed documents and searchable documents.
 
 use super::index::Index;
 use super::properties::history;
@@ -30,7 +30,7 @@ fn stored(operation: &Operation, tables: &Products) -> Letter {
     let Operation { id, version, content, .. } = *operation;
     let state = match content {
         Content::Document(document) => described(document),
-        Content::Marked => say!("v{version}: marked as deleted", "v{version}：已标记删除"),
+        Content::Marked => say!("v{version}: soft-deleted", "v{version}：已逻辑删除"),
         Content::Deleted(_) => say!("v{version}: deleted", "v{version}：已删除"),
     };
     letter(id, state, if operation.document() == tables.document(id) { Mood::Idle } else { Mood::Waiting })

@@ -1,4 +1,4 @@
-//! What the application does, and when.
+//! Workloads: the application's actions and their timing.
 
 use super::settings::Settings;
 use super::tables::{Edit, Product};
@@ -10,10 +10,10 @@ pub enum Plan {
     /// lowers a price
     #[word("change", "改一次价格")]
     Change,
-    /// saves a new product and looks for it at once
+    /// saves a new product and searches immediately
     #[word("save-and-look", "新增商品后马上搜索")]
     SaveAndLook,
-    /// lowers a price and opens list and page at once
+    /// lowers a price, then opens the list and page
     #[word("change-and-look", "改价后马上看列表和详情")]
     ChangeAndLook,
     /// lowers a price twice
@@ -37,7 +37,7 @@ pub enum Plan {
     /// renames the category
     #[word("rename", "修改分类名称")]
     Rename,
-    /// fills an empty index while a price changes
+    /// bulk-loads an empty index while a price changes
     #[word("rebuild", "全量导入空索引，同时改价格")]
     Rebuild,
 }
@@ -48,10 +48,10 @@ pub enum Action {
     Edit(Edit),
     /// In a transaction that has another statement, whose condition is not met.
     EditInVain(Edit),
-    /// Past the code that tells the index.
+    /// Bypasses the code that updates the index.
     Script(Edit),
     Search,
-    /// Asks the index for a product by its id.
+    /// Asks the index for a product by its ID.
     Fetch(u8),
     /// Asks the database for it.
     OpenPage(u8),
@@ -88,7 +88,7 @@ impl Plan {
         actions
     }
 
-    /// What is done as soon as a product is saved, given its id.
+    /// What is done as soon as a product is saved, given its ID.
     pub fn after_saving(self) -> &'static [fn(u8) -> Action] {
         match self {
             Plan::SaveAndLook => &[|_| Action::Search, Action::Fetch],

@@ -1,4 +1,4 @@
-//! What is judged: what a search at the master's primary would find, against the database's log.
+//! Properties, which compare search results on the current primary with the database's commit history.
 
 use super::application::Application;
 use super::index::Index;
@@ -15,47 +15,49 @@ pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const AGREES: Claim =
-        eventually("index-agrees", "In the end the index says what the database says", "索引最终与数据库一致")
+        eventually("index-agrees", "The index is eventually consistent with the database", "索引最终与数据库一致")
             .so_far("The index differs from the database", "索引与数据库还不一致")
-            .broken("The index stays wrong", "索引一直是错的")
+            .broken("The index stays inconsistent", "索引与数据库持续不一致")
             .held("The index agrees with the database", "索引与数据库一致")
-            .source("the index is a copy: the database alone says what is so");
-    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "What is deleted stays deleted", "删除的商品不会复活")
+            .source("the index is derived data: the database is the source of truth");
+    pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted products stay deleted", "删除的商品不会复活")
         .so_far("A deleted product is still found", "已删除的商品还能搜到")
         .broken("A deleted product stays in the index", "已删除的商品留在了索引里")
         .held("No deleted product is found", "搜不到已删除的商品")
         .source("Elasticsearch Delete API: a deleted document's version is kept for index.gc_deletes");
     pub const FRESH: Claim = always(
         "bounded-lag",
-        "A commit is searchable within a refresh and the follower's lag",
+        "Bounded staleness: searchable within replication lag plus one refresh",
         "提交后，一个刷新间隔加同步延迟之内就能搜到",
     )
     .so_far("No change is overdue so far", "目前没有变更超期")
-    .broken("Searches were old for too long", "搜索结果过旧")
+    .broken("Searches were stale for too long", "搜索结果长时间是旧值")
     .held("No change was overdue", "没有变更超期")
-    .source("without faults a change waits for the follower and for one refresh");
-    pub const FINDS: Claim = always("saver-finds", "Who has saved finds it", "保存之后自己能搜到")
-        .so_far("Nothing saved was missed so far", "目前保存的都没有漏掉")
-        .broken("Saved, and the search does not show it", "保存成功，却搜不到")
-        .held("No search missed what was saved", "搜索没有漏掉已保存的内容")
-        .source("Elasticsearch refresh parameter: promised only with wait_for or true");
-    pub const COMMITTED: Claim = always("only-committed", "Only what was committed is found", "只会查到已提交的数据")
-        .so_far("Nothing uncommitted was found so far", "目前没查到未提交的数据")
-        .broken("Something uncommitted was found", "查到了未提交的数据")
-        .held("Nothing uncommitted was found", "没查到未提交的数据")
-        .source("a document of an earlier commit is late; one of no commit is invented");
+    .source("without faults, a change waits only for the indexer and one refresh");
+    pub const FINDS: Claim =
+        always("saver-finds", "Read-your-writes: a search finds what was saved", "读己之写：保存后能搜到")
+            .so_far("No saved change missed so far", "目前已保存的都能搜到")
+            .broken("A search missed a saved change", "保存成功，却搜不到")
+            .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
+            .source("Elasticsearch refresh parameter: guaranteed only with wait_for or true");
+    pub const COMMITTED: Claim =
+        always("only-committed", "Searches return only committed data", "只会查到已提交的数据")
+            .so_far("No uncommitted data returned so far", "目前没查到未提交的数据")
+            .broken("Uncommitted data was returned", "查到了未提交的数据")
+            .held("No uncommitted data was returned", "没查到未提交的数据")
+            .source("a document may be stale, but must come from a committed row");
     pub const KEPT: Claim =
-        always("acknowledged-kept", "The index keeps what it acknowledges", "索引确认过的写入不会丢")
+        always("acknowledged-kept", "Durability: acknowledged writes are never lost", "持久性：已确认的写入不丢失")
             .so_far("No acknowledged write is lost so far", "目前确认过的写入都在")
-            .broken("An acknowledged write is lost", "确认过的写入丢了")
+            .broken("An acknowledged write is lost", "已确认的写入丢失")
             .held("No acknowledged write was lost", "确认过的写入没有丢")
             .source("Elasticsearch replication model: every in-sync copy has every acknowledged write");
     pub const NO_DIRTY_READ: Claim =
-        always("no-dirty-read", "The index keeps what it has shown", "被读到过的写入不会丢")
+        always("no-dirty-read", "No dirty reads: a write that was read is never lost", "无脏读：被读到的写入不丢失")
             .so_far("No dirty read so far", "目前没有脏读")
-            .broken("A write was read, and is not kept", "读到的写入没有保留下来")
+            .broken("Dirty read: a write was read, then lost", "脏读：读到的写入随后丢失")
             .held("There was no dirty read", "没有出现脏读")
-            .source("not promised: the Elasticsearch replication model names dirty reads at an isolated primary");
+            .source("not guaranteed: the Elasticsearch replication model documents dirty reads on an isolated primary");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -70,12 +72,12 @@ pub static PROPERTIES: &[Property] = &[
 
 /// The run's settings, remembered from the first node that runs.
 #[derive(Clone, Default, Serialize)]
-struct Known {
+struct CachedSettings {
     #[serde(skip)]
     settings: Option<Settings>,
 }
 
-impl Known {
+impl CachedSettings {
     fn settings(&mut self, view: &View) -> Option<Settings> {
         let of_application = || Some(view.node::<Application>(APPLICATION)?.0?.settings);
         let of_index = || view.all::<Index>().find_map(|(_, index)| Some(index?.settings));
@@ -83,7 +85,7 @@ impl Known {
         self.settings
     }
 
-    /// The same, at the steps that can change the database or the index.
+    /// The settings, but only at steps that can change the database or the index.
     fn at_a_change(&mut self, view: &View) -> Option<Settings> {
         let is_new = self.settings.is_none();
         let settings = self.settings(view)?;
@@ -106,13 +108,13 @@ pub fn history(view: &View, settings: &Settings) -> Vec<Products> {
     history
 }
 
-/// What the master has decided.
+/// The master's current cluster state.
 pub fn routing(view: &View, settings: &Settings) -> Routing {
     let master = (settings.replicas > 0).then(|| view.node::<Master>(settings.master())).flatten();
     master.map_or(Routing::initial(settings), |(_, disk)| Routing::decided(settings, disk))
 }
 
-/// What a search would find at the primary: now, or as soon as that runs and knows that it is the primary.
+/// The search results on the primary: now, or once it is up and knows that it is the primary.
 fn hits(view: &View, settings: &Settings) -> Vec<Document> {
     match view.node::<Index>(routing(view, settings).primary) {
         Some((Some(index), _)) if index.is_primary() => index.shard().hits(),
@@ -121,7 +123,7 @@ fn hits(view: &View, settings: &Settings) -> Vec<Document> {
     }
 }
 
-/// The products of which a search says something else than the tables, each with what it finds.
+/// The products whose search result differs from the tables, each with that result.
 fn differing(tables: &Products, hits: &[Document]) -> Vec<(u8, Option<Document>)> {
     let ids = tables.documents().chain(hits.iter().copied()).map(|document| document.product.id);
     let found = ids.map(|id| (id, hits.iter().find(|hit| hit.product.id == id).copied()));
@@ -133,7 +135,7 @@ fn was_committed(history: &[Products], Document { product, .. }: Document) -> bo
     history.iter().filter_map(|tables| tables.document(product.id)).any(|row| row.product.version == product.version)
 }
 
-fn agrees((known, outstanding): &mut (Known, Outstanding<u8>), view: &View) -> Judgement {
+fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
     let Some(settings) = known.at_a_change(view) else { return Judgement::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
     outstanding.judge(differing(&tables, &hits(view, &settings)).first().map(|(id, _)| *id), |id| {
@@ -141,7 +143,7 @@ fn agrees((known, outstanding): &mut (Known, Outstanding<u8>), view: &View) -> J
     })
 }
 
-fn stays_deleted((known, outstanding): &mut (Known, Outstanding<u8>), view: &View) -> Judgement {
+fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
     let Some(settings) = known.at_a_change(view) else { return Judgement::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
     let found = hits(view, &settings).into_iter().map(|hit| hit.product.id).find(|id| tables.document(*id).is_none());
@@ -153,20 +155,20 @@ fn stays_deleted((known, outstanding): &mut (Known, Outstanding<u8>), view: &Vie
 /// When each commit became durable, and the oldest that searches do not show, with its product.
 #[derive(Clone, Default, Serialize)]
 struct Lag {
-    known: Known,
+    known: CachedSettings,
     commits: Vec<Instant>,
     oldest: Option<(Instant, u8)>,
 }
 
-/// Judged by how things stood until this step: a refresh that comes too late does not hide that it was.
+/// Checks the state before this step, so that a late refresh cannot hide the violation.
 fn fresh(lag: &mut Lag, view: &View) -> Judgement {
     if let (Some(settings), Some((since, id))) = (lag.known.settings, lag.oldest)
         && view.step.at.since(since) > settings.lag_allowed()
     {
         let allowed = settings.lag_allowed().short();
         return Judgement::Broken(say!(
-            "searches miss a change of product {id} that is older than {allowed}",
-            "商品 {id} 的变更已提交超过 {allowed}，搜索结果仍然不对"
+            "searches still miss a change to product {id} after {allowed}",
+            "商品 {id} 的变更已提交超过 {allowed}，搜到的仍是旧值"
         ));
     }
     let Some(settings) = lag.known.at_a_change(view) else { return Judgement::Unchanged };
@@ -187,7 +189,7 @@ fn fresh(lag: &mut Lag, view: &View) -> Judgement {
 fn finds(_: &mut (), view: &View) -> Judgement {
     match view.node::<Application>(APPLICATION).and_then(|(application, _)| application?.misses()) {
         Some(Product { id, version, .. }) => Judgement::Broken(say!(
-            "version {version} of product {id} is saved, and a search after that does not show it",
+            "version {version} of product {id} was saved, but a later search misses it",
             "商品 {id} 的版本 {version} 已保存，之后的搜索里却没有它"
         )),
         None => Judgement::Unchanged,
@@ -208,19 +210,19 @@ fn shown<'a>(view: &View<'a>) -> &'a [Document] {
     }
 }
 
-fn committed(known: &mut Known, view: &View) -> Judgement {
+fn committed(known: &mut CachedSettings, view: &View) -> Judgement {
     let Some(settings) = known.settings(view).filter(|_| !shown(view).is_empty()) else { return Judgement::Unchanged };
     let history = history(view, &settings);
     match shown(view).iter().find(|document| !was_committed(&history, **document)).map(|document| document.product) {
         Some(Product { id, version, .. }) => Judgement::Broken(say!(
-            "version {version} of product {id} is found, and the database has not committed it",
+            "the index returns version {version} of product {id}, which the database has not committed",
             "查到了商品 {id} 的版本 {version}，而数据库并没有提交它"
         )),
         None => Judgement::Unchanged,
     }
 }
 
-/// Writes to the index, by their documents' ids.
+/// Writes to the index, by their documents' IDs.
 type Writes = SortedSet<(u8, Stamp)>;
 
 /// The product of one of these writes for which the primary has neither that write nor a later one.
@@ -230,20 +232,20 @@ fn missing(writes: &Writes, view: &View, settings: &Settings) -> Option<u8> {
     writes.iter().find(is_missing).map(|(id, _)| *id)
 }
 
-fn kept((known, acknowledged): &mut (Known, Writes), view: &View) -> Judgement {
+fn kept((known, acknowledged): &mut (CachedSettings, Writes), view: &View) -> Judgement {
     if let Some(Reply::Written { id, stamp, .. }) = replied(view) {
         acknowledged.insert((*id, *stamp));
     }
     match known.settings(view).and_then(|settings| missing(acknowledged, view, &settings)) {
         Some(id) => Judgement::Broken(say!(
-            "a write of product {id} was acknowledged, and the primary does not have it",
+            "a write to product {id} was acknowledged, but the primary doesn't have it",
             "商品 {id} 的一次写入已经确认，主分片上却没有"
         )),
         None => Judgement::Unchanged,
     }
 }
 
-fn no_dirty_read((known, read): &mut (Known, Writes), view: &View) -> Judgement {
+fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> Judgement {
     if let Some((Some(index), _)) = view.node::<Index>(view.step.node) {
         let shard = index.shard();
         for document in shown(view) {
@@ -255,7 +257,7 @@ fn no_dirty_read((known, read): &mut (Known, Writes), view: &View) -> Judgement 
     }
     match known.settings(view).and_then(|settings| missing(read, view, &settings)) {
         Some(id) => Judgement::Broken(say!(
-            "a write of product {id} was shown to a reader, and the primary does not have it",
+            "a write to product {id} was read, but the primary doesn't have it",
             "商品 {id} 的一次写入已被读到，主分片上却没有"
         )),
         None => Judgement::Unchanged,

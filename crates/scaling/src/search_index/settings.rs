@@ -1,4 +1,4 @@
-//! The protocol's parameters, who is which node, and which values do not go together.
+//! Settings, node layout and validation.
 
 use super::plans::Plan;
 use super::properties::claim;
@@ -8,24 +8,24 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         way: Way = choice("way")
-            .named("Way", "同步方案")
+            .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")
-            .named("The application", "业务操作")
-            .help("What it does. At the end it searches once more.", "应用做什么。最后它还会搜索一次。"),
+            .named("Workload", "业务操作")
+            .help("What the application does. It ends with one more search.", "应用做什么。最后它还会搜索一次。"),
         products: u8 = number("products", 1..=50, 1)
             .named("Products", "商品数量")
-            .help("How many there are at first, all in one category.", "一开始有多少件商品，都属于同一个分类。"),
+            .help("The initial number of products, all in one category.", "一开始有多少件商品，都属于同一个分类。"),
         versions: Versions = choice("versions")
-            .named("Versions", "版本控制")
+            .named("Versioning", "版本控制")
             .help(
-                "Whether a write brings its row's version, and what the index asks of it.",
+                "Whether a write carries its row's version, and how the index checks it.",
                 "写索引时是否带上行版本号，索引对它有什么要求。",
             )
             .cited("Elasticsearch Index API: version_type"),
         refresh: Refresh = choice("refresh")
             .named("Refresh", "刷新方式")
-            .help("When searches begin to see a write.", "写入的内容什么时候能搜到。")
+            .help("When a write becomes searchable.", "写入的内容什么时候能搜到。")
             .cited("Elasticsearch refresh parameter"),
         refresh_interval: Span = time("refresh-interval", Span::millis(100)..=Span::seconds(3_600), Span::seconds(1))
             .named("Refresh interval", "刷新间隔")
@@ -33,39 +33,39 @@ settings! {
             .cited("Elasticsearch index settings: index.refresh_interval"),
         lists_rows: bool = either("list", const { &[
             word("documents", "the index's documents", "索引里的文档"),
-            word("rows", "the database's rows for the ids found", "按搜到的 ID 回表查询"),
+            word("rows", "database rows, looked up by ID", "按搜到的 ID 回表查询"),
         ] })
             .named("The list shows", "列表数据来自")
-            .help("What the application shows as the result of a search.", "应用拿什么当作搜索结果来展示。"),
+            .help("Where the application reads the displayed results from.", "应用拿什么当作搜索结果来展示。"),
         lag: Span = time("lag", Span::millis(1)..=Span::seconds(10), Span::millis(50))
-            .named("Lag of the follower", "同步延迟")
-            .help("How long a commit takes to reach the follower.", "事务提交后多久到达同步程序。"),
+            .named("Replication lag", "同步延迟")
+            .help("How long a commit takes to reach the indexer.", "事务提交后多久到达同步程序。"),
         workers: u8 = number("workers", 1..=4, 1)
             .named("Workers", "同步线程数")
             .help(
-                "How many changes the follower sends at once, whatever their rows.",
+                "How many changes the indexer sends concurrently, even for the same row.",
                 "同步程序同时发送几条变更，不区分是不是同一行。",
             ),
         marks_deleted: bool = either("removal", const { &[
-            word("delete", "the document is deleted", "物理删除文档"),
-            word("mark", "the document is marked as deleted", "逻辑删除，只打标记"),
+            word("delete", "hard delete", "物理删除文档"),
+            word("mark", "soft delete", "逻辑删除，只打标记"),
         ] })
-            .named("For a deleted row", "删除方式")
-            .help("A marked document stays, and searches leave it out.", "打了标记的文档仍然保留，搜索时过滤掉。"),
+            .named("Delete mode", "删除方式")
+            .help("A soft-deleted document is kept, but filtered out of searches.", "打了标记的文档仍然保留，搜索时过滤掉。"),
         gc_deletes: Span = time("gc-deletes", Span::seconds(1)..=Span::days(1), Span::seconds(60))
-            .named("A delete is remembered for", "删除记录保留时间")
-            .help("So long the index knows the version of a deleted document.", "文档删除后，索引还记得它的版本号多久。")
+            .named("Tombstone retention", "墓碑保留时间")
+            .help("How long the index keeps a deleted document's version.", "文档删除后，它的版本号保留多久。")
             .cited("Elasticsearch Delete API: index.gc_deletes"),
         replicas: u8 = number("replicas", 0..=1, 0)
             .named("Replicas", "副本数")
-            .help("A replica comes with a master that knows the in-sync copies.", "有副本时，另有主节点维护同步副本集合。")
-            .source("Elasticsearch has 1; here 0 keeps pictures small", "Elasticsearch 默认为 1，这里取 0，让图更简洁"),
+            .help("With a replica, a master tracks the in-sync set.", "有副本时，另有主节点维护同步副本集合。")
+            .source("Elasticsearch defaults to 1; 0 keeps the diagram small", "Elasticsearch 默认为 1，这里取 0，让图更简洁"),
         syncs_later: bool = either("translog", const { &[
-            word("request", "before every answer", "每次答复之前"),
-            word("async", "every 5 s", "每 5 秒一次"),
+            word("request", "request: before every response", "request：每次响应之前"),
+            word("async", "async: every 5 s", "async：每 5 秒一次"),
         ] })
-            .named("The translog is synced", "translog 落盘时机")
-            .help("What is not synced is lost with the power.", "还没落盘的写入，断电就会丢失。")
+            .named("Translog fsync", "translog 落盘时机")
+            .help("Writes that are not fsynced are lost on power loss.", "还没落盘的写入，断电就会丢失。")
             .cited("Elasticsearch translog settings: index.translog.durability"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,
@@ -74,19 +74,19 @@ settings! {
     }
 }
 
-/// Who writes to the index, and from what.
+/// The strategy for keeping the index in sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
-    /// a follower reads the database's log
-    #[word("log", "订阅数据库日志（binlog）")]
+    /// CDC: an indexer reads the binlog
+    #[word("log", "订阅 binlog（Canal）")]
     Log,
-    /// a follower passes on the rows of an outbox
+    /// an indexer relays a transactional outbox
     #[word("outbox", "本地消息表（outbox）")]
     Outbox,
-    /// two writes: database, then index
+    /// dual writes: database, then index
     #[word("two-writes", "双写：先数据库，后索引")]
     TwoWrites,
-    /// two writes: index, then database
+    /// dual writes: index, then database
     #[mistake("index-first", "双写：先索引，后数据库", claim::COMMITTED)]
     IndexFirst,
 }
@@ -97,7 +97,7 @@ impl Way {
     }
 }
 
-/// What a write says of its version.
+/// The `version_type` of index writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Versions {
     /// external: only a greater version
@@ -106,19 +106,19 @@ pub enum Versions {
     /// external_gte: a greater or equal version
     #[word("external-gte", "external_gte：版本号相等也可以")]
     ExternalGte,
-    /// none: the last to arrive wins
+    /// none: last write wins
     #[word("none", "不带版本号：后到的覆盖先到的")]
     None,
 }
 
-/// When a write becomes searchable, and whether its answer waits for that.
+/// When a write becomes searchable, and whether its response waits for that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Refresh {
-    /// periodic; the answer does not wait
-    #[word("interval", "定时刷新，答复不等刷新")]
+    /// periodic; the response doesn't wait
+    #[word("interval", "定时刷新，响应不等刷新")]
     Interval,
-    /// wait_for: the answer waits for the next refresh
-    #[word("wait-for", "wait_for：等下一次刷新后再答复")]
+    /// wait_for: respond after the next refresh
+    #[word("wait-for", "wait_for：等下一次刷新后再返回")]
     WaitFor,
     /// true: every write forces a refresh
     #[word("true", "true：每次写入都强制刷新")]
@@ -128,7 +128,7 @@ pub enum Refresh {
     Off,
 }
 
-/// One line, written wrongly on purpose.
+/// A deliberately injected bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
@@ -137,27 +137,27 @@ pub enum Mistake {
     /// the version is updated_at, in seconds
     #[mistake("seconds", "用秒级的 updated_at 当版本号", claim::FRESH)]
     Seconds,
-    /// the follower takes a conflict for a failure
+    /// the indexer treats a conflict as a failure
     #[mistake("conflict-fails", "同步程序把版本冲突当成失败", claim::FRESH)]
     ConflictFails,
-    /// a delete brings no version
+    /// deletes carry no version
     #[mistake("bare-delete", "删除时不带版本号", claim::FRESH)]
     BareDelete,
     /// only the changed fields are sent
     #[mistake("partial", "只发送变化的字段", claim::FRESH)]
     Partial,
-    /// the primary gives up its replica without the master
+    /// the primary drops its replica without the master
     #[mistake("alone", "主分片不经主节点就放弃副本", claim::KEPT)]
     Alone,
 }
 
 /// The first node.
 pub const APPLICATION: NodeId = NodeId(0);
-/// The second node. After it come the follower, the copies of the index and the master, where they exist.
+/// The second node. After it come the indexer, the copies of the index and the master, where they exist.
 pub const DATABASE: NodeId = NodeId(1);
 
 impl Settings {
-    /// A copy of the index. That at place 0 is the first primary.
+    /// The node of a shard copy. Index 0 is the initial primary.
     pub fn copy(&self, place: u8) -> NodeId {
         NodeId(2 + u8::from(self.way.has_follower()) + place)
     }
@@ -190,7 +190,7 @@ impl Settings {
 
     pub fn conflict(&self) -> Option<Text> {
         (self.syncs_later && self.replicas > 0).then_some(Text::new(
-            "translog=async is modelled for replicas=0",
+            "translog=async is modelled only for replicas=0",
             "translog=async 只模拟了 replicas=0 的情形",
         ))
     }

@@ -1,4 +1,4 @@
-//! The documents of one copy of the shard: the rule for versions, and what a refresh shows.
+//! A shard's documents, with version checks and refresh visibility.
 
 use super::message::version;
 use super::plans::Plan;
@@ -17,7 +17,7 @@ pub enum Body {
     /// Change only these fields of the document.
     #[request("update", "局部更新", "只修改文档的这几个字段。")]
     Fields { before: Document, after: Document },
-    /// Keep the document, marked as deleted.
+    /// Soft-delete the document.
     #[request("mark-deleted" = "mark deleted", "标记删除", "保留文档，打上删除标记。")]
     Mark,
     /// Delete the document.
@@ -25,12 +25,12 @@ pub enum Body {
     Delete,
 }
 
-/// On which condition a write is accepted.
+/// The precondition of a write.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Condition {
-    /// On none: the index counts versions itself.
+    /// Unconditional: the index increments its internal version.
     None,
-    /// If its own count stands at this.
+    /// If the internal version equals this.
     Internal(u32),
     /// If this version is greater than the stored one.
     External(u32),
@@ -40,19 +40,19 @@ pub enum Condition {
     Unchanged(Stamp),
 }
 
-/// Which write came last is told by these two, and not by the version.
+/// Primary term and sequence number, which order writes regardless of version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Stamp {
     pub term: u32,
     pub sequence: u32,
 }
 
-/// What stands under an id.
+/// The content stored under an ID.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Content {
     Document(Document),
     Marked,
-    /// A tombstone, which counts for `gc_deletes` from then.
+    /// A tombstone, which expires `gc_deletes` after this time.
     Deleted(WallTime),
 }
 
@@ -77,7 +77,7 @@ impl About for Operation {
     }
 }
 
-/// The last operation on each id, now and at the last refresh.
+/// The last operation on each ID, now and at the last refresh.
 #[derive(Clone, Default, Serialize)]
 pub struct Shard {
     latest: SortedMap<u8, Operation>,
@@ -145,7 +145,7 @@ impl Shard {
         }
     }
 
-    /// What a write leaves under its id.
+    /// What a write leaves under its ID.
     pub fn content(&self, id: u8, body: Body, now: WallTime) -> Content {
         match body {
             Body::Whole(document) => Content::Document(document),
@@ -158,7 +158,7 @@ impl Shard {
         }
     }
 
-    /// The greater stamp stays: so the order in which operations reach a replica does not matter.
+    /// The greater stamp wins, so operations may reach a replica in any order.
     pub fn apply(&mut self, operation: Operation) {
         self.sequence = self.sequence.max(operation.stamp.sequence);
         if self.get(operation.id).is_none_or(|last| last.stamp < operation.stamp) {

@@ -1,4 +1,4 @@
-//! The database's rows, the documents that are made of them, and what an edit of the one changes in the other.
+//! Database rows, the documents derived from them, and the mapping from edits to index changes.
 
 use super::message::{Call, Message};
 use super::settings::Settings;
@@ -13,7 +13,7 @@ pub type Store = store::Server<Message, Row>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Product {
     pub id: u8,
-    /// Grows with every change of this row.
+    /// Incremented on every update.
     pub version: u32,
     pub price: u32,
     pub stock: u32,
@@ -61,7 +61,7 @@ pub enum Edit {
 }
 
 impl Edit {
-    /// The statement that carries it out.
+    /// The statement that executes it.
     pub fn write(self) -> Write<Row> {
         match self {
             Edit::Save(product) => Write::PutIfBelow(Row::Product(product), product.version),
@@ -114,7 +114,7 @@ pub enum Change {
     Delete(Product),
 }
 
-/// The products and their category, as somebody knows them.
+/// One node's view of the products and their category.
 #[derive(Clone, Debug, Serialize)]
 pub struct Products {
     by_id: SortedMap<u8, Product>,
@@ -149,7 +149,7 @@ impl Products {
         self.by_id.values().map(|&product| Document { product, category: self.category })
     }
 
-    /// Takes an edit in, and says what the index must do to follow.
+    /// Applies an edit and returns the index changes that it requires.
     pub fn apply(&mut self, edit: Edit) -> Vec<Change> {
         match edit {
             Edit::Save(product) => {
@@ -181,7 +181,7 @@ impl Products {
         edit.map(|edit| self.apply(edit)).unwrap_or_default()
     }
 
-    /// What an index with these documents must do to agree.
+    /// The changes that reconcile an index with these documents.
     pub fn differences(&self, indexed: &[Document]) -> Vec<Change> {
         let wrong = self.documents().filter(|document| !indexed.contains(document));
         let surplus = indexed.iter().filter(|document| self.document(document.product.id).is_none());

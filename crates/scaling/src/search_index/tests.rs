@@ -1,4 +1,4 @@
-//! The rule for versions, held to `tests/vectors/data`; what the mended ways withstand; what refreshes cost.
+//! Tests of version checks against `tests/vectors/data`, fault tolerance and refresh cost.
 
 use super::properties::claim::*;
 use super::shard::{Condition, Content, Operation, Shard, Stamp};
@@ -45,7 +45,7 @@ fn versions_are_accepted_as_in_elasticsearch() {
 }
 
 #[test]
-fn what_the_answers_advise_mends_their_runs() {
+fn recommended_fixes_restore_the_property() {
     for (link, claim) in [
         ("-saved-not-found?refresh=wait-for", FINDS),
         ("-saved-not-found?refresh=true", FINDS),
@@ -66,7 +66,7 @@ fn what_the_answers_advise_mends_their_runs() {
 }
 
 #[test]
-fn what_the_answers_warn_of_breaks_their_runs() {
+fn documented_pitfalls_violate_the_property() {
     for (link, claim) in [
         ("-saved-not-found?refresh=off", AGREES),
         ("-list-and-page?refresh=wait-for", FINDS),
@@ -93,7 +93,7 @@ fn a_renamed_category_is_one_write_for_each_product() {
 }
 
 #[test]
-fn a_follower_with_versions_stands_a_bad_network() {
+fn versioned_indexer_tolerates_drops_and_duplicates() {
     for way in ["log", "outbox"] {
         let link = format!("1/search-index?way={way}&plan=two-changes&workers=4");
         assert_eq!(can_break(&link, AGREES, "drop=1,twice=1"), None, "{way}");
@@ -119,7 +119,7 @@ fn the_index_catches_up_after_any_restart() {
 }
 
 #[test]
-fn a_fail_over_loses_nothing_that_was_acknowledged() {
+fn failover_keeps_acknowledged_writes() {
     let link = "1/search-index?replicas=1&way=two-writes";
     for faults in ["power=1,do.fail-over=1", "drop=1,do.fail-over=1"] {
         assert_eq!(can_break(link, KEPT, faults), None);
@@ -127,7 +127,7 @@ fn a_fail_over_loses_nothing_that_was_acknowledged() {
 }
 
 #[test]
-fn the_log_and_a_replica_keep_their_promises_under_faults() {
+fn cdc_with_a_replica_is_safe_under_faults() {
     for seed in 0..60 {
         let plan = ["two-changes", "delete", "burst"][seed % 3];
         let node = ["f", "es", "es2", "db", "m"][seed % 5];

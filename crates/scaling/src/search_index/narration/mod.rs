@@ -1,4 +1,4 @@
-//! Sentences that say more than an arrow. Each is read from what the node did in that event.
+//! Narration, derived from what the node did in each event.
 
 mod copies;
 
@@ -13,7 +13,7 @@ use faultline_components::store::{self, Answer, Commit, Query, Write};
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let here = moment.name(moment.step().node);
+    let here = &moment.display_name(moment.step().node);
     if let StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_) = moment.step().kind {
         None
     } else if let Some((application, _)) = moment.runs::<Application>() {
@@ -29,7 +29,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// What a list or a page shows.
+/// Describes the contents of a result list or product page.
 fn listed(documents: &[Document]) -> Text {
     match documents {
         [] => Text::new("nothing", "没有商品"),
@@ -53,19 +53,16 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
     match moment.fired() {
         Some(Timer::Timeout(_)) => {
             return Some(Text::new(
-                "The index has not answered. The application goes on, and does not try again",
-                "索引没有答复。应用继续往下走，不再重试",
+                "The index request times out, and Application continues without retrying",
+                "写索引超时，应用不重试，继续执行",
             ));
         }
         Some(_) if writes > 0 => {
-            return Some(Text::new(
-                "The application writes to the index before it commits",
-                "事务还没提交，应用先写索引",
-            ));
+            return Some(Text::new("Application writes to the index before it commits", "事务还没提交，应用先写索引"));
         }
         Some(_) if application.settings.plan == Plan::Script && moment.sends("commit") => {
             return Some(Text::new(
-                "An SQL script changes the price, past the application's code",
+                "An SQL script changes the price, bypassing the application code",
                 "SQL 脚本绕过业务代码，直接改了价格",
             ));
         }
@@ -76,7 +73,7 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
         let list = listed(application.list()?);
         Some(match application.misses() {
             Some(_) => say!(
-                "The list shows {list}: what was saved is not in it",
+                "The list shows {list}: the saved change is missing",
                 "列表显示：{}。刚保存的内容不在其中",
                 list.zh
             ),
@@ -86,88 +83,94 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
     match moment.delivered()? {
         Message::Store(store::Message::Answer { call, answer }) => match answer {
             Answer::Committed if writes > 0 => Some(Text::new(
-                "The database has committed. Now comes the second write, to the index",
+                "The commit succeeds, and Application sends the second write to Index",
                 "数据库已提交，接着做第二次写入：写索引",
             )),
-            Answer::Committed if moment.sends("search") => Some(LOOKS),
-            Answer::Committed => Some(Text::new("The application hears that it is committed", "应用得知事务已提交")),
-            Answer::RolledBack(_) => Some(Text::new("The application hears of the rollback", "应用得知事务已回滚")),
+            Answer::Committed if moment.sends("search") => Some(LOOKUP),
+            Answer::Committed => {
+                Some(Text::new("Application learns that the transaction committed", "应用得知事务已提交"))
+            }
+            Answer::RolledBack(_) => {
+                Some(Text::new("Application learns that the transaction rolled back", "应用得知事务已回滚"))
+            }
             Answer::Found(Row::Product(Product { price, .. })) => Some(say!(
-                "The page, read from the database, shows the price {price}",
+                "The product page reads the database and shows price {price}",
                 "详情页读的是数据库，价格 {price}"
             )),
             Answer::Rows(_) if call.statement == Statement::List => list(),
             Answer::Rows(_) => Some(say!(
-                "The application has all rows. Documents to be written: {writes}",
+                "Application has scanned all rows and sends the documents to reindex: {writes}",
                 "应用读到了全部记录，需要写入 {writes} 个文档"
             )),
             _ => None,
         },
-        Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => {
-            Some(Text::new("To compare, the application now reads the rows", "应用再读数据库记录，准备比较"))
-        }
+        Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => Some(Text::new(
+            "Application scans the rows to compare them with the documents",
+            "应用再读数据库记录，准备比较",
+        )),
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("read-rows") => Some(Text::new(
-            "The application takes only the ids, and asks the database for their rows",
+            "Application takes only the IDs and reads their rows from Database",
             "应用只取搜到的 ID，再回数据库查记录",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } => list(),
         Message::Reply { reply: Reply::Document(document), .. } => {
             let found = listed(document.as_slice());
-            Some(say!("By its id the application gets {found}", "按 ID 查到：{}", found.zh))
+            Some(say!("The GET by ID returns {found}", "按 ID 查到：{}", found.zh))
         }
-        Message::Reply { .. } if moment.sends("search") => Some(LOOKS),
+        Message::Reply { .. } if moment.sends("search") => Some(LOOKUP),
         Message::Reply { reply: Reply::Conflict, .. } => {
-            Some(Text::new("The application takes the conflict as done", "应用把版本冲突当作已完成"))
+            Some(Text::new("Application treats the version conflict as success", "应用把版本冲突视为成功"))
         }
         Message::Reply { .. } => {
-            Some(Text::new("The application hears that the index has the write", "应用得知索引已写入"))
+            Some(Text::new("Application receives the acknowledgement from Index", "应用收到索引的确认"))
         }
         _ => None,
     }
 }
 
-const LOOKS: Text = Text::new("Saved. The application looks for the product at once", "保存成功，应用马上去查这件商品");
+const LOOKUP: Text =
+    Text::new("The save succeeds, and Application immediately looks up the product", "保存成功，应用马上去查这件商品");
 
 /// The first message of an action.
 fn begins(message: &Message) -> Option<Text> {
     let Message::Store(store::Message::Ask { query, .. }) = message else {
-        return Some(Text::new("The application searches", "应用发起搜索"));
+        return Some(Text::new("Application searches", "应用发起搜索"));
     };
     let Query::Transact(writes) = query else {
-        return Some(Text::new("The bulk load begins: it reads all rows", "全量导入开始：先读出全部记录"));
+        return Some(Text::new("The bulk load starts by scanning all rows", "全量导入开始：先读出全部记录"));
     };
     let write = writes.first()?;
     Some(match (write, write.row()) {
-        (Write::Delete(Key::Product(id)), _) => say!("The application deletes product {id}", "应用删除商品 {id}"),
+        (Write::Delete(Key::Product(id)), _) => say!("Application deletes product {id}", "应用删除商品 {id}"),
         (_, Some(Row::Product(Product { id, version, price, stock, .. }))) => say!(
-            "The application saves product {id}: price {price}, stock {stock}, version {version}",
+            "Application saves product {id}: price {price}, stock {stock}, version {version}",
             "应用保存商品 {id}：价格 {price}，库存 {stock}，版本 {version}"
         ),
-        _ => Text::new("The application renames the category: one row", "应用修改分类名称，只改一行"),
+        _ => Text::new("Application renames the category, updating one row", "应用修改分类名称，只改一行"),
     })
 }
 
 fn at_database(moment: &Moment) -> Option<Text> {
     let (_, log) = moment.runs::<Store>()?;
     if moment.step().kind == StepKind::Start && log.0.is_empty() {
-        return Some(Text::new("The database starts with its products", "数据库启动，里面已有商品"));
+        return Some(Text::new("Database starts with its products", "数据库启动，里面已有商品"));
     }
     if let Some(Message::Store(store::Message::Follow { .. })) = moment.delivered() {
-        return Some(Text::new(
-            "The database sends the follower its log from now on",
-            "数据库从现在起向同步程序推送日志",
-        ));
+        return Some(Text::new("Database starts streaming its binlog to Indexer", "数据库开始向同步程序推送 binlog"));
     }
     if let Some(commit) = moment.durable::<Commit<Row>>() {
         let has_outbox = commit.writes.iter().any(|write| matches!(write.row(), Some(Row::Outbox(_))));
         return Some(match (has_outbox, moment.sends("log-entry")) {
             (true, _) => Text::new("The change and its outbox row are committed together", "变更和消息表记录一起提交"),
-            (_, true) => Text::new("Committed. The log entry leaves for the follower", "事务已提交，日志发往同步程序"),
-            _ => Text::new("The transaction is committed", "事务已提交"),
+            (_, true) => Text::new(
+                "The transaction commits, and its binlog event is sent to Indexer",
+                "事务已提交，binlog 发往同步程序",
+            ),
+            _ => Text::new("The transaction commits", "事务已提交"),
         });
     }
     moment.sends("zero-rows").then_some(Text::new(
-        "A statement affects no row: the transaction rolls back",
+        "A statement affects 0 rows, so the transaction rolls back",
         "有一条语句影响 0 行，整个事务回滚",
     ))
 }
@@ -177,49 +180,44 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
     if moment.sends("follow") {
         let position = follower.position();
         return Some(say!(
-            "The follower asks for the log from position {position}",
-            "同步程序从位点 {position} 起订阅日志"
+            "Indexer subscribes to the binlog from position {position}",
+            "同步程序从位点 {position} 起订阅 binlog"
         ));
     }
     if let Some(Checkpoint { position, .. }) = moment.durable() {
-        return Some(say!("The follower has saved its position: {position}", "同步程序保存了位点 {position}"));
+        return Some(say!("Indexer saves binlog position {position}", "同步程序保存了位点 {position}"));
     }
     if let Some(Timer::Timeout(number)) = moment.fired() {
         return Some(match sends {
             true => {
-                say!("Change {number} is not done: the follower sends it again", "变更 {number} 还没完成，同步程序重发")
+                say!("Change {number} is still pending, so Indexer retries", "变更 {number} 还没完成，同步程序重发")
             }
-            false => say!("The last attempt at change {number} has failed", "变更 {number} 的最后一次尝试也失败了"),
+            false => say!("The last retry of change {number} fails", "变更 {number} 的最后一次尝试也失败了"),
         });
     }
     let (before, _) = moment.ran::<Follower>()?;
     match moment.delivered()? {
         Message::Store(_) => Some(match follower.changes() - before.changes() {
-            0 => Text::new(
-                "The follower finds nothing for the index in this entry",
-                "这条日志里没有同步程序要转发的内容",
-            ),
+            0 => Text::new("Indexer finds nothing to index in this binlog event", "这条 binlog 里没有需要同步的内容"),
             _ if follower.backlog() == before.backlog() => {
-                Text::new("The follower skips this change", "同步程序跳过了这条变更")
+                Text::new("Indexer skips this change", "同步程序跳过了这条变更")
             }
-            1 if sends => {
-                Text::new("The follower reads the change and sends it to the index", "同步程序读到变更，发给索引")
-            }
+            1 if sends => Text::new("Indexer reads the change and sends it to the index", "同步程序读到变更，发给索引"),
             1 => Text::new(
-                "The follower has no free worker: this change waits",
+                "Indexer has no free worker, so the change is queued",
                 "同步程序没有空闲线程，这条变更排队等待",
             ),
-            changes => say!("One entry of the log changes {changes} documents", "一条日志要改 {changes} 个文档"),
+            changes => say!("One binlog event changes {changes} documents", "一条 binlog 要改 {changes} 个文档"),
         }),
         Message::Reply { number, reply: Reply::Conflict } if follower.awaits(*number) => {
-            Some(Text::new("The follower takes the conflict for a failure", "同步程序把版本冲突当成了失败"))
+            Some(Text::new("Indexer treats the version conflict as a failure", "同步程序把版本冲突当成了失败"))
         }
         Message::Reply { number, reply: Reply::Conflict } if before.awaits(*number) => Some(Text::new(
-            "The follower takes the conflict as done, and goes on",
-            "同步程序把版本冲突当作已完成，继续往下",
+            "Indexer treats the version conflict as success and continues",
+            "同步程序把版本冲突视为成功，继续同步",
         )),
         Message::Reply { number, .. } if before.awaits(*number) => {
-            Some(say!("Change {number} is done", "变更 {number} 同步完成"))
+            Some(say!("Change {number} is indexed", "变更 {number} 同步完成"))
         }
         _ => None,
     }
@@ -228,9 +226,9 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
 fn at_master(moment: &Moment) -> Option<Text> {
     let Message::FailReplica { .. } = moment.delivered()? else { return None };
     Some(match moment.writes("cluster-state") {
-        true => Text::new("The master takes the replica off the in-sync list", "主节点把副本移出同步副本集合"),
+        true => Text::new("Master removes the replica from the in-sync set", "主节点把副本移出同步副本集合"),
         false => {
-            Text::new("The master refuses: this primary is of an earlier term", "主节点拒绝：这个主分片属于旧任期")
+            Text::new("Master rejects the request: its primary term is stale", "主节点拒绝请求：这个主分片的任期已过时")
         }
     })
 }
