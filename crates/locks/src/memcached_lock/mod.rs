@@ -60,8 +60,9 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "evict",
         name: Text::new("The lock is evicted", "内存不足，淘汰了这把锁"),
         help: Text::new(
-            "Memory is short, and memcached drops the least recently used item, which is the lock; nobody is told.",
-            "内存不足，memcached 淘汰最久未用的键，恰好是这把锁；它不通知任何人。",
+            "Under memory pressure, memcached evicts the least recently used item, here the lock, without \
+             notifying its holder.",
+            "内存不足，memcached 按 LRU 淘汰了这把锁，且不通知持有者。",
         ),
         applies: |node, topology| topology.name(node).starts_with('m'),
         arguments: &[],

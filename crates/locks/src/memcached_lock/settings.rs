@@ -16,9 +16,8 @@ settings! {
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
             .named("Lease", "租期")
             .help(
-                "The item's expiry time: after what time memcached lets go of the lock by itself. It goes in whole \
-                 seconds, a fraction counts as one more.",
-                "锁的过期时间：memcached 多久之后自动删掉这把锁。以整秒计，不足一秒按一秒算。",
+                "The key's TTL (exptime), rounded up to whole seconds.",
+                "键的过期时间（exptime），向上取整到秒。",
             )
             .source(
                 "memcached has no default; 30 s as for the Redis lock, so that they compare",
@@ -30,7 +29,7 @@ settings! {
         ] })
             .named("Expiry", "过期")
             .help(
-                "Whether the lock is given that lease at all. With an expiry time of 0, or none, it never ends.",
+                "Whether add sets a TTL. With exptime 0, the lock never expires.",
                 "加锁时是否设过期时间。设为 0 或不设，锁就永不过期。",
             )
             .source(
@@ -40,56 +39,53 @@ settings! {
         work: Span = shared::WORK,
         heeds_lease: bool = shared::LEASE_END,
         allows_for_tick: bool = unless("tick", const { &[
-            word("allowed-for", "allowed for", "预留一秒"),
-            wrong("ignored", "not allowed for", "不预留", claim::ONE_HOLDER),
+            word("allowed-for", "one second", "预留一秒"),
+            wrong("ignored", "none", "不预留", claim::ONE_HOLDER),
         ] })
-            .named("The last second", "最后一秒")
+            .named("Expiry margin", "过期余量")
             .help(
-                "memcached's clock ticks once a second, so an item leaves up to a second before its time. A client \
-                 that heeds the end of its lease allows for that second, or does not.",
-                "memcached 的时钟每秒才走一格，锁最多会提前一秒过期。到点停手的客户端可以预留这一秒，也可以不留。",
+                "memcached's clock has one-second resolution, so a key can expire up to a second early. A client \
+                 that checks its lease should subtract that second.",
+                "memcached 的时钟精度是 1 秒，键最多提前 1 秒过期。检查租期的客户端应扣掉这 1 秒。",
             )
             .source(
                 "memcached.c, clock_handler: the clock ticks once a second",
-                "memcached.c，clock_handler：时钟每秒走一格",
+                "memcached.c，clock_handler：时钟每秒更新一次",
             ),
         fencing: bool = shared::FENCING_BY_COUNTER,
         looks_again: bool = shared::AFTER_TOKEN,
         release: Release = choice("release")
-            .named("Releasing", "释放命令")
+            .named("Release command", "释放命令")
             .help(
-                "By delete, whoever holds the lock; or only if it is one's own: gets tells the token and the item's \
-                 number, and then cas (with an expiry time that is over at once) or a meta delete touches the item of \
-                 that number only.",
-                "直接 delete，不管锁是谁的；或者只释放自己的：先用 gets 取得标识和版本号，再用 cas（写入即过期）或元命\
-                 令 md，只动这个版本。",
+                "A plain delete, or a safe release: gets returns the owner ID and CAS value, then cas (with a \
+                 negative TTL) or md removes only that version.",
+                "直接 delete；或安全释放：先用 gets 取得持有者标识和版本号，再用 cas（写入即过期）或 md \
+                 只删这个版本。",
             )
             .source("memcached, doc/protocol.txt: cas, md", "memcached，doc/protocol.txt：cas、md"),
         servers: u8 = number("servers", 1..=SERVERS_MAX as u32, 1)
             .named("Servers", "服务器数量")
             .help(
-                "How many servers the keys are spread over. They know nothing of each other: each client decides by \
-                 itself which of them a key falls to.",
-                "键分布在几台服务器上。服务器之间没有联系：键落在哪一台，由各个客户端自己决定。",
+                "Keys are sharded over independent servers, and each client maps keys to servers by itself.",
+                "键分片到几台相互独立的服务器，由各客户端自行路由。",
             )
             .source("one is enough for one lock", "一把锁一台就够"),
         failures_max: u32 = number("failures", 1..=10, 2)
-            .named("Failures until ejected", "剔除前的失败次数")
+            .named("Failures before ejection", "剔除前的失败次数")
             .help(
-                "After how many requests in a row without a reply a client takes a server for dead and asks the next \
-                 one. twemproxy does so only with auto_eject_hosts, which is off by default; spymemcached does by \
-                 default.",
-                "连续多少次请求没有回复，客户端就认定服务器宕机，改用下一台。twemproxy 要开启 auto_eject_hosts 才会剔\
-                 除（默认关闭）；spymemcached 默认就会换台。",
+                "Consecutive timeouts before a client ejects a server and fails over. twemproxy does this only \
+                 with auto_eject_hosts (off by default); spymemcached fails over by default.",
+                "连续超时多少次后，客户端剔除服务器并切换到下一台。twemproxy 需开启 auto_eject_hosts（默认关闭）；\
+                 spymemcached 默认就会切换。",
             )
             .source(
                 "twemproxy with auto_eject_hosts: server_failure_limit, 2",
                 "twemproxy 开启 auto_eject_hosts 时：server_failure_limit，2",
             ),
         ejected_for: Span = time("ejected", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
-            .named("Ejected for", "剔除时长")
+            .named("Ejection time", "剔除时长")
             .help(
-                "How long a client leaves a dead server alone before it asks it again.",
+                "How long a client waits before retrying an ejected server.",
                 "剔除一台服务器之后，隔多久再试它。",
             )
             .source(
@@ -98,8 +94,8 @@ settings! {
             ),
         retry: Span = shared::RETRY,
         request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::millis(2_500))
-            .named("Request time-out", "请求超时")
-            .help("How long a client waits for a reply.", "客户端最多等多久回复。")
+            .named("Request timeout", "请求超时")
+            .help("How long a client waits for a response.", "客户端等待响应的最长时间。")
             .source(
                 "spymemcached: DEFAULT_OPERATION_TIMEOUT, 2,500 ms",
                 "spymemcached：DEFAULT_OPERATION_TIMEOUT，2,500 ms",
@@ -119,8 +115,8 @@ pub enum Release {
     /// gets, then md
     #[word("meta-delete", "先 gets 再 md")]
     MetaDelete,
-    /// delete, whoever holds it
-    #[mistake("delete", "直接 delete：不管是谁的", claim::OWNER_RELEASES)]
+    /// delete, no owner check
+    #[mistake("delete", "直接 delete：不校验持有者", claim::OWNER_RELEASES)]
     Always,
 }
 

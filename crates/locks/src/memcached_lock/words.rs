@@ -5,39 +5,39 @@ use faultline_components::memcached::terms as memcached;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "Whoever first adds a key to memcached holds the lock. A cache makes a poor lock server: it may let go a second early, it \
-     evicts what it has no room for, and a restart forgets everything. An expiry time frees the lock of a crashed holder. \
-     An owner's token keeps others from releasing it. To keep a late write out takes a fencing token from elsewhere.",
-    "谁先把键 add 进 memcached，谁就持有锁。缓存不适合当锁服务：锁可能提前一秒过期，内存不足会被淘汰，重启就全丢了。\
-     设过期时间，持有者宕机后锁才能释放；存入持有者标识，别人才不会误删；要挡住迟到的写入，还得另找地方取 fencing token（防护令牌）。",
+    "The first client to add the key holds the lock. A TTL frees a crashed holder's lock, and an owner ID keeps \
+     others from releasing it. But memcached is a cache: the key can expire a second early, be evicted, or be lost \
+     in a restart. Rejecting stale writes takes a fencing token from another service.",
+    "最先 add 成功的客户端持有锁。过期时间防止死锁，持有者标识防止误删。但 memcached 是缓存：锁可能提前 1 秒过期、\
+     被淘汰，或在重启时丢失。要拒绝旧持有者的写入，还需另一个服务提供 fencing token。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
     Text::new(
-        "add, get, gets, cas, delete and the meta delete, as a real memcached answers them: compared reply by reply.",
-        "add、get、gets、cas、delete 和元命令 md，回复与真实的 memcached 逐条比对过。",
+        "add, get, gets, cas, delete and meta delete, with responses compared against a real memcached.",
+        "add、get、gets、cas、delete 和元命令 md，响应与真实的 memcached 逐条比对过。",
     ),
     Text::new(
-        "Expiry in whole seconds by a clock that ticks once a second, eviction, and a restart that loses everything.",
-        "以整秒计的过期时间、每秒走一格的时钟，内存淘汰，重启后数据全丢。",
+        "TTLs with one-second resolution, eviction, and data loss on restart.",
+        "秒级精度的过期时间、内存淘汰、重启丢失数据。",
     ),
     Text::new(
-        "Several servers between which each client chooses by itself, ejecting those that do not answer.",
-        "多台服务器：由各个客户端自己选择，并剔除没有回复的服务器。",
+        "Client-side server selection, with ejection of unresponsive servers.",
+        "客户端选择服务器，并剔除无响应的服务器。",
     ),
     Text::new(
-        "With fencing on, a counter on a node of its own hands out the tokens: memcached has none to give.",
-        "开启 fencing token 时，由另一个节点上的计数器发号：memcached 自己不发。",
+        "Fencing tokens from a separate counter, since memcached provides none.",
+        "由独立的发号器提供 fencing token：memcached 自己不提供。",
     ),
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
-    Text::new("Renewing a lease: no usual client of this lock does.", "续期：这种锁的常见客户端都不续期。"),
+    Text::new("Lease renewal: common clients of this lock do not renew.", "续期：这种锁的常见客户端都不续期。"),
     Text::new(
-        "The hash ring itself: only that a key's first server, once ejected, gives way to the next.",
-        "哈希环本身：这里只体现首选服务器被剔除后，由下一台接替。",
+        "Consistent hashing: an ejected server's key simply moves to the next server.",
+        "一致性哈希：服务器被剔除后，键直接落到下一台。",
     ),
-    Text::new("Other keys: an eviction happens when the scenario, or you, say so.", "其他键：淘汰由场景或由你触发。"),
+    Text::new("Other keys: eviction is an injected fault.", "其他键：淘汰由场景或由你触发。"),
 ];
 
 pub(super) static TERMS: &[Term] = terms![memcached::ALL, locking::RESOURCE, locking::COUNTER, locking::ASKING];

@@ -3,7 +3,7 @@
 use super::labels::znode;
 use super::recipe::{Message, Queueing};
 use super::settings::{LOCK, Settings};
-use super::{ZooKeeperLock, in_charge, owner_of};
+use super::{ZooKeeperLock, current_leader, owner_of};
 use faultline_components::Word;
 use faultline_components::locking::cards::{self, Grant};
 use faultline_components::locking::stage::Stage;
@@ -17,7 +17,7 @@ use faultline_sim::sorted::sort_by_key;
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let view = &moment.view();
     // A session ends in an event of its own, so a client's card needs no expiry.
-    let grant = in_charge(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
+    let grant = current_leader(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
     let server = |node| server(moment, node, settings);
     let cards = cards::cards::<Queueing>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &server);
     let with_znode = |(mut card, node): (Card, NodeId)| {
@@ -61,7 +61,7 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let (Some((hold, session)), Some(holder)) = (head, holder) else { return card };
 
     // The owner keeps the session alive but will never delete the znode. A follower may merely lag behind.
-    let is_leader = in_charge(view).is_some_and(|(leader, _)| leader == node);
+    let is_leader = current_leader(view).is_some_and(|(leader, _)| leader == node);
     let owner = ZooKeeperLock::client(view, hold.client)
         .filter(|client| is_leader && client.hold() != hold && client.recipe().library().session() == Some(session));
     let (is_orphaned, blocks_owner) =
@@ -76,7 +76,7 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let expiry = first_to_expire.filter(|(at, _)| *at > now).map(|(at, client)| {
         let name = moment.display_name(client);
         Expiry {
-            at, label: Some(say!("{name}'s session expires", "{} 会话过期", name.zh)), then: Some(band.clone())
+            at, label: Some(say!("{name}'s session expires", "{name:#}会话过期")), then: Some(band.clone())
         }
     });
     card.band(Some(band)).expiry(expiry).alert(blocks_owner.then_some(Text::new("Orphan znode", "孤儿节点")))

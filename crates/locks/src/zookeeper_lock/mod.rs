@@ -66,15 +66,15 @@ const SERVER_NAMES: [&str; 5] = ["z1", "z2", "z3", "z4", "z5"];
 
 static INTERVENTIONS: &[Intervention] = &[
     parameters::hang(
-        "The thread that works under the lock never ends; the rest of the process lives on, its heartbeats too.",
-        "持锁干活的线程永远不结束；进程的其余部分照常运行，包括心跳。",
+        "The worker thread hangs while holding the lock; the process keeps sending heartbeats.",
+        "持锁的业务线程卡死；进程照常发送心跳。",
     ),
     Intervention {
         key: "delete-node",
         name: Text::new("An operator deletes a node", "删除一个节点"),
         help: Text::new(
-            "Somebody deletes a node of the queue by hand, at the server that leads: an orphan, or a holder's that works on.",
-            "有人在 leader 上手工删除队列里的一个节点：可能是没人要的孤儿节点，也可能属于正在干活的持有者。",
+            "An operator deletes a znode at the leader: an orphan, or a live holder's.",
+            "运维人员在 Leader 上删除一个节点：可能是孤儿节点，也可能属于当前持有者。",
         ),
         applies: |node, topology| topology.name(node).starts_with('z'),
         arguments: &[Argument::number("number", "number", "序号", 0..=9_999)],
@@ -151,7 +151,7 @@ impl Definition for ZooKeeperLock {
 
 /// The server by whose word the ensemble goes: of those that lead the one of the newest epoch. An older one has no quorum
 /// any more, even if it has not noticed yet.
-fn in_charge<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
+fn current_leader<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
     let servers = view.nodes().filter_map(|node| Some((node, view.node::<Server<Message>>(node)?.0?)));
     servers.filter(|(_, server)| server.is_leader()).max_by_key(|(_, server)| server.leads_in())
 }
@@ -175,7 +175,7 @@ impl Probe for ZooKeeperLock {
     const PROMISES_ONE_WOKEN: bool = true;
 
     fn held(view: &View) -> Option<Held> {
-        let (node, server) = in_charge(view)?;
+        let (node, server) = current_leader(view)?;
         let tree = server.tree();
         let queue = tree.children(LOCK).filter_map(|path| Some((sequence(path)?, path)));
         let (_, first) = queue.min_by_key(|(number, _)| *number)?;
@@ -188,13 +188,13 @@ impl Probe for ZooKeeperLock {
     /// A client has come once its node stands in the queue.
     fn has_come(view: &View, node: NodeId) -> bool {
         let stands = |tree: &Tree, hold| tree.children(LOCK).any(|path| owner_of(tree, path) == Some(hold));
-        let charge = in_charge(view);
+        let charge = current_leader(view);
         Self::wants(view, node).zip(charge).is_some_and(|(hold, (_, server))| stands(server.tree(), hold))
     }
 
     /// A change is made when the ensemble has agreed on it, not when it is asked for.
     fn released_by(view: &View) -> Option<NodeId> {
-        in_charge(view)?.1.changed_by()
+        current_leader(view)?.1.changed_by()
     }
 
     fn woken(view: &View) -> Option<Woken> {
@@ -209,7 +209,7 @@ impl Probe for ZooKeeperLock {
     }
 
     fn is_down(view: &View) -> bool {
-        in_charge(view).is_none()
+        current_leader(view).is_none()
     }
 
     fn waits_on(moment: &Moment, node: NodeId) -> WaitsOn {
@@ -224,6 +224,6 @@ impl Probe for ZooKeeperLock {
     }
 
     fn entries(view: &View) -> Vec<queue::Entry> {
-        in_charge(view).map_or_else(Vec::new, |(_, server)| queue_in(server.tree()))
+        current_leader(view).map_or_else(Vec::new, |(_, server)| queue_in(server.tree()))
     }
 }

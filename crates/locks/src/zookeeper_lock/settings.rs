@@ -14,38 +14,38 @@ settings! {
         ensemble: Ensemble = choice("servers")
             .named("Servers", "服务器数量")
             .help(
-                "One server alone, or an ensemble in which a majority agrees on every change.",
-                "单台服务器；或一个集群，每次改动都要多数派同意。",
+                "A standalone server, or an ensemble that commits each write on a quorum.",
+                "单机；或集群，每次写入都需多数派确认。",
             )
             .source(
                 "ZooKeeper's Administrator's Guide: standalone, three or five",
                 "ZooKeeper 管理员指南：单机、三台或五台",
             ),
         watches_first: bool = either("watch", const { &[
-            word("predecessor", "the one before", "前一个节点"),
-            wrong("first", "all the first", "都监听第一个节点", claim::ONE_WOKEN),
+            word("predecessor", "predecessor", "前一个节点"),
+            wrong("first", "first znode", "都监听第一个节点", claim::ONE_WOKEN),
         ] })
-            .named("Watching", "监听谁")
+            .named("Watch target", "监听对象")
             .help(
-                "Each waiter watches the node just before its own; or all watch the first, and every release wakes \
-                 them all.",
+                "Each waiter watches its predecessor, or all watch the first znode and wake on every release (the \
+                 herd effect).",
                 "每个等待者只监听自己的前一个节点；或者都监听第一个节点，每次释放都唤醒所有人（羊群效应）。",
             )
             .source("ZooKeeper documentation, Recipes: Locks", "ZooKeeper 文档 Recipes：Locks"),
         protects: bool = unless("protection", const { &[word("guid", "GUID", "GUID"), word("none", "none", "无")] })
             .named("Protection", "创建保护")
             .help(
-                "Whether a client puts a name of its own (a GUID) into its node's name, and looks for it when the \
-                 answer to a create is lost. Without it, it creates a second node and waits behind its first.",
-                "是否把客户端自己的标识（GUID）写进节点名；create 的回复丢失后，先按它查找。没有它，客户端会再建一个节\
-                 点，排在自己的第一个节点后面。",
+                "Whether the znode's name contains a client GUID, to find it after a lost create response. Without \
+                 one, the client creates a second znode and waits behind its first.",
+                "节点名是否带客户端的 GUID，以便 create 响应丢失后找回节点。不带的话，客户端会再建一个节点，\
+                 排在自己后面。",
             )
             .source("Curator: withProtection; LockInternals", "Curator：withProtection；LockInternals"),
         session: Span = time("session", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
-            .named("Session time-out asked for", "请求的会话超时")
+            .named("Requested session timeout", "请求的会话超时")
             .help(
-                "What the client asks for. It is granted between 2 and 20 ticks: 4 to 40 s with a tick of 2 s.",
-                "客户端请求的会话超时。服务器只给 2 到 20 个 tick：tick 为 2 秒时，就是 4 到 40 秒。",
+                "The server clamps it to between 2 and 20 ticks: 4 to 40 s with a 2 s tick.",
+                "服务器将其限制在 2 到 20 个 tick：tick 为 2 秒时，即 4 到 40 秒。",
             )
             .source(
                 "Curator: DEFAULT_SESSION_TIMEOUT_MS, 60,000; with a tick of 2 s ZooKeeper grants 40 s",
@@ -54,62 +54,59 @@ settings! {
         tick: Span = time("tick", Span::millis(100)..=Span::seconds(60), TICK)
             .named("Tick", "tick 时长")
             .help(
-                "ZooKeeper's unit of time: session time-outs and the patience between servers are multiples of it.",
-                "ZooKeeper 的时间单位：会话超时、服务器之间最长多久没有消息，都是它的倍数。",
+                "ZooKeeper's base time unit: session timeout limits, initLimit and syncLimit are multiples of it.",
+                "ZooKeeper 的基本时间单位：会话超时的上下限、initLimit 和 syncLimit 都是它的倍数。",
             )
             .source(
-                "zoo_sample.cfg: tickTime=2000; 3,000 ms if the file does not say",
+                "zoo_sample.cfg: tickTime=2000; 3,000 ms if unset",
                 "zoo_sample.cfg：tickTime=2000；配置文件里不写则为 3,000 ms",
             ),
         work: Span = shared::WORK,
         heeds_suspension: bool = either("suspended", const { &[
-            word("ignored", "works on", "继续干活"),
-            word("heeded", "stops", "停手等待"),
+            word("ignored", "keep working", "继续执行"),
+            word("heeded", "stop", "暂停业务"),
         ] })
             .named("Connection lost", "连接断开时")
             .help(
-                "A holder that loses its connection cannot know whether its session still stands. A careful one stops \
-                 at once, and also if it has heard nothing for too long. Others work on until they learn that the \
-                 session is over.",
-                "持有者断开连接后，无从知道会话是否还在。谨慎的做法是立即停手，太久没有服务器消息时也停；否则就继续干\
-                 活，直到得知会话已过期。",
+                "A disconnected holder cannot know whether its session is valid. It either stops on a disconnect \
+                 or connection timeout, or continues until it receives Expired.",
+                "连接断开后，持有者无法确定会话是否有效。可以在断开或连接超时时立即暂停业务，也可以继续执行，\
+                 直到收到 Expired。",
             )
             .source(
-                "Curator's InterProcessMutex does not look; its documentation advises a ConnectionStateListener",
+                "Curator's InterProcessMutex does not check; its documentation advises a ConnectionStateListener",
                 "Curator 的 InterProcessMutex 不检查；其文档建议使用 ConnectionStateListener",
             ),
         fencing: bool = off("fencing")
             .named("Fencing token", "fencing token（防护令牌）")
             .help(
-                "Whether writes carry the number of the transaction that created the holder's node (czxid), and the \
-                 resource refuses smaller ones than it has seen. The number in the node's name would do as long as \
-                 its parent lives; the transaction's number grows in the whole ensemble and never starts anew.",
-                "写入是否带上创建锁节点的事务号（czxid）作为 fencing token；资源拒绝比已见最大值更小的 token。节点名里\
-                 的序号也递增，但父节点删除重建后会从 0 重新开始；事务号在整个集群内递增，不会重来。",
+                "Whether writes carry the czxid of the holder's znode, so that Storage rejects lower tokens. \
+                 Unlike the sequence number, the czxid does not reset if the parent is recreated.",
+                "写入是否带上锁节点的 czxid，存储据此拒绝较小的 token。节点序号在父节点重建后会归零，czxid 不会。",
             )
             .source(
                 "Kleppmann 2016: the zxid or the znode's version as the token",
                 "Kleppmann 2016：用 zxid 或 znode 版本号作 token",
             ),
         releases_first: bool = either("release", const { &[
-            word("own", "its own node", "自己的节点"),
-            wrong("first", "whichever is first", "排第一的节点", claim::OWNER_RELEASES),
+            word("own", "own znode", "自己的节点"),
+            wrong("first", "first znode", "排第一的节点", claim::OWNER_RELEASES),
         ] })
-            .named("Releasing", "释放方式")
+            .named("Release", "释放方式")
             .help(
-                "By deleting its own node; or by deleting whichever is first, in the belief that this is its own.",
-                "删除自己的节点；或删除排在第一的节点，以为那就是自己的。",
+                "Delete the client's own znode, or the first one without checking its owner.",
+                "删除自己的节点；或不校验持有者，直接删除排第一的节点。",
             )
             .source(
-                "ZooKeeper documentation, Programmer's Guide: anybody whom the ACL allows may delete a node",
+                "ZooKeeper documentation, Programmer's Guide: any client that the ACL permits can delete a znode",
                 "ZooKeeper 文档 Programmer's Guide：ACL 允许的任何人都能删除节点",
             ),
         request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::seconds(3))
-            .named("Resource time-out", "资源超时")
+            .named("Storage timeout", "存储超时")
             .help(
-                "How long a client waits for the resource before it writes again. ZooKeeper's own requests end with \
-                 their connection.",
-                "客户端等资源回复多久之后重写。发给 ZooKeeper 的请求没有这个超时，连接断开才算失败。",
+                "How long a client waits for Storage before retrying a write. ZooKeeper requests fail only on \
+                 connection loss.",
+                "等待存储响应多久后重试写入。ZooKeeper 请求只在连接断开时才失败。",
             )
             .source("as with the other locks here", "与这里的其他锁一致"),
         think: Span = shared::THINK,

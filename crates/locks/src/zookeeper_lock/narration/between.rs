@@ -5,77 +5,77 @@ use faultline_components::zookeeper::message::Between;
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
-    pub(super) fn between(&self, from: NodeId, said: &Between) -> Option<Text> {
-        let (here, sender) = (self.here, self.moment.name(from));
+    pub(super) fn on_peer_message(&self, from: NodeId, said: &Between) -> Option<Text> {
+        let (here, sender) = (self.name(), self.moment.display_name(from));
         Some(match said {
             Between::Vote { settled: true, vote, .. } => {
-                let leader = self.moment.name(vote.leader);
-                say!("{sender} says who leads already: {leader}", "{sender} 告知已有 leader：{leader}")
+                let leader = self.moment.display_name(vote.leader);
+                say!("{sender} reports that {leader} is already the leader", "{sender:#}告知{leader:#}已是 Leader")
             }
             Between::Vote { vote, .. } => {
-                let leader = self.moment.name(vote.leader);
+                let leader = self.moment.display_name(vote.leader);
                 say!(
-                    "{sender} would have {leader} lead: whoever has the newest transaction, and of equals the highest number",
-                    "{sender} 投票给 {leader}：事务最新的优先，相同则选编号大的"
+                    "{sender} votes for {leader}: the highest zxid wins, then the highest server ID",
+                    "{sender:#}投票给{leader:#}：zxid 大的优先，相同则比较 myid"
                 )
             }
-            Between::Follow { .. } => say!("{sender} would follow {here}", "{sender} 愿意跟随 {here}"),
+            Between::Follow { .. } => say!("{sender} asks to follow {here}", "{sender:#}请求跟随{here:#}"),
             Between::NewEpoch { epoch } => say!(
-                "{sender} begins epoch {epoch}: whoever promises it listens to no older leader",
-                "{sender} 开启 epoch {epoch}：承诺之后，不再跟随更旧的 leader"
+                "{sender} proposes epoch {epoch}: a follower that accepts it rejects older leaders",
+                "{sender:#}提议 epoch {epoch}：接受之后不再跟随旧 Leader"
             ),
             Between::Promised { epoch, .. } => {
-                say!("{sender} has promised epoch {epoch}, on its disk", "{sender} 已承诺 epoch {epoch}，并已落盘")
+                say!("{sender} has accepted and persisted epoch {epoch}", "{sender:#}已接受 epoch {epoch} 并落盘")
             }
             Between::NewLeader { .. } => say!(
-                "{here} takes over the whole history of {sender}, in place of its own",
-                "{here} 用 {sender} 的全部历史取代自己的"
+                "{here} replaces its state with {sender}'s snapshot",
+                "{here:#}用{sender:#}的快照全量同步"
             ),
-            Between::Loaded { .. } => say!("{sender} has the history on its disk", "{sender} 已将历史落盘"),
+            Between::Loaded { .. } => say!("{sender} has persisted the snapshot", "{sender:#}已将快照落盘"),
             Between::UpToDate => say!(
-                "A quorum has the history of {sender}: from here on {here} serves clients",
-                "多数服务器已有 {sender} 的历史：{here} 可以服务客户端了"
+                "A quorum is in sync with {sender}: {here} starts serving clients",
+                "多数派已与{sender:#}同步：{here:#}开始提供服务"
             ),
             Between::Forward { .. } => say!(
-                "{here} gives the request the next transaction number, and has it logged everywhere",
-                "{here} 给请求编上事务号，并让所有服务器写日志"
+                "{here} assigns the request the next zxid and broadcasts the proposal",
+                "{here:#}为请求分配 zxid，并广播提案"
             ),
             Between::Open { .. } => say!(
-                "A new session is a transaction too: all must know of it",
-                "新会话也是一个事务：所有服务器都要知道"
+                "Creating a session is a transaction too, so it is replicated",
+                "创建会话也是事务，同样需要复制"
             ),
             Between::Revalidate { .. } => say!(
-                "A client has moved to {sender}: {here} says whether its session still stands",
-                "有客户端转到了 {sender}：由 {here} 判断它的会话是否还有效"
+                "A client has reconnected to {sender}, so {here} validates its session",
+                "有客户端重连到{sender:#}，由{here:#}校验它的会话"
             ),
             Between::Valid { timeout: Some(_), .. } => {
-                say!("The session stands: {here} lets the client in", "会话还有效：{here} 让客户端继续")
+                say!("The session is valid: {here} accepts the client", "会话有效：{here:#}接受客户端的连接")
             }
             Between::Valid { .. } => {
-                say!("The session is over: {here} tells the client", "会话已过期：{here} 告知客户端")
+                say!("The session has expired: {here} notifies the client", "会话已过期：{here:#}通知客户端")
             }
             Between::Propose(_) => say!(
-                "{here} logs the transaction; until a quorum has, it is only proposed",
-                "{here} 把事务写进日志；多数服务器写下之前，它还只是提案"
+                "{here} logs the proposal, which commits once a quorum has logged it",
+                "{here:#}把提案写入日志，多数派写入后才能提交"
             ),
             Between::Accepted { .. } => match self.changed() {
                 Some(changed) => changed,
-                None => say!("{sender} has the transaction on its disk", "{sender} 已将该事务落盘"),
+                None => say!("{sender} has persisted the transaction", "{sender:#}已将该事务落盘"),
             },
             Between::Commit { .. } => match self.changed() {
                 Some(changed) => changed,
-                None => say!("A quorum has it: {here} applies the transaction", "多数服务器已写下：{here} 执行该事务"),
+                None => say!("The transaction is committed, and {here} applies it", "事务已提交，{here:#}应用该事务"),
             },
             Between::Heartbeat => say!(
-                "{sender} leads still; {here} tells it which clients it has heard of",
-                "{sender} 仍是 leader；{here} 向它报告有哪些客户端还在"
+                "{here} answers {sender}'s ping with its active sessions",
+                "{here:#}响应{sender:#}的心跳，上报活跃会话"
             ),
             Between::Touched { sessions } if sessions.is_empty() => {
-                say!("{sender} is there, and has heard of no client since", "{sender} 还在，其间没有收到客户端的消息")
+                say!("{sender} is alive and reports no active sessions", "{sender:#}存活，没有活跃会话要上报")
             }
             Between::Touched { .. } => say!(
-                "Clients of {sender} are alive: their session time-outs run anew",
-                "{sender} 上的客户端还在：会话超时重新计时"
+                "{sender} reports its active sessions, which resets their timeouts",
+                "{sender:#}上报活跃会话，其超时重新计时"
             ),
         })
     }
