@@ -1,9 +1,9 @@
-//! What clients and a memcached say to each other.
+//! Messages between clients and memcached.
 
 use super::{Command, Reply};
 use faultline_protocol::prelude::*;
 
-/// A message. The number is the client's: a reply repeats it, so that a late one is told from the one awaited.
+/// A request or response. The response echoes the request's number, so that a client can discard late ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     Ask { number: u32, command: Command },

@@ -1,13 +1,13 @@
-//! The meta commands `mg`, `ms` and `md` of memcached 1.6, as far as they make leases.
+//! Leases with the meta commands `mg`, `ms` and `md` of memcached 1.6.
 //!
-//! Of all who miss a key one *wins*: it is to load the value, and the item's number is its token. Whatever deletes,
-//! invalidates or stores the item meanwhile changes that number, so a fill with the token is refused.
+//! The first client to miss a key *wins* the right to fill it, with the CAS value as its lease token. A delete,
+//! invalidation or write changes that value, so a stale fill is rejected.
 
 use super::{Item, Memcached};
 use crate::Word;
 use faultline_protocol::prelude::*;
 
-/// What a client asks. Times are in seconds, as in the classic commands.
+/// A meta command. Times are in seconds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
     /// `mg key v c`
@@ -23,9 +23,9 @@ pub enum Command {
         key: Word,
         value: Word,
         expires: i64,
-        /// `C`: only over the item of this number.
+        /// `C`: only if the CAS value matches.
         unique: Option<u64>,
-        /// `I`: with an older number it is stored all the same, and marked stale.
+        /// `I`: with an older CAS value, store anyway and mark the item stale.
         or_stale: bool,
     },
     /// `md key`
@@ -40,7 +40,7 @@ pub enum Command {
     },
 }
 
-/// What the server answers.
+/// A response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     /// `VA`, with `X` if it is stale.
@@ -49,23 +49,23 @@ pub enum Reply {
     Miss,
     /// `HD`
     Done,
-    /// `EX`: the item has another number.
+    /// `EX`: the CAS value differs.
     Exists,
     /// `NF`
     NotFound,
 }
 
-/// Who is to load an item.
+/// The holder of an item's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Lease {
-    /// `W`: the one who asked.
+    /// `W`: this client.
     Won,
-    /// `Z`: somebody who asked earlier.
+    /// `Z`: an earlier client.
     Taken,
 }
 
 impl Memcached {
-    /// Does what a meta command says at that reading of the monotonic clock.
+    /// Executes a meta command at the given monotonic time.
     pub fn execute_meta(&mut self, command: &Command, now: LocalTime) -> Reply {
         let (Command::Get { key, .. }
         | Command::Set { key, .. }
@@ -75,12 +75,12 @@ impl Memcached {
             (Command::Get { vivify: None, .. }, None) => Reply::Miss,
             (Command::Get { vivify: Some(expires), .. }, None) => {
                 self.store(None, key, &Word::from(""), *expires, now);
-                self.latest().hand_out(true)
+                self.latest().read_with_lease(true)
             }
             (Command::Get { recache, .. }, Some(at)) => {
                 let soon = recache.and_then(|seconds| self.gone_from(seconds, now));
-                let ends_soon = self.use_item(at).gone_from.zip(soon).is_some_and(|(end, soon)| end < soon);
-                self.latest().hand_out(ends_soon)
+                let ends_soon = self.touch(at).gone_from.zip(soon).is_some_and(|(end, soon)| end < soon);
+                self.latest().read_with_lease(ends_soon)
             }
             (Command::Set { value, expires, unique: None, .. }, found) => {
                 self.store(found, key, value, *expires, now);
@@ -126,8 +126,8 @@ impl Memcached {
 }
 
 impl Item {
-    /// The first who reads an item that is stale, or otherwise due to be loaded, wins.
-    fn hand_out(&mut self, is_due: bool) -> Reply {
+    /// The first reader of an item that is stale or due for a refresh wins the lease.
+    fn read_with_lease(&mut self, is_due: bool) -> Reply {
         let lease = if self.is_leased { Some(Lease::Taken) } else { (is_due || self.is_stale).then_some(Lease::Won) };
         self.is_leased = lease.is_some();
         Reply::Value { value: self.value.clone(), unique: self.unique, is_stale: self.is_stale, lease }

@@ -1,12 +1,10 @@
-//! A memcached: items in memory under keys, each with an expiry time and a number that changes whenever it is stored.
+//! A memcached model: an in-memory cache with TTLs, CAS values and LRU eviction.
 //!
-//! What it promises is little, and clients that build locks on it should know how little. Time goes in whole seconds, by a
-//! clock that ticks once a second from the process's start, so an item may leave up to a second early: an expiry time of 1
-//! sometimes means at once. An expiry time above 30 days is taken for a Unix time. An item may be evicted to make
-//! room for others, whatever its expiry time; and a restart forgets everything, because nothing is on disk.
+//! The clock counts whole seconds from startup, so an item may expire up to a second early. An expiry time above 30
+//! days is a Unix timestamp. Any item may be evicted, and a restart loses all data.
 //!
-//! [`Memcached`] is the state machine, [`meta`] its leases, [`server::Server`] the role that any protocol can run. What it
-//! answers is held to a real memcached by `tests/conformance`. Sources: memcached's `doc/protocol.txt` and `doc/new_lru.txt`.
+//! [`Memcached`] is the state machine, [`meta`] adds leases, and [`server::Server`] is the role. `tests/conformance`
+//! compares its responses with a real memcached. Sources: memcached's `doc/protocol.txt` and `doc/new_lru.txt`.
 
 pub mod message;
 pub mod meta;
@@ -23,22 +21,22 @@ pub const RELATIVE_SECONDS_MAX: i64 = 30 * 24 * 60 * 60;
 /// The Unix time, in seconds, at which every run starts: midnight of 1 January 2026, UTC.
 pub const RUN_START_UNIX_SECONDS: i64 = 1_767_225_600;
 
-/// What a client asks. Expiry times are in seconds: 0 is never, a negative one is over at once.
+/// A command. Expiry times are in seconds: 0 means never, and a negative one expires immediately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
-    /// Stores, whatever is there.
+    /// Stores unconditionally.
     Set {
         key: Word,
         value: Word,
         expires: i64,
     },
-    /// Stores only where nothing is.
+    /// Stores only if the key does not exist.
     Add {
         key: Word,
         value: Word,
         expires: i64,
     },
-    /// Stores only over the item of that number (compare and swap).
+    /// Stores only if the CAS value matches.
     Cas {
         key: Word,
         value: Word,
@@ -48,14 +46,14 @@ pub enum Command {
     Get {
         key: Word,
     },
-    /// As `get`, with the item's number.
+    /// Like `get`, but also returns the CAS value.
     Gets {
         key: Word,
     },
     Delete {
         key: Word,
     },
-    /// Deletes only the item of that number: the meta command `md` with the flag `C`.
+    /// Deletes only if the CAS value matches: `md` with the flag `C`.
     DeleteUnique {
         key: Word,
         unique: u64,
@@ -76,42 +74,41 @@ impl Command {
     }
 }
 
-/// What the server answers.
+/// A response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     Stored,
-    /// `add`: something is there.
+    /// `add`: the key exists.
     NotStored,
-    /// `cas`, `md`: the item has another number.
+    /// `cas`, `md`: the CAS value differs.
     Exists,
     NotFound,
     Deleted,
     Value(Word),
     ValueWithUnique(Word, u64),
-    /// `get`, `gets`: nothing is there (memcached says just `END`).
+    /// `get`, `gets`: a cache miss (a bare `END`).
     Miss,
 }
 
-/// An item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Item {
     key: Word,
     value: Word,
-    /// The tick of the server's clock from which it is gone; none if it never expires.
+    /// The tick at which it expires, if any.
     gone_from: Option<LocalTime>,
     unique: u64,
     /// Invalidated, and still served with a mark that says so.
     is_stale: bool,
-    /// Somebody was told to load it.
+    /// A client holds the lease to fill it.
     is_leased: bool,
 }
 
-/// The whole server: its memory.
+/// The server's state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Memcached {
-    /// When the process started, by its monotonic clock: its clock ticks every whole second after.
+    /// The monotonic startup time, from which ticks are counted.
     started: LocalTime,
-    /// The same by the wall clock: what Unix times are reckoned from.
+    /// The wall-clock startup time, for absolute expiry times.
     started_wall: WallTime,
     /// The least recently used first.
     items: Vec<Item>,
@@ -120,20 +117,20 @@ pub struct Memcached {
 }
 
 impl Memcached {
-    /// An empty one that has room for `items_max` items, at least one.
+    /// An empty cache with a capacity of `items_max`, at least one.
     pub fn started(now: LocalTime, wall: WallTime, items_max: u32) -> Memcached {
         let items_max = items_max.max(1);
         Memcached { started: now, started_wall: wall, items: Vec::new(), items_max, last_unique: 0 }
     }
 
-    /// Does what a command says at that reading of the monotonic clock.
+    /// Executes a command at the given monotonic time.
     pub fn execute(&mut self, command: &Command, now: LocalTime) -> Reply {
         let found = self.find(command.key(), now);
         match command {
             Command::Set { key, value, expires } => self.store(found, key, value, *expires, now),
             Command::Add { key, value, expires } => match found {
                 Some(at) => {
-                    self.use_item(at);
+                    self.touch(at);
                     Reply::NotStored
                 }
                 None => self.store(None, key, value, *expires, now),
@@ -143,9 +140,9 @@ impl Memcached {
                 Some(at) if self.items[at].unique != *unique => Reply::Exists,
                 found => self.store(found, key, value, *expires, now),
             },
-            Command::Get { .. } => found.map_or(Reply::Miss, |at| Reply::Value(self.use_item(at).value.clone())),
+            Command::Get { .. } => found.map_or(Reply::Miss, |at| Reply::Value(self.touch(at).value.clone())),
             Command::Gets { .. } => found.map_or(Reply::Miss, |at| {
-                let item = self.use_item(at);
+                let item = self.touch(at);
                 Reply::ValueWithUnique(item.value.clone(), item.unique)
             }),
             Command::Delete { .. } => self.delete(found),
@@ -156,38 +153,38 @@ impl Memcached {
         }
     }
 
-    /// Whether nothing is kept, expired or not.
+    /// Whether no items are stored, including expired ones.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// The value under a key, without using it: for whoever watches.
+    /// Reads a value without updating the LRU order.
     pub fn peek(&self, key: &str, now: LocalTime) -> Option<&Word> {
-        self.items.iter().find(|item| &*item.key == key && item.is_there(now)).map(|item| &item.value)
+        self.items.iter().find(|item| &*item.key == key && item.is_live(now)).map(|item| &item.value)
     }
 
-    /// The value under a key, also if it has expired and nobody has asked for it since.
+    /// Reads a value even if it has expired but is not yet reclaimed.
     pub fn kept(&self, key: &str) -> Option<&Word> {
         self.items.iter().find(|item| &*item.key == key).map(|item| &item.value)
     }
 
-    /// How long until the item under a key expires, at most; none if it does not, or is not there.
+    /// The remaining TTL; `None` if the key is missing or never expires.
     pub fn left(&self, key: &str, now: LocalTime) -> Option<Span> {
-        let item = self.items.iter().find(|item| &*item.key == key && item.is_there(now))?;
+        let item = self.items.iter().find(|item| &*item.key == key && item.is_live(now))?;
         item.gone_from.map(|gone_from| gone_from.since(now))
     }
 
-    /// Room was needed, and the item under a key made it. Says whether there was one.
+    /// Evicts a key and returns whether it existed.
     pub fn evict(&mut self, key: &str) -> bool {
         let before = self.items.len();
         self.items.retain(|item| &*item.key != key);
         self.items.len() < before
     }
 
-    /// The item under a key; one that has expired leaves now.
+    /// Finds an item, lazily removing it if expired.
     fn find(&mut self, key: &str, now: LocalTime) -> Option<usize> {
         let at = self.items.iter().position(|item| &*item.key == key)?;
-        if self.items[at].is_there(now) {
+        if self.items[at].is_live(now) {
             return Some(at);
         }
         self.items.remove(at);
@@ -195,7 +192,7 @@ impl Memcached {
     }
 
     /// Makes an item the most recently used.
-    fn use_item(&mut self, at: usize) -> &Item {
+    fn touch(&mut self, at: usize) -> &Item {
         self.items[at..].rotate_left(1);
         &self.items[self.items.len() - 1]
     }
@@ -204,7 +201,7 @@ impl Memcached {
         if let Some(at) = over {
             self.items.remove(at);
         } else if self.items.len() >= self.items_max as usize {
-            let expired = self.items.iter().position(|item| !item.is_there(now));
+            let expired = self.items.iter().position(|item| !item.is_live(now));
             self.items.remove(expired.unwrap_or(0));
         }
         self.last_unique += 1;
@@ -224,14 +221,14 @@ impl Memcached {
         }
     }
 
-    /// The tick from which an item with that expiry time is gone.
+    /// Converts an expiry time to a tick.
     fn gone_from(&self, expires: i64, now: LocalTime) -> Option<LocalTime> {
         let ticks_now = (now.since(self.started).as_micros() / Span::seconds(1).as_micros()) as i64;
         let ticks = match expires {
             0 => return None,
             ..0 => ticks_now,
             1..=RELATIVE_SECONDS_MAX => ticks_now + expires,
-            // A Unix time: compared with when the process started, by the wall clock as it was then.
+            // A Unix timestamp, relative to the wall clock at startup.
             _ => expires - RUN_START_UNIX_SECONDS - self.started_wall.as_micros().div_euclid(1_000_000),
         };
         Some(self.started.after(Span::seconds(u64::try_from(ticks).unwrap_or(0).min(u64::from(u32::MAX)))))
@@ -239,7 +236,7 @@ impl Memcached {
 }
 
 impl Item {
-    fn is_there(&self, now: LocalTime) -> bool {
+    fn is_live(&self, now: LocalTime) -> bool {
         self.gone_from.is_none_or(|gone_from| now < gone_from)
     }
 }

@@ -1,4 +1,4 @@
-//! The role of a memcached: it answers at once, and forgets everything in a crash.
+//! The memcached role: immediate responses and no persistence.
 
 use super::Memcached;
 use super::message::Message;
@@ -6,10 +6,10 @@ use crate::{Carries, NoTimer, Word};
 use faultline_protocol::prelude::*;
 use std::marker::PhantomData;
 
-/// What a server is told.
+/// Server configuration.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// How many items it has room for.
+    /// Capacity in items.
     pub items_max: u32,
     /// The key that the intervention `evict` evicts.
     pub evictable: Word,
@@ -53,7 +53,7 @@ impl<M: Carries<Message>> Role for Server<M> {
         match *timer {}
     }
 
-    /// `evict`: the item that locks are made of leaves to make room.
+    /// `evict` removes the configured key.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let evicted = self.setup.evictable.clone();
         key == "evict" && self.memory.peek(&evicted, turn.now()).is_some() && self.memory.evict(&evicted)

@@ -1,8 +1,8 @@
-//! The words of a memcached, for protocols that have one.
+//! Glossary terms for protocols that use memcached.
 
 use faultline_protocol::prelude::*;
 
-/// Of requests and replies, and of an eviction.
+/// Terms for commands, responses and eviction.
 pub const ALL: &[Term] = &[
     term(
         "add",

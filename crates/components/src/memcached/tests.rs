@@ -1,4 +1,4 @@
-//! What the memcached promises, case by case; what a real one answers, `tests/conformance` compares.
+//! Unit tests of the memcached model. `tests/conformance` compares it with a real server.
 
 use super::*;
 use faultline_testkit::table;
@@ -21,7 +21,7 @@ fn add(memcached: &mut Memcached, key: &str, expires: i64, now: u64) -> Reply {
 }
 
 #[test]
-fn an_item_leaves_with_a_tick_of_the_clock_up_to_a_second_early() {
+fn items_expire_on_a_tick_up_to_a_second_early() {
     let mut memcached = fresh();
     // Ticks are at 1,300 ms, 2,300 ms …
     assert_eq!(add(&mut memcached, "k", 1, 1_299), Reply::Stored);
@@ -33,7 +33,7 @@ fn an_item_leaves_with_a_tick_of_the_clock_up_to_a_second_early() {
 }
 
 #[test]
-fn what_is_more_than_thirty_days_is_a_unix_time() {
+fn expiry_above_thirty_days_is_a_unix_timestamp() {
     let mut memcached = fresh();
     assert_eq!(add(&mut memcached, "days", RELATIVE_SECONDS_MAX, 300), Reply::Stored);
     assert_eq!(add(&mut memcached, "days", 0, 300), Reply::NotStored);
@@ -45,7 +45,7 @@ fn what_is_more_than_thirty_days_is_a_unix_time() {
 }
 
 #[test]
-fn the_number_of_an_item_guards_what_a_client_read() {
+fn cas_rejects_a_modified_item() {
     let mut memcached = fresh();
     let key = word("k");
     let set = |value: &str| Command::Set { key: key.clone(), value: word(value), expires: 0 };
@@ -63,7 +63,7 @@ fn the_number_of_an_item_guards_what_a_client_read() {
 }
 
 #[test]
-fn the_least_recently_used_item_makes_room_whatever_its_expiry_time() {
+fn lru_item_is_evicted_regardless_of_ttl() {
     let mut memcached = fresh();
     for key in ["a", "b", "c"] {
         assert_eq!(add(&mut memcached, key, 0, 400), Reply::Stored);
@@ -75,7 +75,7 @@ fn the_least_recently_used_item_makes_room_whatever_its_expiry_time() {
     assert!(memcached.evict("a") && !memcached.evict("a"));
 }
 
-/// A line of the table as a command; `token` is the number that its sender was told last.
+/// Parses a line of the table; `token` is its sender's last CAS value.
 fn meta_command(line: &str, token: Option<u64>) -> meta::Command {
     let (line, value) = line.split_once(" / ").unwrap_or((line, ""));
     let words: Vec<&str> = line.split(' ').collect();
@@ -93,7 +93,7 @@ fn meta_command(line: &str, token: Option<u64>) -> meta::Command {
     }
 }
 
-/// A reply as the table writes it: numbers count from `first`.
+/// Formats a response as in the table, with CAS values relative to `first`.
 fn written(reply: &meta::Reply, first: u64) -> String {
     match reply {
         meta::Reply::Value { value, unique, is_stale, lease } => {
@@ -114,7 +114,7 @@ fn written(reply: &meta::Reply, first: u64) -> String {
 }
 
 #[test]
-fn leases_are_answered_as_a_real_memcached_answered_them() {
+fn lease_responses_match_a_real_memcached() {
     let lines = table(include_str!("../../../../tests/vectors/data/memcached_leases.csv"));
     assert_eq!(lines.len(), 33);
     let (mut memcached, mut tokens, mut firsts) = (fresh(), BTreeMap::new(), BTreeMap::new());
@@ -129,7 +129,7 @@ fn leases_are_answered_as_a_real_memcached_answered_them() {
 }
 
 #[test]
-fn a_lease_ends_with_its_item_and_an_emptied_item_is_won_anew() {
+fn a_lease_ends_with_its_item_and_an_emptied_item_grants_a_new_one() {
     let mut memcached = fresh();
     let mut ask = |line, now| written(&memcached.execute_meta(&meta_command(line, Some(1)), at(now)), 1);
     assert_eq!(ask("mg k v c N10", 400), "VA 0 c<x> W");

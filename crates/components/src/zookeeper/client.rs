@@ -1,8 +1,7 @@
-//! The library inside a client's process: it keeps a session alive, moves to another server when one is silent, and says
-//! what its user must know.
+//! The client library: heartbeats, reconnection and session events.
 //!
-//! Sources: ZooKeeper's `ClientCnxn` (3.8): heartbeats after a third of the session's time-out, a server is given up after
-//! two thirds without a word from it, another attempt begins within a second.
+//! Follows ZooKeeper's `ClientCnxn` (3.8): it pings after 1/3 of the session timeout, drops a connection that is silent
+//! for 2/3, and reconnects within a second.
 
 use super::message::{FromClient, Message, ToClient};
 use super::watches::{Watched, left_by};
@@ -12,19 +11,19 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
-/// The longest pause before another server is tried.
+/// The maximum reconnect delay.
 const RECONNECT_MAX: Span = Span::seconds(1);
-/// The longest that it says nothing (`MAX_SEND_PING_INTERVAL`).
+/// The maximum ping interval (`MAX_SEND_PING_INTERVAL`).
 const PING_MAX: Span = Span::seconds(10);
 
-/// What the library sets timers for.
+/// The library's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Time to show that one is there.
+    /// The next heartbeat.
     Ping,
-    /// The server has said nothing for too long.
+    /// The read timeout.
     Silence,
-    /// Time to try the next server.
+    /// The next connection attempt.
     Reconnect,
 }
 
@@ -42,14 +41,14 @@ impl Named for Timer {
     }
 }
 
-/// What the library tells its user.
+/// An event delivered to the application.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// The session stands (again). Whoever had been told of a suspension may be sure again.
+    /// The session is established or resumed.
     Connected,
-    /// The connection is gone. Whether the session still stands nobody can tell from here.
+    /// The connection is lost; the session may still be valid.
     Suspended,
-    /// The session is over, and everything ephemeral that it had.
+    /// The session has ended, and its ephemeral znodes are deleted.
     Expired,
     Answer {
         number: u32,
@@ -58,7 +57,7 @@ pub enum Heard {
     Event(Event),
 }
 
-/// Where the library stands.
+/// The connection state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Link {
     Connecting,
@@ -74,7 +73,7 @@ enum Link {
 pub struct Client {
     #[serde(skip)]
     servers: Vec<NodeId>,
-    /// The session time-out: asked for, then agreed upon.
+    /// The requested, then the negotiated, session timeout.
     timeout: Span,
     /// Which of the servers it is connected to, or tries.
     at: u8,
@@ -82,9 +81,9 @@ pub struct Client {
     /// The connection's number.
     connection: u32,
     session: Option<SessionId>,
-    /// The last transaction that it has heard of.
+    /// The last zxid seen.
     seen: Zxid,
-    /// When it last heard of its server.
+    /// The time of the last message from the server.
     heard: LocalTime,
     asked: VecDeque<(u32, Request)>,
     last_number: u32,
@@ -92,8 +91,8 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client without a session; it tries the servers in that order, beginning with the one at `first`.
-    /// Connections are numbered from that of an instant, so that no earlier process of the client had one of them.
+    /// A client without a session, which tries `servers` in order from `first`. Connection numbers derive from the
+    /// time, so they are unique across restarts.
     pub fn new(servers: Vec<NodeId>, first: u8, timeout: Span, now: LocalTime) -> Client {
         let at = first % (servers.len() as u8).max(1);
         Client {
@@ -120,7 +119,7 @@ impl Client {
         self.servers.get(usize::from(self.at)).copied()
     }
 
-    /// Whether what comes from that server on that connection is for it: it may have left for another.
+    /// Whether this is the current connection.
     pub fn listens_to(&self, server: NodeId, connection: u32) -> bool {
         let is_current = connection == self.connection && self.server() == Some(server);
         is_current && matches!(self.link, Link::Connecting | Link::Connected)
@@ -131,7 +130,7 @@ impl Client {
         self.link == Link::Connected
     }
 
-    /// The session time-out, as far as it is known.
+    /// The session timeout: as requested until it is negotiated.
     pub fn timeout(&self) -> Span {
         self.timeout
     }
@@ -148,7 +147,7 @@ impl Client {
         }
     }
 
-    /// Asks for something; the answer bears the number. Where there is no connection, it is lost at once.
+    /// Sends a request and returns its number. Fails immediately if disconnected.
     pub fn ask<R: Role>(&mut self, request: Request, turn: &mut Turn<R>) -> (u32, Vec<Heard>)
     where
         R::Message: Carries<Message>,
@@ -160,7 +159,7 @@ impl Client {
             Link::Connected => {
                 self.asked.push_back((number, request.clone()));
                 self.say(FromClient::Ask { number, request }, turn);
-                // Anything said is as good as a heartbeat.
+                // Any request counts as a heartbeat.
                 turn.set(R::Timer::carrying(Timer::Ping), self.ping_after());
                 return (number, Vec::new());
             }
@@ -180,21 +179,21 @@ impl Client {
         }
     }
 
-    /// A fraction of the session's time-out.
-    fn timeout_part(&self, parts: u64) -> Span {
+    /// A fraction of the session's timeout.
+    fn timeout_fraction(&self, parts: u64) -> Span {
         Span::micros(self.timeout.as_micros() / parts)
     }
 
     fn ping_after(&self) -> Span {
-        self.timeout_part(3).min(PING_MAX)
+        self.timeout_fraction(3).min(PING_MAX)
     }
 
     fn silence(&self) -> Span {
-        self.timeout_part(3).times(2)
+        self.timeout_fraction(3).times(2)
     }
 
-    /// When it gives up the connection unless it hears of its server, whether or not the process gets to see that instant.
-    /// The session lives longer than that, unless what was heard last had been under way for a third of the time-out.
+    /// The read deadline, which also passes during a pause. The session outlives it unless the last message was delayed
+    /// by a third of the timeout.
     pub fn suspended_at(&self) -> LocalTime {
         match self.link {
             Link::Connected => self.heard.after(self.silence()),
@@ -210,10 +209,10 @@ impl Client {
         self.link = Link::Connecting;
         self.connection += 1;
         self.say(FromClient::Connect { session: self.session, timeout: self.timeout, seen: self.seen }, turn);
-        turn.set(R::Timer::carrying(Timer::Silence), self.timeout_part((self.servers.len() as u64).max(1)));
+        turn.set(R::Timer::carrying(Timer::Silence), self.timeout_fraction((self.servers.len() as u64).max(1)));
     }
 
-    /// The connection is given up: what was asked is answered by its loss.
+    /// Drops the connection and fails pending requests with ConnectionLoss.
     fn lose<R: Role>(&mut self, turn: &mut Turn<R>) -> Vec<Heard>
     where
         R::Message: Carries<Message>,
@@ -232,7 +231,7 @@ impl Client {
         was_connected.then_some(Heard::Suspended).into_iter().chain(lost).collect()
     }
 
-    /// Something has come from a server.
+    /// Handles a server message.
     pub fn receive<R: Role>(&mut self, from: NodeId, message: &Message, turn: &mut Turn<R>) -> Vec<Heard>
     where
         R::Message: Carries<Message>,
@@ -286,7 +285,7 @@ impl Client {
         }
     }
 
-    /// The session is over.
+    /// Ends the session.
     fn end<R: Role>(&mut self, turn: &mut Turn<R>)
     where
         R::Timer: Carries<Timer>,
@@ -300,7 +299,7 @@ impl Client {
         }
     }
 
-    /// A watch that has fired stands no more.
+    /// Removes the watches that an event has fired.
     fn forget_watches(&mut self, event: &Event) {
         let fired: &[Watched] = match event.kind {
             EventKind::Created | EventKind::DataChanged => &[Watched::Absence, Watched::Data],
@@ -310,7 +309,7 @@ impl Client {
         self.watches.retain(|(kind, path)| *path != event.path || !fired.contains(kind));
     }
 
-    /// One of the library's timers.
+    /// Handles a library timer.
     pub fn fire<R: Role>(&mut self, timer: Timer, turn: &mut Turn<R>) -> Vec<Heard>
     where
         R::Message: Carries<Message>,

@@ -1,9 +1,8 @@
-//! Who leads: what a server remembers of the ensemble besides the tree.
+//! Election and replication state of a server.
 //!
-//! An election (*fast leader election*) makes servers agree on whoever knows most. Its winner then has to have an epoch
-//! promised by a quorum, and its history on the disks of a quorum, before it serves: *discovery* and *synchronisation* in
-//! the paper on Zab. What was committed is on the disk of somebody in every quorum, so a leader that
-//! knows less than one of its followers steps back.
+//! Fast leader election picks the server with the newest history. Before serving, the winner needs a quorum to accept
+//! its epoch and persist its history (Zab's *discovery* and *synchronisation*). Every quorum contains each committed
+//! transaction, so a leader that is behind a follower steps down.
 
 use super::message::{Proposal, Vote};
 use super::sessions::Sessions;
@@ -18,10 +17,10 @@ pub const FINALIZE_WAIT: Span = Span::millis(200);
 /// The longest that it waits before it repeats its vote (`maxNotificationInterval`).
 pub const REPEAT_MAX: Span = Span::seconds(60);
 
-/// How long a follower waits before it turns to its leader again (`leaderConnectDelayDuringRetryMs` in `Learner`).
+/// The delay before a follower retries its leader (`leaderConnectDelayDuringRetryMs` in `Learner`).
 pub const JOIN_AGAIN: Span = Span::millis(100);
 
-/// A server's place in the ensemble.
+/// A server's state in the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Place {
     Looking(Looking),
@@ -29,14 +28,14 @@ pub enum Place {
     Leading(Leading),
 }
 
-/// Looks for a leader.
+/// The LOOKING state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Looking {
     pub round: u32,
     pub vote: Vote,
     /// The votes of this round, one's own among them.
     pub votes: SortedMap<NodeId, Vote>,
-    /// Whom those follow that look no more.
+    /// The leaders of servers that are no longer looking.
     pub settled: SortedMap<NodeId, NodeId>,
     pub repeat_after: Span,
 }
@@ -48,28 +47,28 @@ impl Looking {
         Looking { round, vote: own, votes, settled: SortedMap::new(), repeat_after: FINALIZE_WAIT }
     }
 
-    /// How many agree with one's own vote.
+    /// The number of votes that match this server's.
     pub fn agreeing(&self) -> usize {
         self.votes.values().filter(|vote| **vote == self.vote).count()
     }
 
-    /// How many follow a leader already who says so itself.
+    /// The number of servers that follow a leader which confirms its role.
     pub fn settled_on(&self, leader: NodeId) -> usize {
         let says_so = self.settled.get(&leader) == Some(&leader);
         if says_so { self.settled.values().filter(|of| **of == leader).count() } else { 0 }
     }
 }
 
-/// Follows a leader.
+/// The FOLLOWING state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Following {
     pub leader: NodeId,
     pub since: LocalTime,
-    /// When the leader was last heard of.
+    /// The time of the leader's last message.
     pub heard: LocalTime,
     /// Whether the leader has said that clients may be served.
     pub serving: bool,
-    /// Sessions heard of since the last heartbeat.
+    /// Sessions active since the last ping.
     pub touched: SortedSet<SessionId>,
 }
 
@@ -79,7 +78,7 @@ impl Following {
     }
 }
 
-/// How far a leader is.
+/// The leader's Zab phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Phase {
     /// Until a quorum wants to follow.
@@ -91,7 +90,7 @@ pub enum Phase {
     Broadcast,
 }
 
-/// How far a follower is, as its leader sees it.
+/// A follower's progress, as tracked by the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Stage {
     Asked {
@@ -106,26 +105,26 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Follower {
     pub stage: Stage,
-    /// Whether its promise of the epoch was its first: only such a one counts.
+    /// Whether it accepted the epoch for the first time; only then does it count.
     pub counts: bool,
     pub heard: LocalTime,
-    /// Up to which transaction it has logged everything.
+    /// The highest zxid acknowledged.
     pub accepted: Zxid,
 }
 
-/// Leads, or tries to.
+/// The LEADING state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Leading {
     pub phase: Phase,
     pub since: LocalTime,
     pub epoch: u32,
     pub followers: SortedMap<NodeId, Follower>,
-    /// The tree after everything that is proposed: what the next request meets.
+    /// The tree with all proposals applied, against which requests are validated.
     pub ahead: Tree,
     /// The last transaction proposed.
     pub proposed: Zxid,
     pub sessions: Sessions,
-    /// When it looks at them next.
+    /// The next session expiry check.
     pub expiry: Option<LocalTime>,
 }
 
@@ -143,24 +142,24 @@ impl Leading {
         }
     }
 
-    /// A server without an ensemble needs nobody's promise, and stays in the epoch that it was in.
+    /// A standalone server skips discovery and keeps its epoch.
     pub fn alone(ahead: Tree, now: LocalTime) -> Leading {
         let epoch = ahead.last().epoch;
         Leading { phase: Phase::Broadcast, epoch, ..Leading::new(ahead, now) }
     }
 
-    /// How many of the ensemble are that far, the leader itself among them if it is.
-    pub fn count(&self, own: bool, is_that_far: impl Fn(&Follower) -> bool) -> usize {
-        usize::from(own) + self.followers.values().filter(|follower| is_that_far(follower)).count()
+    /// Counts the matching followers, plus the leader if `own`.
+    pub fn count(&self, own: bool, matches: impl Fn(&Follower) -> bool) -> usize {
+        usize::from(own) + self.followers.values().filter(|follower| matches(follower)).count()
     }
 
-    /// The followers that are at least that far.
+    /// The followers that have reached `stage`.
     pub fn at_least(&self, stage: Stage) -> Vec<NodeId> {
         let far = self.followers.iter().filter(|(_, follower)| follower.stage >= stage);
         far.map(|(node, _)| *node).collect()
     }
 
-    /// Takes the next transaction's number and goes through it ahead of everybody.
+    /// Assigns the next zxid and applies the change to the speculative tree.
     pub fn number(&mut self, origin: Option<super::message::Origin>, change: super::tree::Change) -> Proposal {
         self.proposed = self.proposed.next();
         self.ahead.apply(self.proposed, &change);

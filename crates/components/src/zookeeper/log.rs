@@ -1,4 +1,4 @@
-//! What a server keeps on its disk.
+//! A server's durable state.
 
 use super::message::Proposal;
 use super::tree::Tree;
@@ -7,15 +7,15 @@ use faultline_protocol::prelude::*;
 /// One record of a server's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Record {
-    /// It follows no leader of a lower epoch any more.
+    /// A new acceptedEpoch.
     Promise {
         epoch: u32,
     },
-    /// It leads in that epoch, with what it has.
+    /// A new currentEpoch, as leader.
     Lead {
         epoch: u32,
     },
-    /// It follows in that epoch, with what the leader has.
+    /// A new currentEpoch, with the leader's snapshot.
     Load {
         epoch: u32,
         tree: Tree,
@@ -41,7 +41,7 @@ impl Named for Record {
     }
 }
 
-/// The disk: what its records, read in order, make of an empty one.
+/// The state obtained by replaying the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Stored {
     promised: u32,
@@ -50,7 +50,7 @@ pub struct Stored {
 }
 
 impl Stored {
-    /// The highest epoch that it has promised to follow.
+    /// The highest accepted epoch (acceptedEpoch).
     pub fn promised(&self) -> u32 {
         self.promised
     }

@@ -1,12 +1,11 @@
-//! What clients and servers say to each other, and servers among themselves.
+//! Client and quorum messages, and server timers.
 
 use super::tree::{Change, Tree};
 use super::watches::Watched;
 use super::{Answer, Error, Event, Request, SessionId, Word, Zxid};
 use faultline_protocol::prelude::*;
 
-/// A message. A client numbers its connections, and both sides ignore what belongs to another one, as if it had been under
-/// way on a socket that is closed.
+/// A message. Clients number their connections, and both sides ignore messages from a closed one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     FromClient { connection: u32, said: FromClient },
@@ -14,10 +13,10 @@ pub enum Message {
     Between(Between),
 }
 
-/// What a client's library says to its server.
+/// A message from a client to its server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum FromClient {
-    /// A new session, or the one that it had; a server that has seen less than the client sends it away.
+    /// Opens or resumes a session. A server behind the client's last zxid refuses.
     Connect {
         session: Option<SessionId>,
         timeout: Span,
@@ -28,22 +27,22 @@ pub enum FromClient {
         request: Request,
     },
     Ping,
-    /// After a reconnection: the watches that stood before, and the last transaction that the client has seen.
+    /// Re-registers watches after a reconnect, with the last zxid seen.
     Renew {
         seen: Zxid,
         watches: Vec<(Watched, Word)>,
     },
 }
 
-/// What a server says to a client.
+/// A message from a server to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum ToClient {
-    /// The session stands, with the time-out that was agreed upon.
+    /// The session is valid, with the negotiated timeout.
     Connected {
         session: SessionId,
         timeout: Span,
     },
-    /// The session is over.
+    /// The session has expired.
     Expired,
     Reply {
         number: u32,
@@ -55,11 +54,11 @@ pub enum ToClient {
         event: Event,
     },
     Pong,
-    /// The server closes the connection: it follows no leader, knows too little, or the session has ended.
+    /// The server closes the connection: it has no leader, is behind the client, or the session has ended.
     Closed,
 }
 
-/// Whose request a transaction is: who is answered when it is committed.
+/// The client request to respond to when a transaction commits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Origin {
     pub server: NodeId,
@@ -77,66 +76,66 @@ pub struct Proposal {
 }
 
 impl Proposal {
-    /// Its place in its epoch.
+    /// The zxid's counter.
     pub fn subject(&self) -> Subject {
         Subject(self.zxid.counter)
     }
 }
 
-/// Whom a server would have lead, and what that one knows.
+/// A candidate and how recent its history is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
     pub standing: (u32, Zxid),
     pub leader: NodeId,
 }
 
-/// What servers say among themselves.
+/// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Between {
-    /// A datagram. Whoever has a leader already says so, to one who looks for one.
+    /// A datagram. A server that already has a leader replies with that leader.
     Vote {
         round: u32,
         vote: Vote,
         settled: bool,
     },
-    /// To the leader that one has chosen: the highest epoch that one has promised.
+    /// FOLLOWERINFO: the follower's accepted epoch.
     Follow {
         promised: u32,
     },
-    /// From the leader of a quorum: the epoch that begins.
+    /// LEADERINFO: the new epoch.
     NewEpoch {
         epoch: u32,
     },
-    /// The follower will follow no older leader; how much it knows. None if it had promised that epoch before: a promise
-    /// counts once.
+    /// ACKEPOCH, with the follower's epoch and last zxid. `None` if it had already accepted the epoch, which counts
+    /// only once.
     Promised {
         epoch: u32,
         standing: Option<(u32, Zxid)>,
     },
-    /// All that is committed, and what is proposed beyond.
+    /// NEWLEADER: the committed snapshot and the outstanding proposals.
     NewLeader {
         epoch: u32,
         tree: Tree,
         proposals: Vec<Proposal>,
     },
-    /// The follower has it on its disk.
+    /// The follower has persisted the snapshot.
     Loaded {
         epoch: u32,
     },
-    /// A quorum has: the follower may serve.
+    /// UPTODATE: the follower may serve clients.
     UpToDate,
-    /// A follower hands on what a client of its asks.
+    /// A forwarded client request.
     Forward {
         origin: Origin,
         session: SessionId,
         request: Request,
     },
-    /// The same for a client that wants a new session,
+    /// A forwarded request for a new session.
     Open {
         origin: Origin,
         timeout: Span,
     },
-    /// or has one already; the leader knows whether it still stands.
+    /// A request to validate an existing session.
     Revalidate {
         origin: Origin,
         session: SessionId,
@@ -155,7 +154,7 @@ pub enum Between {
     },
     /// Every half tick, from the leader.
     Heartbeat,
-    /// The answer to it: the sessions that the follower has heard of since the last.
+    /// The ping response: sessions active since the last ping.
     Touched {
         sessions: Vec<SessionId>,
     },
@@ -229,16 +228,16 @@ impl Named for Message {
     }
 }
 
-/// What a server sets timers for.
+/// A server's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Nobody leads yet: time to say again whom one would have.
+    /// Resend the vote.
     Vote,
-    /// A quorum agrees: nobody better has come forward since.
+    /// `finalizeWait` has passed without a better vote.
     Elected,
-    /// The chosen leader has not answered: perhaps it did not know yet that it was chosen.
+    /// Retry connecting to the leader.
     Join,
-    /// Half a tick is over: heartbeats, and whether there still is a leader or a quorum.
+    /// Send pings and check for a lost leader or quorum.
     HalfTick,
     /// A session may have expired.
     Expiry,

@@ -1,17 +1,13 @@
-//! A ZooKeeper: a small tree of nodes that an ensemble of servers keeps alike, with sessions, ephemeral and sequential
-//! nodes, and watches.
+//! A ZooKeeper model: a replicated tree with sessions, ephemeral and sequential znodes, and watches.
 //!
-//! What locks lean on, and where it gives way. An *ephemeral* node lives as long as its session, and a session lives as
-//! long as the ensemble hears from its client: it is the ensemble that declares it dead, after the time-out that was
-//! agreed upon, never the client, who learns of it only when it is connected again. A *sequential* node gets a number that
-//! its parent never gives twice, which makes a queue, and fencing tokens. A *watch* fires once, and its event reaches the
-//! client before any reply that shows what the event speaks of. Writes go through the leader, in one order; reads are
-//! answered by the server that is asked, from what it has applied, which may be old.
+//! An *ephemeral* znode lives as long as its session. Only the ensemble expires a session, and the client finds out
+//! when it reconnects. A *sequential* znode gets a number unique within its parent. A *watch* fires once, before any
+//! response that reflects the change. The leader orders all writes; reads are served locally and may be stale.
 //!
-//! [`tree::Tree`] is what every server keeps; [`server::Server`] is the role that any protocol can run, alone or in an
-//! ensemble; [`client::Client`] is the library inside a client's process. What a server answers is held to a real one by
-//! `tests/conformance`. Sources: ZooKeeper's *Programmer's Guide*, *Internals* and *Administrator's Guide* (3.8);
-//! Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011).
+//! [`tree::Tree`] is the replicated state, [`server::Server`] the role (standalone or in an ensemble), and
+//! [`client::Client`] the client library. `tests/conformance` compares responses with a real server. Sources:
+//! ZooKeeper's *Programmer's Guide*, *Internals* and *Administrator's Guide* (3.8); Junqueira, Reed and Serafini, *Zab:
+//! High-performance broadcast for primary-backup systems* (DSN 2011).
 
 pub mod client;
 pub mod ensemble;
@@ -28,21 +24,21 @@ pub mod watches;
 use super::Word;
 use faultline_protocol::prelude::*;
 
-/// ZooKeeper's basic unit of time (`tickTime`): heartbeats, the least and the greatest session time-out are multiples.
+/// The base time unit (`tickTime`) for heartbeats and session timeout limits.
 pub const TICK: Span = Span::seconds(2);
 /// How many ticks a follower has to find and follow its leader (`initLimit`).
 pub const INIT_LIMIT_TICKS: u64 = 10;
 /// How many ticks a follower, or a leader's quorum, may be silent (`syncLimit`).
 pub const SYNC_LIMIT_TICKS: u64 = 5;
-/// What a client may be granted: between two and twenty ticks.
+/// The negotiated session timeout is between two and twenty ticks.
 pub const SESSION_TICKS_MIN: u64 = 2;
 pub const SESSION_TICKS_MAX: u64 = 20;
 
-/// A session's number, from 1, in the order in which sessions were opened.
+/// A session ID, assigned sequentially from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct SessionId(pub u32);
 
-/// A transaction's number: the epoch of the leader that proposed it, then its place in that epoch, from 1.
+/// A transaction ID: the leader's epoch and a counter that starts at 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Zxid {
     pub epoch: u32,
@@ -50,7 +46,7 @@ pub struct Zxid {
 }
 
 impl Zxid {
-    /// As one number, the epoch in its upper half: what ZooKeeper itself shows, and a fencing token that never goes back.
+    /// The 64-bit form, with the epoch in the upper half. It is monotonic, so it can be a fencing token.
     pub fn number(self) -> u64 {
         u64::from(self.epoch) << 32 | u64::from(self.counter)
     }
@@ -60,16 +56,16 @@ impl Zxid {
     }
 }
 
-/// How long a node lives, and who chooses its name.
+/// A znode's lifetime and naming mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CreateMode {
-    /// It goes when the session of its creator ends.
+    /// Deleted when its creator's session ends.
     pub ephemeral: bool,
     /// Its parent's counter, ten digits, is added to its name.
     pub sequential: bool,
 }
 
-/// What a client asks. Versions guard a change: without one it happens whatever the node's version.
+/// A client request. Without a version, a write is unconditional.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Request {
     Create {
@@ -107,13 +103,13 @@ pub enum Request {
 }
 
 impl Request {
-    /// Whether the server that is asked answers it by itself.
+    /// Whether the request is served locally.
     pub fn is_read(&self) -> bool {
         matches!(self, Request::Exists { .. } | Request::GetData { .. } | Request::GetChildren { .. })
     }
 }
 
-/// What a server answers where nothing is wrong.
+/// A successful response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
     /// The node's whole path, with its number if it is sequential, and its stat (as `create2` has it).
@@ -122,28 +118,28 @@ pub enum Answer {
     Done,
     Stat(Stat),
     Data(Word, Stat),
-    /// The children's names, without their path, in no order that means anything.
+    /// The children's names, unordered.
     Children(Vec<Word>),
 }
 
-/// What is known of a node besides its data.
+/// A znode's metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Stat {
-    /// By which transaction it was created: grows from one holder of a lock to the next, so it can fence.
+    /// The czxid. It increases from one lock holder to the next, so it can be a fencing token.
     pub created: Zxid,
     pub modified: Zxid,
-    /// The last transaction that gave it a child or took one.
+    /// The last transaction that changed its children (pzxid).
     pub children_changed: Zxid,
-    /// How often its data was set.
+    /// The data version.
     pub version: u32,
-    /// How often it was given a child, or one was taken.
+    /// The child version (cversion).
     pub child_version: u32,
-    /// The session with which it ends, if it is ephemeral.
+    /// The owning session, if ephemeral.
     pub owner: Option<SessionId>,
     pub children: u32,
 }
 
-/// Why a request failed.
+/// A request error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Error {
     NoNode,
@@ -153,14 +149,14 @@ pub enum Error {
     NoChildrenForEphemerals,
     BadArguments,
     SessionExpired,
-    /// The session is another server's by now: what had been under way to this one comes too late.
+    /// The session has moved to another server.
     SessionMoved,
-    /// The client's library says so: the connection broke, and whether the request took effect nobody can tell.
+    /// Reported by the client library; the request's outcome is unknown.
     ConnectionLoss,
 }
 
 impl Error {
-    /// The code by which ZooKeeper's messages name it.
+    /// The wire error code.
     pub fn code(self) -> i32 {
         match self {
             Error::ConnectionLoss => -4,
@@ -176,7 +172,7 @@ impl Error {
     }
 }
 
-/// What a watch reports.
+/// The type of a watch event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Event {
     pub kind: EventKind,
@@ -191,7 +187,7 @@ pub enum EventKind {
     ChildrenChanged,
 }
 
-/// The path of the node above; none for the root and for what is no path.
+/// The parent's path; `None` for the root or an invalid path.
 pub fn parent(path: &str) -> Option<&str> {
     match path.rfind('/')? {
         _ if path == "/" => None,

@@ -1,6 +1,6 @@
-//! The role of a ZooKeeper server: what its clients ask, and how transactions are applied.
+//! The ZooKeeper server role: client requests and transaction application.
 //!
-//! How leaders are chosen and transactions agreed upon stands in `election.rs` and `broadcast.rs`.
+//! Leader election is in `election.rs`, and Zab in `broadcast.rs`.
 
 mod broadcast;
 mod election;
@@ -17,10 +17,10 @@ use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 use std::marker::PhantomData;
 
-/// What a server is told.
+/// Server configuration.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// Every server of the ensemble, this one among them; one alone needs nobody.
+    /// All servers of the ensemble, including this one.
     pub ensemble: Vec<NodeId>,
     /// `tickTime`.
     pub tick: Span,
@@ -31,7 +31,7 @@ impl Setup {
         self.ensemble.len() / 2 + 1
     }
 
-    /// What a client is granted that asks for that time-out.
+    /// The negotiated timeout for a requested one.
     fn granted(&self, timeout: Span) -> Span {
         timeout.clamp(self.tick.times(SESSION_TICKS_MIN), self.tick.times(SESSION_TICKS_MAX))
     }
@@ -43,7 +43,7 @@ struct Attached {
     connection: u32,
     /// None until the leader has confirmed it.
     session: Option<SessionId>,
-    /// What it asked and is not answered, in order. The first is under way if it is a write.
+    /// Pending requests, in order. A write at the front is in flight.
     asked: VecDeque<(u32, Request)>,
 }
 
@@ -53,19 +53,18 @@ pub struct Server<M> {
     #[serde(skip)]
     setup: Setup,
     place: Place,
-    /// In how many elections it took part.
+    /// The election round.
     round: u32,
-    /// The highest epoch that it has promised to follow, and the epoch of the leader whose history it has: as it wrote
-    /// them, durable or not.
+    /// acceptedEpoch and currentEpoch, as last written (not necessarily durable).
     promised: u32,
     epoch: u32,
-    /// What is committed.
+    /// The committed state.
     tree: Tree,
-    /// What is logged and not known to be committed, in order.
+    /// Logged but uncommitted proposals, in order.
     pending: VecDeque<Proposal>,
     clients: SortedMap<NodeId, Attached>,
     watches: Watches,
-    /// Whose request the last transaction was, for whoever watches: whether two states are one does not depend on it.
+    /// The origin of the last transaction. For observers only: it is not part of state equality.
     #[serde(skip)]
     last_origin: Option<Origin>,
     #[serde(skip)]
@@ -73,7 +72,7 @@ pub struct Server<M> {
 }
 
 impl<M: Carries<Message>> Server<M> {
-    /// What this server would show a reader.
+    /// The state served to readers.
     pub fn tree(&self) -> &Tree {
         &self.tree
     }
@@ -91,13 +90,12 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Which client's request the last transaction was; none for the end of a session that nobody asked for, or what an
-    /// operator did.
+    /// The client that requested the last transaction; `None` for a session expiry or an operator's action.
     pub fn changed_by(&self) -> Option<NodeId> {
         self.last_origin.map(|origin| origin.client)
     }
 
-    /// When a session ends unless it is heard of, by the clock of this server, if it leads.
+    /// A session's expiry time on this server's clock, if it is the leader.
     pub fn session_ends(&self, session: SessionId) -> Option<LocalTime> {
         match &self.place {
             Place::Leading(leading) => leading.sessions.due(session),
@@ -105,13 +103,13 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Who watches that node's own self, in no order that means anything.
+    /// The clients with a data or existence watch on a znode, unordered.
     pub fn watchers(&self, path: &str) -> impl Iterator<Item = NodeId> + '_ {
         self.watches.of_node(path)
     }
 
-    /// How much it knows: of two servers the one with more must lead.
-    fn standing(&self) -> (u32, Zxid) {
+    /// The epoch and last zxid, by which candidates are ranked.
+    fn election_rank(&self) -> (u32, Zxid) {
         (self.epoch, self.tree.last())
     }
 
@@ -134,16 +132,16 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Hands something to the leader, which may be this server.
-    fn hand_on(&mut self, said: Between, turn: &mut Turn<Self>) {
+    /// Forwards a message to the leader, which may be this server.
+    fn forward_to_leader(&mut self, said: Between, turn: &mut Turn<Self>) {
         match &self.place {
             Place::Following(Following { leader, .. }) => self.say(*leader, said, turn),
-            Place::Leading(_) => self.judge(said, turn),
+            Place::Leading(_) => self.on_forwarded(said, turn),
             Place::Looking(_) => {}
         }
     }
 
-    fn hear_client(&mut self, from: NodeId, connection: u32, said: &FromClient, turn: &mut Turn<Self>) {
+    fn on_client_message(&mut self, from: NodeId, connection: u32, said: &FromClient, turn: &mut Turn<Self>) {
         if let FromClient::Connect { session, timeout, seen } = said {
             return self.connect(from, connection, *session, *timeout, *seen, turn);
         }
@@ -162,12 +160,12 @@ impl<M: Carries<Message>> Server<M> {
             FromClient::Connect { .. } => {}
         }
         if let Some(session) = session {
-            self.heard_of(session, turn);
+            self.report_activity(session, turn);
         }
         if matches!(said, FromClient::Ask { .. })
             && self.clients.get(&from).is_some_and(|client| client.asked.len() == 1)
         {
-            self.go_on(from, turn);
+            self.process_requests(from, turn);
         }
     }
 
@@ -191,10 +189,10 @@ impl<M: Carries<Message>> Server<M> {
             Some(session) => Between::Revalidate { origin, session },
             None => Between::Open { origin, timeout },
         };
-        self.hand_on(said, turn);
+        self.forward_to_leader(said, turn);
     }
 
-    /// Says goodbye to a client, as closing its connection would.
+    /// Closes a client's connection.
     fn close(&mut self, client: NodeId, turn: &mut Turn<Self>) {
         self.tell(client, ToClient::Closed, turn);
         self.detach(client);
@@ -211,7 +209,7 @@ impl<M: Carries<Message>> Server<M> {
         self.watches.forget(client);
     }
 
-    /// The session stands: its client is told, and may ask.
+    /// Completes a client's handshake.
     fn attach(&mut self, origin: Origin, session: SessionId, timeout: Option<Span>, turn: &mut Turn<Self>) {
         let client = origin.client;
         let Some(attached) = self.clients.get_mut(&client).filter(|of| of.connection == origin.connection) else {
@@ -221,7 +219,7 @@ impl<M: Carries<Message>> Server<M> {
             Some(timeout) => {
                 attached.session = Some(session);
                 self.tell(client, ToClient::Connected { session, timeout }, turn);
-                self.go_on(client, turn);
+                self.process_requests(client, turn);
             }
             None => {
                 self.tell(client, ToClient::Expired, turn);
@@ -230,14 +228,14 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Answers a client's requests in order, until one has to be agreed upon first.
-    fn go_on(&mut self, client: NodeId, turn: &mut Turn<Self>) {
+    /// Serves a client's requests in order, until one needs a quorum.
+    fn process_requests(&mut self, client: NodeId, turn: &mut Turn<Self>) {
         while let Some(attached) = self.clients.get(&client) {
             let Some(session) = attached.session else { return };
             let Some((number, request)) = attached.asked.front().cloned() else { return };
             if !request.is_read() {
                 let origin = Origin { server: turn.me(), client, connection: attached.connection, number };
-                return self.hand_on(Between::Forward { origin, session, request }, turn);
+                return self.forward_to_leader(Between::Forward { origin, session, request }, turn);
             }
             let answer = self.tree.read(&request);
             if let Some((kind, path)) = left_by(&request, &answer) {
@@ -255,7 +253,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Applies a transaction that is committed: watches fire, then whoever asked for it is answered.
+    /// Applies a committed transaction: fires watches, then responds to the client.
     fn commit(&mut self, proposal: &Proposal, turn: &mut Turn<Self>) {
         let applied = self.tree.apply(proposal.zxid, &proposal.change);
         self.last_origin = proposal.origin;
@@ -271,11 +269,11 @@ impl<M: Carries<Message>> Server<M> {
             && self.clients.get(&client).is_some_and(|attached| attached.connection == connection)
         {
             match applied.answer {
-                // Whoever comes from a connection that its client has left gets no answer.
+                // No response is sent on a connection that the client has left.
                 Err(Error::SessionMoved) => self.close(client, turn),
                 answer => {
                     self.reply(client, number, answer, turn);
-                    self.go_on(client, turn);
+                    self.process_requests(client, turn);
                 }
             }
         }
@@ -286,8 +284,8 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// The session's client is there: the leader must know, now or with the next heartbeat.
-    fn heard_of(&mut self, session: SessionId, turn: &mut Turn<Self>) {
+    /// Reports session activity to the leader, now or with the next ping.
+    fn report_activity(&mut self, session: SessionId, turn: &mut Turn<Self>) {
         match &mut self.place {
             Place::Following(following) => drop(following.touched.insert(session)),
             Place::Leading(_) => self.touch(session, turn.now()),
@@ -335,13 +333,13 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.carried() {
-            Some(Message::FromClient { connection, said }) => self.hear_client(from, *connection, said, turn),
+            Some(Message::FromClient { connection, said }) => self.on_client_message(from, *connection, said, turn),
             Some(Message::Between(Between::Vote { round, vote, settled })) => {
-                self.hear_vote(from, *round, *vote, *settled, turn);
+                self.on_vote(from, *round, *vote, *settled, turn);
             }
             Some(Message::Between(said)) => match &self.place {
-                Place::Following(following) if following.leader == from => self.hear_leader(said, turn),
-                Place::Leading(_) => self.hear_follower(from, said, turn),
+                Place::Following(following) if following.leader == from => self.on_leader_message(said, turn),
+                Place::Leading(_) => self.on_follower_message(from, said, turn),
                 Place::Looking(_) | Place::Following(_) => {}
             },
             Some(Message::ToClient { .. }) | None => {}

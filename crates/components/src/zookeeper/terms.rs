@@ -1,17 +1,14 @@
-//! The words of a ZooKeeper, for protocols that have one.
+//! Glossary terms for protocols that use ZooKeeper.
 
 use faultline_protocol::prelude::*;
 
-/// Of clients and servers, of what servers say to each other, and of what they write.
+/// Terms for client messages, quorum messages, log records and timers.
 pub const ALL: &[Term] = &[
     // Clients and servers, and the timers of the library.
     term(
         "connect",
         Text::new("connect", "建立会话"),
-        Text::new(
-            "Opens a session, or resumes one on a new connection.",
-            "在新连接上请求新会话，或继续原有会话。",
-        ),
+        Text::new("Opens a session, or resumes one on a new connection.", "在新连接上请求新会话，或继续原有会话。"),
     ),
     term(
         "connected",
@@ -35,7 +32,11 @@ pub const ALL: &[Term] = &[
             "创建节点；顺序节点由父节点编号，临时节点随会话消失。",
         ),
     ),
-    term("delete", Text::same("delete"), Text::new("Deletes a znode without checking its creator.", "删除节点，不校验创建者。")),
+    term(
+        "delete",
+        Text::same("delete"),
+        Text::new("Deletes a znode without checking its creator.", "删除节点，不校验创建者。"),
+    ),
     term("set-data", Text::same("setData"), Text::new("Sets a znode's data.", "设置节点数据。")),
     term(
         "exists",
@@ -70,7 +71,11 @@ pub const ALL: &[Term] = &[
         ),
     ),
     term("ok", Text::same("OK"), Text::new("The request succeeded.", "请求成功。")),
-    term("error", Text::new("error", "报错"), Text::new("The request failed, with an error code.", "请求失败，返回错误码。")),
+    term(
+        "error",
+        Text::new("error", "报错"),
+        Text::new("The request failed, with an error code.", "请求失败，返回错误码。"),
+    ),
     term(
         "event",
         Text::new("event", "watch 通知"),
@@ -87,11 +92,7 @@ pub const ALL: &[Term] = &[
             "重连后重新注册 watch，补发错过的事件。",
         ),
     ),
-    term(
-        "ping",
-        Text::new("ping", "心跳"),
-        Text::new("A heartbeat that keeps the session alive.", "维持会话的心跳。"),
-    ),
+    term("ping", Text::new("ping", "心跳"), Text::new("A heartbeat that keeps the session alive.", "维持会话的心跳。")),
     term("pong", Text::new("pong", "心跳响应"), Text::new("The response to a heartbeat.", "服务器对心跳的响应。")),
     term(
         "silence",
@@ -101,7 +102,11 @@ pub const ALL: &[Term] = &[
             "会话超时的 2/3 内服务器无响应，客户端断开连接。",
         ),
     ),
-    term("reconnect", Text::new("reconnect", "重连"), Text::new("The delay before the next connection attempt.", "下一次连接尝试前的等待。")),
+    term(
+        "reconnect",
+        Text::new("reconnect", "重连"),
+        Text::new("The delay before the next connection attempt.", "下一次连接尝试前的等待。"),
+    ),
     // Servers among themselves, their records and timers.
     term(
         "vote",
@@ -122,10 +127,7 @@ pub const ALL: &[Term] = &[
     term(
         "follow",
         Text::same("FOLLOWERINFO"),
-        Text::new(
-            "A follower sends the leader its accepted epoch.",
-            "Follower 向 Leader 上报已接受的 epoch。",
-        ),
+        Text::new("A follower sends the leader its accepted epoch.", "Follower 向 Leader 上报已接受的 epoch。"),
     ),
     term(
         "join",
@@ -140,24 +142,25 @@ pub const ALL: &[Term] = &[
     term(
         "promised",
         Text::same("ACKEPOCH"),
-        Text::new("The follower accepts the epoch and rejects older leaders.", "Follower 接受新 epoch，不再跟随旧 Leader。"),
+        Text::new(
+            "The follower accepts the epoch and rejects older leaders.",
+            "Follower 接受新 epoch，不再跟随旧 Leader。",
+        ),
     ),
     term(
         "new-leader",
         Text::same("NEWLEADER"),
-        Text::new(
-            "The leader's snapshot, which replaces the follower's state.",
-            "Leader 的快照，用于全量同步。",
-        ),
+        Text::new("The leader's snapshot, which replaces the follower's state.", "Leader 的快照，用于全量同步。"),
     ),
-    term("loaded", Text::new("loaded", "已同步"), Text::new("The follower has persisted the snapshot.", "Follower 已将快照落盘。")),
+    term(
+        "loaded",
+        Text::new("loaded", "已同步"),
+        Text::new("The follower has persisted the snapshot.", "Follower 已将快照落盘。"),
+    ),
     term(
         "up-to-date",
         Text::same("UPTODATE"),
-        Text::new(
-            "A quorum is in sync, so the follower can serve clients.",
-            "多数派已同步，Follower 可以提供服务。",
-        ),
+        Text::new("A quorum is in sync, so the follower can serve clients.", "多数派已同步，Follower 可以提供服务。"),
     ),
     term(
         "forward",
@@ -172,16 +175,16 @@ pub const ALL: &[Term] = &[
     term(
         "revalidate",
         Text::same("REVALIDATE"),
-        Text::new(
-            "Asks the leader to validate a reconnecting client's session.",
-            "请 Leader 校验重连客户端的会话。",
-        ),
+        Text::new("Asks the leader to validate a reconnecting client's session.", "请 Leader 校验重连客户端的会话。"),
     ),
     term("valid", Text::new("validity", "校验结果"), Text::new("Whether the session is valid.", "会话是否有效。")),
     term(
         "propose",
         Text::same("PROPOSAL"),
-        Text::new("The leader broadcasts a transaction for followers to log.", "Leader 广播事务，由 Follower 写入日志。"),
+        Text::new(
+            "The leader broadcasts a transaction for followers to log.",
+            "Leader 广播事务，由 Follower 写入日志。",
+        ),
     ),
     term("ack", Text::same("ACK"), Text::new("The follower has persisted the transaction.", "事务已在本机落盘。")),
     term(
@@ -189,14 +192,15 @@ pub const ALL: &[Term] = &[
         Text::same("COMMIT"),
         Text::new("A quorum has persisted the transaction, so it is committed.", "多数派已落盘，事务提交。"),
     ),
-    term("heartbeat", Text::new("heartbeat", "Leader 心跳"), Text::new("The leader's ping to its followers.", "Leader 发给 Follower 的心跳。")),
+    term(
+        "heartbeat",
+        Text::new("heartbeat", "Leader 心跳"),
+        Text::new("The leader's ping to its followers.", "Leader 发给 Follower 的心跳。"),
+    ),
     term(
         "touched",
         Text::new("active sessions", "活跃会话"),
-        Text::new(
-            "The sessions active on a follower since the last ping.",
-            "上次心跳以来，Follower 上活跃的会话。",
-        ),
+        Text::new("The sessions active on a follower since the last ping.", "上次心跳以来，Follower 上活跃的会话。"),
     ),
     term(
         "half-tick",
@@ -222,7 +226,10 @@ pub const ALL: &[Term] = &[
     term(
         "log-lead",
         Text::new("current epoch", "当前 epoch"),
-        Text::new("The epoch in which this server leads (currentEpoch).", "本服务器担任 Leader 的 epoch（currentEpoch）。"),
+        Text::new(
+            "The epoch in which this server leads (currentEpoch).",
+            "本服务器担任 Leader 的 epoch（currentEpoch）。",
+        ),
     ),
     term(
         "log-load",

@@ -1,5 +1,5 @@
-//! What the ZooKeeper promises, case by case: its parts here, an ensemble and its clients in `ensemble`. What a real server
-//! answers, `tests/conformance` compares.
+//! Unit tests of the tree, watches and sessions. `ensemble` has simulations; `tests/conformance` compares with a real
+//! server.
 
 mod ensemble;
 
@@ -63,7 +63,7 @@ impl Alone {
 }
 
 #[test]
-fn a_parent_numbers_its_sequential_children_and_repeats_none() {
+fn sequence_numbers_are_never_reused() {
     let mut alone = Alone::default();
     let session = alone.open();
     alone.ask(session, &create("/lock", NODE)).expect("a node");
@@ -77,7 +77,7 @@ fn a_parent_numbers_its_sequential_children_and_repeats_none() {
 }
 
 #[test]
-fn what_does_not_fit_is_refused_by_its_reason() {
+fn invalid_requests_return_the_matching_error() {
     let mut alone = Alone::default();
     let session = alone.open();
     let mut ask = |request: &Request| alone.ask(session, request);
@@ -101,7 +101,7 @@ fn what_does_not_fit_is_refused_by_its_reason() {
 }
 
 #[test]
-fn a_session_takes_its_ephemeral_nodes_along_and_may_ask_no_more() {
+fn closed_session_loses_its_ephemeral_znodes_and_rejects_requests() {
     let mut alone = Alone::default();
     let (first, second) = (alone.open(), alone.open());
     alone.ask(first, &create("/kept", NODE)).expect("a node");
@@ -115,7 +115,7 @@ fn a_session_takes_its_ephemeral_nodes_along_and_may_ask_no_more() {
 }
 
 #[test]
-fn a_watch_fires_once_and_an_end_is_told_once_to_who_watches_it_twice() {
+fn watches_fire_once_and_deletion_events_are_deduplicated() {
     let mut watches = Watches::default();
     let (a, b) = (NodeId(1), NodeId(2));
     watches.add(Watched::Data, word("/p/q"), a);
@@ -130,7 +130,7 @@ fn a_watch_fires_once_and_an_end_is_told_once_to_who_watches_it_twice() {
 }
 
 #[test]
-fn a_watch_that_is_brought_along_fires_if_its_moment_was_missed() {
+fn reregistered_watch_fires_for_a_missed_event() {
     let mut alone = Alone::default();
     let session = alone.open();
     alone.ask(session, &create("/a", NODE)).expect("a node");
@@ -145,7 +145,7 @@ fn a_watch_that_is_brought_along_fires_if_its_moment_was_missed() {
 }
 
 #[test]
-fn a_session_lives_up_to_a_tick_longer_than_agreed_and_never_shorter() {
+fn session_expiry_rounds_up_to_a_tick() {
     let mut sessions = Sessions::default();
     let at = |millis: u64| LocalTime::from_micros(millis * 1_000);
     sessions.touch(SessionId(1), Span::seconds(4), TICK, at(1_500));

@@ -1,16 +1,16 @@
-//! The tree that every server keeps: nodes and sessions, changed by one transaction after another.
+//! The replicated state machine: znodes and sessions.
 
 use super::{Answer, CreateMode, Error, Request, SessionId, Stat, Word, Zxid, name, parent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What a transaction does: a request that the leader has looked at, with nothing left to decide.
+/// A transaction: a request that the leader has validated and made deterministic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Change {
     OpenSession {
         timeout: Span,
     },
-    /// Its ephemeral nodes go with it.
+    /// Also deletes the session's ephemeral znodes.
     CloseSession {
         session: SessionId,
     },
@@ -26,13 +26,13 @@ pub enum Change {
         path: Word,
         data: Word,
     },
-    /// Changes nothing: a sync, whose place in the order is all that matters.
+    /// A no-op that orders a sync.
     Nothing,
-    /// Changes nothing either: the request is refused, in its place among the others.
+    /// A no-op that orders a rejected request.
     Refuse(Error),
 }
 
-/// What a transaction did to a node: watches fire by it.
+/// A change to a znode, which triggers watches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Touch {
     Created(Word),
@@ -40,14 +40,13 @@ pub enum Touch {
     Set(Word),
 }
 
-/// What a transaction came to.
+/// The result of applying a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
     pub answer: Result<Answer, Error>,
     pub touches: Vec<Touch>,
 }
 
-/// One node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Znode {
     data: Word,
@@ -56,7 +55,7 @@ struct Znode {
     modified: Zxid,
     children_changed: Zxid,
     version: u32,
-    /// How many children it has ever been given: the next sequential one gets this number.
+    /// The number of children ever created, which is the next sequence number.
     ever_created: u32,
     children: u32,
 }
@@ -69,22 +68,22 @@ impl Znode {
 
     fn stat(&self) -> Stat {
         let Znode { created, modified, children_changed, version, owner, children, .. } = *self;
-        // Children that were taken count too: all that ever were, twice, less those that are still there.
+        // cversion counts creations and deletions.
         let child_version = self.ever_created * 2 - children;
         Stat { created, modified, children_changed, version, child_version, owner, children }
     }
 
-    fn guarded_by(&self, version: Option<u32>) -> Result<(), Error> {
+    fn check_version(&self, version: Option<u32>) -> Result<(), Error> {
         let fits = version.is_none_or(|version| version == self.version);
         fits.then_some(()).ok_or(Error::BadVersion)
     }
 }
 
-/// Nodes and sessions, and which transaction was the last.
+/// Znodes, sessions and the last applied zxid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Tree {
     nodes: SortedMap<Word, Znode>,
-    /// Open sessions and their time-outs.
+    /// Open sessions and their timeouts.
     sessions: SortedMap<SessionId, Span>,
     last_session: SessionId,
     last: Zxid,
@@ -103,12 +102,12 @@ impl Default for Tree {
 }
 
 impl Tree {
-    /// The last transaction that it went through.
+    /// The last applied zxid.
     pub fn last(&self) -> Zxid {
         self.last
     }
 
-    /// The time-out of a session that is open.
+    /// The timeout of a session that is open.
     pub fn session(&self, session: SessionId) -> Option<Span> {
         self.sessions.get(&session).copied()
     }
@@ -141,7 +140,7 @@ impl Tree {
         self.nodes.iter().find(is_it).map(|(path, _)| path.clone())
     }
 
-    /// What a read shows.
+    /// Serves a read request.
     pub fn read(&self, request: &Request) -> Result<Answer, Error> {
         let node = |path: &Word| self.nodes.get(path).ok_or(Error::NoNode);
         match request {
@@ -155,7 +154,7 @@ impl Tree {
         }
     }
 
-    /// What a request of that session comes to, if it is next: the leader's judgement.
+    /// Validates a request against this state and turns it into a transaction.
     pub fn decide(&self, session: SessionId, request: &Request) -> Change {
         if !self.sessions.contains_key(&session) {
             return Change::Refuse(Error::SessionExpired);
@@ -166,7 +165,7 @@ impl Tree {
             Request::SetData { path, data, version } => match self.nodes.get(path) {
                 None => Err(Error::NoNode),
                 Some(node) => {
-                    node.guarded_by(*version).map(|()| Change::SetData { path: path.clone(), data: data.clone() })
+                    node.check_version(*version).map(|()| Change::SetData { path: path.clone(), data: data.clone() })
                 }
             },
             Request::Close => Ok(Change::CloseSession { session }),
@@ -198,14 +197,14 @@ impl Tree {
     fn deletion(&self, path: &Word, version: Option<u32>) -> Result<Change, Error> {
         parent(path).ok_or(Error::BadArguments)?;
         let node = self.nodes.get(path).ok_or(Error::NoNode)?;
-        node.guarded_by(version)?;
+        node.check_version(version)?;
         if node.children > 0 {
             return Err(Error::NotEmpty);
         }
         Ok(Change::Delete { path: path.clone() })
     }
 
-    /// Goes through a transaction.
+    /// Applies a transaction.
     pub fn apply(&mut self, zxid: Zxid, change: &Change) -> Applied {
         self.last = zxid;
         let mut touches = Vec::new();

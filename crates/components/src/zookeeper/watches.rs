@@ -1,22 +1,22 @@
-//! The watches that a server keeps for its clients. Each fires once.
+//! Server-side one-shot watches.
 
 use super::tree::{Touch, Tree};
 use super::{Answer, Error, Event, EventKind, Request, Word, Zxid, parent};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a client watches.
+/// The type of a watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Watched {
-    /// A node's data, and its end.
+    /// A znode's data change or deletion.
     Data,
-    /// That a node which is not there comes to be.
+    /// A znode's creation.
     Absence,
-    /// A node's children, and its end.
+    /// A znode's child change or deletion.
     Children,
 }
 
-/// The watch that a read leaves, by its answer: none if it asks for none, or is refused for want of the node.
+/// The watch that a read registers, if any.
 pub fn left_by(request: &Request, answer: &Result<Answer, Error>) -> Option<(Watched, Word)> {
     let (watch, path, kind) = match request {
         Request::Exists { path, watch } if answer.is_err() => (watch, path, Watched::Absence),
@@ -30,7 +30,7 @@ pub fn left_by(request: &Request, answer: &Result<Answer, Error>) -> Option<(Wat
 
 type Watchers = SortedMap<Word, SortedSet<NodeId>>;
 
-/// Who watches what. Absence and data are one thing to the server: whatever happens to the node's own self.
+/// The watch table. The server treats existence and data watches alike.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Watches {
     nodes: Watchers,
@@ -49,7 +49,7 @@ impl Watches {
         }
     }
 
-    /// A client is gone, and its watches with it.
+    /// Removes a client's watches.
     pub fn forget(&mut self, client: NodeId) {
         for watchers in [&mut self.nodes, &mut self.children] {
             for (_, watching) in watchers.iter_mut() {
@@ -59,7 +59,7 @@ impl Watches {
         }
     }
 
-    /// Who watches a node's own self.
+    /// The clients with a data or existence watch on a znode.
     pub fn of_node(&self, path: &str) -> impl Iterator<Item = NodeId> + '_ {
         self.nodes.get(path).into_iter().flatten().copied()
     }
@@ -68,7 +68,7 @@ impl Watches {
         *self = Watches::default();
     }
 
-    /// Takes the watches that a transaction fires, and says who is to hear what, in order.
+    /// Removes the watches that a transaction fires and returns their events in order.
     pub fn fire(&mut self, touch: &Touch) -> Vec<(NodeId, Event)> {
         let take = |watchers: &mut Watchers, path: &str| watchers.remove(path).unwrap_or_default();
         let (path, kind) = match touch {
@@ -78,7 +78,7 @@ impl Watches {
         };
         let mut hear: SortedSet<NodeId> = take(&mut self.nodes, path);
         if kind == EventKind::Deleted {
-            // Whoever watches both hears of the end once.
+            // A client with both kinds of watch gets one deletion event.
             hear.extend(take(&mut self.children, path));
         }
         let event = |kind, path: &str| Event { kind, path: path.into() };
@@ -90,8 +90,7 @@ impl Watches {
         heard
     }
 
-    /// A client that had lost its connection brings a watch along, and the last transaction that it has seen: either
-    /// what it watched for has happened since, or the watch stands again.
+    /// Re-registers a watch after a reconnect, or returns the event if it occurred after `seen`.
     pub fn renew(&mut self, tree: &Tree, kind: Watched, path: &Word, seen: Zxid, client: NodeId) -> Option<Event> {
         let stat = tree.stat(path);
         let happened = match (kind, stat) {

@@ -1,22 +1,19 @@
 //! # The memcached lock
 //!
-//! **The problem.** Several processes on several machines want to do something that only one may do at a time. They have a
-//! memcached in common, which was put there to cache things.
+//! **The problem.** Mutual exclusion among processes on several machines that share a memcached.
 //!
-//! **The idea.** `add` stores a value only where nothing is: whoever's `add` is answered STORED holds the lock, whoever's is
-//! answered NOT_STORED asks again later. To release is to `delete` the key. Short recipes end there; two things must be
-//! added. An *expiry time*, or a holder that dies locks out everybody for ever. And an *owner*: a late holder that simply
-//! deletes would delete the lock of the next one; so it asks with `gets` whose token is there and which number the item
-//! has, and then touches the item of that number only (`cas`, or the meta command `md`).
+//! **The idea.** `add` stores a key only if it does not exist: the client that gets STORED holds the lock, and the
+//! others poll. A *TTL* frees a crashed holder's lock. An *owner ID* keeps a stale holder from deleting its successor's
+//! lock: it reads the owner and CAS value with `gets`, then removes only that version (`cas`, or the meta command
+//! `md`).
 //!
-//! **What can go wrong.** All of it, because a cache promises nothing. The lease ends while the holder works on. It ends up
-//! to a second before its time, because memcached's clock ticks once a second. The item is evicted because memory is
-//! short. The server restarts and knows nothing. And which server a key falls to each client decides for itself: two that see
-//! different servers alive ask different servers for the same lock, and both get it.
+//! **What can go wrong.** The lease expires during the work, or up to a second early, because the clock has one-second
+//! resolution. The key is evicted, or lost in a restart. Clients that disagree on which servers are alive acquire the
+//! same lock on different servers.
 //!
-//! **Where to read.** [`recipe`] is how a client takes and releases the lock, [`servers`] how it chooses a server. What all
-//! clients do is [`locking::client`], the server is [`parts::memcached`](faultline_components::memcached). memcached
-//! hands out no fencing tokens: with `fencing=on` they come from [`locking::counter`].
+//! **Where to read.** [`recipe`] acquires and releases the lock; [`servers`] selects a server. The shared client is
+//! [`locking::client`], and the server is [`parts::memcached`](faultline_components::memcached). With `fencing=on`,
+//! tokens come from [`locking::counter`].
 //!
 //! **Sources.** memcached's `doc/protocol.txt`. · twemproxy's README (ejecting servers). · M. Kleppmann, *How to do
 //! distributed locking*, 2016.
@@ -43,7 +40,7 @@ use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Adding, Message};
 use settings::{LOCK, SERVERS_MAX, Settings};
 
-/// The protocol of this folder.
+/// The memcached lock protocol.
 pub struct MemcachedLock;
 
 faultline_protocol::scenarios!(MemcachedLock, "memcached_lock");
@@ -51,7 +48,7 @@ faultline_protocol::scenarios!(MemcachedLock, "memcached_lock");
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<MemcachedLock>();
 
 const SERVER_NAMES: [&str; SERVERS_MAX as usize] = ["m1", "m2", "m3"];
-/// How many items a server has room for: it holds one lock here.
+/// A server's capacity; only the lock is stored.
 const ITEMS_MAX: u32 = 16;
 
 static INTERVENTIONS: &[Intervention] = &[
@@ -123,7 +120,7 @@ impl Definition for MemcachedLock {
     }
 }
 
-/// The servers, each with what it says of the lock; nothing while it is down.
+/// Each server's lock state, or `None` while it is down.
 fn servers(view: &View) -> impl Iterator<Item = (NodeId, Option<Option<Held>>)> {
     view.nodes().filter_map(|node| {
         let (server, _) = view.node::<Server<Message>>(node)?;
@@ -140,7 +137,7 @@ fn held_at(server: &Server<Message>, view: &View, node: NodeId) -> Option<Held> 
 impl Probe for MemcachedLock {
     type Recipe = Adding;
 
-    /// Of several servers that have granted it: the first. Each is asked by somebody, and none decides.
+    /// The first grant, if several servers have one. None is authoritative.
     fn held(view: &View) -> Option<Held> {
         servers(view).find_map(|(_, held)| held?)
     }
@@ -153,7 +150,7 @@ impl Probe for MemcachedLock {
         servers(view).all(|(_, held)| held.is_none())
     }
 
-    /// With a tick of the server's clock, which counts whole seconds since the process began.
+    /// Leases end on a tick of the server's clock, which counts whole seconds since startup.
     fn lease_end(message: &Memcached, at: Instant, running_since: Instant) -> Option<Instant> {
         match message {
             Memcached::Ask { command: Command::Add { expires, .. }, .. } => {
@@ -165,7 +162,7 @@ impl Probe for MemcachedLock {
         }
     }
 
-    /// Only where there are several: one server's grant is the lock itself.
+    /// Empty for a single server, whose grant is the lock itself.
     fn grants(view: &View) -> Vec<ServerGrant> {
         let grants = queue::grants(view, servers(view));
         if grants.len() > 1 { grants } else { Vec::new() }

@@ -1,4 +1,4 @@
-//! What happened at an event and why it matters, in one sentence.
+//! One-sentence narration of each event.
 
 use super::recipe::{Adding, Message};
 use super::settings::LOCK;
@@ -25,7 +25,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// Whose token is under the lock's key at a server, expired or not.
+/// The owner stored under the lock's key, even if expired.
 fn holder(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
     let (server, _) = look::<Server<Message>>(&**nodes.get(node.index())?)?;
     Hold::of_token(server?.memory().kept(LOCK)?)
@@ -73,10 +73,9 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
             "{client} reads the owner ID and the CAS value, which changes on every write",
             "{client:#}读取持有者标识和 CAS 版本号；每次写入，版本号都会变"
         ),
-        (Command::Cas { .. } | Command::DeleteUnique { .. }, Reply::Stored | Reply::Deleted) => say!(
-            "The CAS value matches, so {client} releases the lock",
-            "版本号一致，{client:#}释放锁"
-        ),
+        (Command::Cas { .. } | Command::DeleteUnique { .. }, Reply::Stored | Reply::Deleted) => {
+            say!("The CAS value matches, so {client} releases the lock", "版本号一致，{client:#}释放锁")
+        }
         (Command::Cas { .. } | Command::DeleteUnique { .. }, Reply::Exists) => match other {
             Some(other) => say!(
                 "{other} acquired the lock after {client}'s gets: the CAS value differs, so the lock stays",
@@ -125,7 +124,7 @@ fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
     })
 }
 
-/// Whether some server still has a token of this client.
+/// Whether any server still stores this client's lock.
 fn left_behind(event: &Event) -> bool {
     let mut nodes = (0..event.moment.after.len() as u8).map(NodeId);
     nodes.any(|node| holder(event.moment.after, node).is_some_and(|hold| hold.client == event.node))

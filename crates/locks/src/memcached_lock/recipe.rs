@@ -1,4 +1,4 @@
-//! How a client takes the lock from a memcached and gives it back.
+//! The client's lock recipe: `add` to acquire, `gets` and `cas` to release.
 
 use super::servers::Servers;
 use super::settings::{LOCK, Release, Settings};
@@ -12,30 +12,30 @@ use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;
 
-/// A message around this lock.
+/// A message of this protocol.
 pub type Message = message::Message<Adding>;
 
-/// What a client sets timers for besides what all locks' clients do.
+/// Timers specific to this recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
-    /// No reply has come to the request of that number.
+    /// The timeout of the request with this ID.
     #[kind("no-reply")]
     Reply(u32),
 }
 
-/// What a client waits for a reply to.
+/// The purpose of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Request {
     Add,
-    /// Whether the lock is its own: after an `add` without a reply, or after a fencing token was drawn.
+    /// An ownership check, after an `add` timed out or a fencing token was issued.
     IsItMine,
-    /// Whose the lock is, and its item's number: the first step of a safe release.
+    /// Reads the owner and CAS value: the first step of a safe release.
     Look,
     /// The last step of a release.
     Remove,
 }
 
-/// A request without a reply.
+/// An in-flight request.
 #[derive(Clone, Debug, Serialize)]
 struct Awaited {
     number: u32,
@@ -45,33 +45,33 @@ struct Awaited {
     attempts: u32,
 }
 
-/// What a client remembers of its requests.
+/// A client's request state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Adding {
     #[serde(skip)]
     settings: Settings,
     servers: Servers,
-    /// The number of its last request.
+    /// The last request ID.
     asked: u32,
     awaited: Option<Awaited>,
-    /// When it first asked for the present hold.
+    /// When the current acquisition began.
     first_asked: LocalTime,
-    /// Whether an `add` for the present hold had no reply.
+    /// Whether an `add` of the current acquisition timed out.
     in_doubt: bool,
 }
 
 impl Adding {
-    /// Whether it releases the lock only if it is its own.
+    /// Whether a release checks the owner.
     pub fn releases_safely(&self) -> bool {
         self.settings.release != Release::Always
     }
 
-    /// Whether what it waits for is asked again, because there was no reply.
+    /// Whether the in-flight request is a retry.
     pub fn repeats(&self) -> bool {
         self.awaited.as_ref().is_some_and(|awaited| awaited.attempts > 1)
     }
 
-    /// The server that the lock's key belongs to, as this client sees the servers.
+    /// The server to which this client maps the lock's key.
     pub fn server(&self) -> NodeId {
         self.servers.chosen()
     }
@@ -90,10 +90,10 @@ impl Adding {
         self.ask(Request::Add, command, attempts, turn)
     }
 
-    fn answered(&mut self, request: Request, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_response(&mut self, request: Request, reply: &Reply, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         match (request, reply) {
             (Request::Add, Reply::Stored) => Progress::Granted(self.until()),
-            // Whose lock is it? Perhaps the first `add` took it, and only its reply was lost.
+            // An earlier `add` may have succeeded and lost its response.
             (Request::Add, _) if self.in_doubt => self.ask(Request::IsItMine, Command::Get { key: lock() }, 1, turn),
             (Request::IsItMine, Reply::Value(token)) if *token == hold.token() => Progress::Granted(self.until()),
             (Request::Add | Request::IsItMine, _) => Progress::Refused,
@@ -104,8 +104,7 @@ impl Adding {
         }
     }
 
-    /// No reply to a request in time.
-    fn unanswered(&mut self, awaited: Awaited, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_timeout(&mut self, awaited: Awaited, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         self.servers.failed(awaited.server, turn.now());
         let attempts = awaited.attempts.saturating_add(1);
         match awaited.request {
@@ -118,7 +117,7 @@ impl Adding {
         }
     }
 
-    /// When the lock ends by the client's reckoning: from when it first asked for it.
+    /// The client's lease deadline, measured from its first `add`.
     fn until(&self) -> Until {
         self.settings.counted_on().map(|lease| self.first_asked.after(lease))
     }
@@ -190,13 +189,13 @@ impl Recipe for Adding {
         };
         turn.cancel(TimerOf::Own(Timer::Reply(*number)));
         self.servers.answered(awaited.server);
-        self.answered(awaited.request, reply, hold, turn)
+        self.on_response(awaited.request, reply, hold, turn)
     }
 
     fn fire(&mut self, timer: &Timer, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let Timer::Reply(number) = *timer;
         match self.awaited.take_if(|awaited| awaited.number == number) {
-            Some(awaited) => self.unanswered(awaited, hold, turn),
+            Some(awaited) => self.on_timeout(awaited, hold, turn),
             None => Progress::Nothing,
         }
     }

@@ -1,12 +1,12 @@
-//! Which server a client asks. Nobody but the client decides: it hashes the key onto the servers that it takes for alive.
+//! Client-side server selection and ejection.
 //!
-//! A server that leaves several requests in a row unanswered is taken for dead, and its keys belong to the next; after a
-//! while it is tried again. Another client may see it otherwise, and then the two ask different servers for the same lock.
+//! After several consecutive timeouts a client ejects a server for a while, and its keys move to the next. Clients
+//! decide independently, so two may request the same lock from different servers.
 
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 
-/// The servers as one client sees them, in the order in which the lock's key falls to them.
+/// One client's view of the servers, in failover order.
 #[derive(Clone, Debug, Serialize)]
 pub struct Servers {
     all: Vec<Server>,
@@ -19,9 +19,9 @@ pub struct Servers {
 #[derive(Clone, Debug, Serialize)]
 struct Server {
     node: NodeId,
-    /// Requests in a row that had no reply.
+    /// Consecutive timeouts.
     failures: u32,
-    /// Until when it is taken for dead.
+    /// The end of its ejection.
     dead_until: Option<LocalTime>,
 }
 
@@ -31,13 +31,13 @@ impl Servers {
         Servers { all, failures_max: settings.failures_max, ejected_for: settings.ejected_for }
     }
 
-    /// The server that the lock's key falls to: the first that is taken for alive, or the first of all.
+    /// The first server that is not ejected, or else the first.
     pub fn chosen(&self) -> NodeId {
         let alive = self.all.iter().find(|server| server.dead_until.is_none());
         alive.unwrap_or(&self.all[0]).node
     }
 
-    /// The same, once those that have been dead for long enough are tried again.
+    /// Like [`Self::chosen`], after readmitting servers whose ejection has ended.
     pub fn choose(&mut self, now: LocalTime) -> NodeId {
         for server in &mut self.all {
             server.dead_until = server.dead_until.filter(|until| now < *until);
@@ -49,7 +49,7 @@ impl Servers {
         self.all.iter_mut().filter(|server| server.node == node).for_each(|server| server.failures = 0);
     }
 
-    /// A request had no reply. Where there is only one server there is nobody to go to.
+    /// Records a timeout. A sole server is never ejected.
     pub fn failed(&mut self, node: NodeId, now: LocalTime) {
         if self.all.len() == 1 {
             return;

@@ -1,15 +1,15 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! The protocol's parameters, with their defaults and sources.
 
 use faultline_components::Word;
 use faultline_components::locking::{Hold, claim, parameters as shared};
 use faultline_components::memcached::{Command, RELATIVE_SECONDS_MAX};
 use faultline_protocol::prelude::*;
 
-/// The most servers.
+/// The maximum number of servers.
 pub const SERVERS_MAX: u8 = 3;
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The parameter values of one run, in form order.
     pub struct Settings {
         clients: u8 = shared::CLIENTS,
         turns: u32 = shared::TURNS,
@@ -106,7 +106,7 @@ settings! {
     }
 }
 
-/// How a lock is released.
+/// The release strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Release {
     /// gets, then cas
@@ -122,7 +122,7 @@ pub enum Release {
 
 /// The key of the one lock.
 pub const LOCK: &str = "lock";
-/// How far apart the ticks of memcached's clock are.
+/// The resolution of memcached's clock.
 const TICK: Span = Span::seconds(1);
 
 impl Settings {
@@ -131,7 +131,7 @@ impl Settings {
         (!self.never_expires).then_some(self.lease)
     }
 
-    /// The servers, in the order in which the lock's key falls to them; clients come before all other nodes.
+    /// The servers in failover order. Their IDs follow the clients'.
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.clients..self.clients + self.servers).map(NodeId)
     }
@@ -142,12 +142,12 @@ impl Settings {
         (seconds as i64).min(RELATIVE_SECONDS_MAX)
     }
 
-    /// The item's expiry time; 0 is never.
+    /// The item's TTL in seconds; 0 means no expiry.
     pub fn expires(&self) -> i64 {
         self.lease().map_or(0, Settings::whole_seconds)
     }
 
-    /// For how long a client may count on the lock, from when it asked for it; none if it never ends.
+    /// How long a client may rely on the lock after requesting it; `None` if it never expires.
     pub fn counted_on(&self) -> Option<Span> {
         let whole = Span::micros(TICK.as_micros() * Settings::whole_seconds(self.lease()?) as u64);
         let allowance = if self.allows_for_tick { TICK } else { Span::ZERO };

@@ -1,4 +1,4 @@
-//! What the lock's own rules say, case by case.
+//! Tests of lease rounding, server ejection and fault-free runs.
 
 use super::servers::Servers;
 use super::settings::Settings;
@@ -15,7 +15,7 @@ fn settings(parameters: &str) -> Settings {
 }
 
 #[test]
-fn a_lease_goes_in_whole_seconds_and_counts_for_one_less() {
+fn lease_rounds_up_to_seconds_and_keeps_a_one_second_margin() {
     for (millis, seconds) in [(1, 1), (1_000, 1), (1_001, 2), (30_000, 30)] {
         let careful = settings(&format!("lease={millis}ms"));
         assert_eq!(careful.expires(), seconds);
@@ -28,7 +28,7 @@ fn a_lease_goes_in_whole_seconds_and_counts_for_one_less() {
 }
 
 #[test]
-fn a_server_that_does_not_answer_gives_way_to_the_next_and_is_tried_again() {
+fn unresponsive_server_is_ejected_and_later_retried() {
     let at = |seconds: u64| LocalTime::from_micros(seconds * 1_000_000);
     let (first, second) = (NodeId(2), NodeId(3));
     let mut servers = Servers::new(&settings("servers=2"));
@@ -44,9 +44,8 @@ fn a_server_that_does_not_answer_gives_way_to_the_next_and_is_tried_again() {
     assert_eq!(alone.choose(at(9)), first, "there is nobody else");
 }
 
-/// Without faults, and with leases that are long enough, the lock is one: whoever comes when.
 #[test]
-fn nothing_is_broken_while_nothing_fails() {
+fn all_properties_hold_without_faults() {
     for seed in 1..=40 {
         let (fencing, release) = if seed % 2 == 0 { ("on", "meta-delete") } else { ("off", "cas") };
         let link = "1/memcached-lock?clients=3&turns=3&servers=2";
@@ -60,7 +59,7 @@ fn nothing_is_broken_while_nothing_fails() {
 
 /// One client alone: add and its reply, the write and its reply, gets, cas and their replies.
 #[test]
-fn an_acquisition_takes_six_messages_when_nobody_else_wants_it() {
+fn uncontended_acquisition_takes_six_messages() {
     for (fencing, messages) in [("off", 8), ("on", 12)] {
         let run = Run::of(scenario(&format!("1/memcached-lock?clients=1&fencing={fencing}")));
         assert_eq!(run.trace.messages.len(), messages, "fencing {fencing}: two of them are the write");

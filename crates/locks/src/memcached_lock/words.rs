@@ -1,4 +1,4 @@
-//! The protocol's words.
+//! The protocol's summary, scope and glossary.
 
 use faultline_components::locking::terms as locking;
 use faultline_components::memcached::terms as memcached;

@@ -17,7 +17,8 @@ use faultline_sim::sorted::sort_by_key;
 pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     let view = &moment.view();
     // A session ends in an event of its own, so a client's card needs no expiry.
-    let grant = current_leader(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
+    let grant =
+        current_leader(view).map(|_| ZooKeeperLock::held(view).map(|held| Grant { hold: held.hold, ends: None }));
     let server = |node| server(moment, node, settings);
     let cards = cards::cards::<Queueing>(moment, grant.as_ref().map(Option::as_slice), settings.fencing, &server);
     let with_znode = |(mut card, node): (Card, NodeId)| {
@@ -75,9 +76,7 @@ fn server(moment: &Moment, node: NodeId, settings: &Settings) -> Card {
     let first_to_expire = queue.iter().filter_map(|(hold, session)| Some((ends(*session)?, hold.client))).min();
     let expiry = first_to_expire.filter(|(at, _)| *at > now).map(|(at, client)| {
         let name = moment.display_name(client);
-        Expiry {
-            at, label: Some(say!("{name}'s session expires", "{name:#}会话过期")), then: Some(band.clone())
-        }
+        Expiry { at, label: Some(say!("{name}'s session expires", "{name:#}会话过期")), then: Some(band.clone()) }
     });
     card.band(Some(band)).expiry(expiry).alert(blocks_owner.then_some(Text::new("Orphan znode", "孤儿节点")))
 }

@@ -1,27 +1,19 @@
 //! # The ZooKeeper lock
 //!
-//! **The problem.** Several processes on several machines want to do something that only one may do at a time. They have a
-//! ZooKeeper in common: a small tree of nodes that an ensemble of servers keeps alike.
+//! **The problem.** Mutual exclusion among processes on several machines that share a ZooKeeper ensemble.
 //!
-//! **The idea.** The lock is a queue. Whoever wants it creates an *ephemeral, sequential* node: ZooKeeper numbers it, and
-//! deletes it when its creator's session ends. Whoever has the lowest number holds the lock. Everybody else *watches* the
-//! node just before its own, and looks again when that is gone: it may be first now, or the one before it has only died
-//! waiting. Nobody polls, a release wakes one waiter, and the order is that in which they came. To release is to delete
-//! one's node.
+//! **The idea.** Each client creates an *ephemeral sequential* znode, and the lowest sequence number holds the lock.
+//! Each waiter *watches* its predecessor and lists the children again when notified, because the predecessor may have
+//! been a waiter that crashed. The lock is fair, and a release (deleting the znode) wakes one waiter.
 //!
-//! **What can go wrong.** A session ends by the *ensemble's* word, when nobody has heard of its client for the time-out that
-//! was agreed upon (4 to 40 s). A holder that crashes keeps the lock for that long. One that is paused or cut off for
-//! longer loses it, and the ensemble can tell it only when it is back: until then two believe that they hold it. What protects the resource is
-//! a *fencing token*, and ZooKeeper has one: the number of the transaction that created the holder's node (czxid). It grows
-//! from holder to holder, because it grows with everything in the ensemble. The number in the node's name grows too, but
-//! starts anew if the parent is ever deleted and made again. — When the answer to a create is lost, the node may be there
-//! all the same, with a number that its creator does not know: without a name of its own in it (Curator's
-//! *protection*) the client queues up behind itself for ever. — If all waiters watch the *first* node, each
-//! release wakes the whole herd.
+//! **What can go wrong.** The ensemble expires a session after its negotiated timeout (4 to 40 s). A crashed holder
+//! keeps the lock that long; a paused or partitioned one loses it without knowing. The znode's czxid serves as a
+//! *fencing token*: unlike the sequence number, it does not reset if the parent is recreated. If the response to a
+//! create is lost, a client without a GUID in the znode's name (Curator's *protection*) deadlocks behind its own
+//! orphan. Watching the *first* znode causes the herd effect.
 //!
-//! **Where to read.** [`recipe`] is how a client takes its place in the queue and gives it up; [`settings`] says what can be
-//! varied. What all clients do is [`locking::client`]; the servers and the library inside each client are
-//! [`parts::zookeeper`](faultline_components::zookeeper).
+//! **Where to read.** [`recipe`] acquires and releases the lock; [`settings`] has the parameters. The shared client is
+//! [`locking::client`]; the servers and the client library are [`parts::zookeeper`](faultline_components::zookeeper).
 //!
 //! **Sources.** ZooKeeper documentation (3.8), *Recipes: Locks*, *Programmer's Guide*. · P. Hunt et al., *ZooKeeper:
 //! Wait-free coordination for Internet-scale systems*, USENIX ATC 2010, §2.4. · Apache Curator, `LockInternals` and
@@ -54,14 +46,14 @@ use faultline_sim::trace::{Ending, Message as Sent, Trace};
 use recipe::{Message, Queueing};
 use settings::{LOCK, Settings};
 
-/// The protocol of this folder.
+/// The ZooKeeper lock protocol.
 pub struct ZooKeeperLock;
 
 faultline_protocol::scenarios!(ZooKeeperLock, "zookeeper_lock");
 
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<ZooKeeperLock>();
 
-/// The servers' names; the ensemble of an undisturbed run elects its last.
+/// Server IDs. Without faults, the last is elected.
 const SERVER_NAMES: [&str; 5] = ["z1", "z2", "z3", "z4", "z5"];
 
 static INTERVENTIONS: &[Intervention] = &[
@@ -81,8 +73,8 @@ static INTERVENTIONS: &[Intervention] = &[
     },
 ];
 
-/// How long a connection holds data through a partition before it breaks (Linux: `tcp_retries2`, 15, about a quarter of an
-/// hour). ZooKeeper's own time-outs are far shorter.
+/// How long a connection survives a partition (Linux `tcp_retries2`, about 15 minutes). ZooKeeper's own timeouts are
+/// far shorter.
 const CONNECTION_TIMEOUT: Span = Span::seconds(900);
 
 impl Definition for ZooKeeperLock {
@@ -101,7 +93,7 @@ impl Definition for ZooKeeperLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
-    /// What ends a dead holder's lock is its session, as elsewhere its lease.
+    /// The session timeout plays the role of the other locks' lease.
     fn known_as(key: &'static str) -> &'static str {
         if key == "session" { "lease" } else { key }
     }
@@ -109,7 +101,7 @@ impl Definition for ZooKeeperLock {
     fn topology(settings: &Settings) -> Topology {
         let setup = Setup { ensemble: settings.ensemble().collect(), tick: settings.tick };
         let server = |(number, name)| {
-            // Where all know the same, the one with the highest number leads.
+            // With equal zxids, the highest server ID wins the election.
             let position = position(if number == settings.servers() { 0 } else { number });
             let (title, fsync) = (Text::same("ZooKeeper"), Distribution::Fixed(settings.fsync));
             node::<Server<Message>>(name, title, position, fsync, &setup)
@@ -124,7 +116,7 @@ impl Definition for ZooKeeperLock {
     }
 
     fn shown_by(property: &str) -> ShownBy {
-        // Of whom a release wakes, messages tell one by one; the queue shows who was woken at once.
+        // The queue panel shows all woken waiters at once; messages show them one by one.
         if property == locking::claim::ONE_WOKEN.id { ShownBy::Queue } else { ShownBy::Messages }
     }
 
@@ -149,19 +141,18 @@ impl Definition for ZooKeeperLock {
     }
 }
 
-/// The server by whose word the ensemble goes: of those that lead the one of the newest epoch. An older one has no quorum
-/// any more, even if it has not noticed yet.
+/// The leader of the highest epoch. An older leader has lost its quorum, even if it has not noticed yet.
 fn current_leader<'a>(view: &View<'a>) -> Option<(NodeId, &'a Server<Message>)> {
     let servers = view.nodes().filter_map(|node| Some((node, view.node::<Server<Message>>(node)?.0?)));
     servers.filter(|(_, server)| server.is_leader()).max_by_key(|(_, server)| server.leads_in())
 }
 
-/// Whose a node of the queue is, by its data: Curator puts its client's address there, these clients their hold's token.
+/// A znode's owner, read from its data. Curator stores the client's address there; these clients store their owner ID.
 fn owner_of(tree: &Tree, path: &str) -> Option<Hold> {
     tree.data(path).and_then(|data| Hold::of_token(data))
 }
 
-/// The queue from its head on, as a tree has it: the names of the nodes, with whose they are.
+/// The lock's znodes and their owners, in sequence order.
 fn queue_in(tree: &Tree) -> Vec<queue::Entry> {
     let mut paths: Vec<&Word> = tree.children(LOCK).filter(|path| sequence(path).is_some()).collect();
     sort_by_key(&mut paths, |path| sequence(path));
@@ -185,14 +176,14 @@ impl Probe for ZooKeeperLock {
         Some(Held { hold: owner_of(tree, first)?, left })
     }
 
-    /// A client has come once its node stands in the queue.
+    /// A client has arrived once its znode is in the queue.
     fn has_come(view: &View, node: NodeId) -> bool {
         let stands = |tree: &Tree, hold| tree.children(LOCK).any(|path| owner_of(tree, path) == Some(hold));
         let charge = current_leader(view);
         Self::wants(view, node).zip(charge).is_some_and(|(hold, (_, server))| stands(server.tree(), hold))
     }
 
-    /// A change is made when the ensemble has agreed on it, not when it is asked for.
+    /// A release takes effect on commit, not on request.
     fn released_by(view: &View) -> Option<NodeId> {
         current_leader(view)?.1.changed_by()
     }

@@ -1,4 +1,4 @@
-//! How a client takes a place in the queue, waits until it is first, and gives its place up.
+//! The client's lock recipe: enqueue, watch the predecessor, release.
 
 use super::settings::{LOCK, Settings, in_order};
 use faultline_components::Word;
@@ -12,77 +12,77 @@ use faultline_components::zookeeper::message::Message as ZooKeeper;
 use faultline_components::zookeeper::{self, Answer, CreateMode, Error, Event, Zxid};
 use faultline_protocol::prelude::*;
 
-/// A message around this lock.
+/// A message of this protocol.
 pub type Message = message::Message<Queueing>;
-/// What its clients set timers for: besides what all locks' clients do, only their library does.
+/// Client timers. The recipe adds only those of the client library.
 pub type Timer = message::Timer<Queueing>;
 
-/// How long an ensemble has to elect its leader before the first client comes.
+/// Time allowed for the initial election before clients start.
 const ELECTION: Span = Span::seconds(1);
 
-/// The node that a client watches, or watched last.
+/// The znode most recently watched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Watched {
     pub path: Word,
-    /// Whose it is, by its data.
+    /// Its owner, read from its data.
     pub owner: Option<Hold>,
 }
 
-/// What a client asks its ensemble, in the recipe's words.
+/// A step of the recipe that needs a ZooKeeper request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 enum Request {
-    /// A place in the queue.
+    /// Create the client's znode.
     Create,
-    /// Whether a place that it asked for is there: the answer was lost.
+    /// Search for the znode by GUID after a lost create response.
     Find,
-    /// By which transaction the place was created that it found.
+    /// Read the czxid of the recovered znode.
     Stat,
-    /// The queue.
+    /// List the children.
     Children,
-    /// What stands before it, and to hear of its end.
+    /// Watch the predecessor.
     Watch,
-    /// To give up its place, and with it the lock.
+    /// Delete the client's znode.
     Delete,
-    /// The mistake: who is first …
+    /// The mistake: find the first znode …
     First,
-    /// … and that it should go, whoever it is.
+    /// … and delete it without checking its owner.
     DeleteFirst { path: Word },
-    /// The end of its session.
+    /// Close the session.
     Close,
 }
 
-/// A request without an answer.
+/// An in-flight request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Awaited {
     number: u32,
     request: Request,
 }
 
-/// What a client knows of its place in the queue, and of the session that keeps it.
+/// A client's queue and session state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Queueing {
     #[serde(skip)]
     settings: Settings,
-    /// Its session, and the connection to one of the servers.
+    /// The session and its connection.
     library: Library,
-    /// Its place in the queue, and by which transaction it was created, as far as it knows.
+    /// The client's znode and its czxid, if known.
     node: Option<Word>,
     created: Option<Zxid>,
     watched: Option<Watched>,
     awaited: Option<Awaited>,
-    /// What it asks as soon as its session stands.
+    /// The request to send once connected.
     postponed: Option<Request>,
-    /// Whether it has lost its connection, and heeds that.
+    /// Whether work is suspended because of a disconnect.
     suspended: bool,
 }
 
 impl Queueing {
-    /// The node that it watches, or watched last.
+    /// The znode most recently watched.
     pub fn watched(&self) -> Option<&Watched> {
         self.watched.as_ref()
     }
 
-    /// The path of its own znode, as far as it knows.
+    /// The path of the client's znode, if known.
     pub(super) fn znode(&self) -> Option<&str> {
         self.node.as_deref()
     }
@@ -94,7 +94,7 @@ impl Queueing {
     fn ask(&mut self, request: Request, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         if self.library.is_connected() {
             let command = self.command(&request, hold);
-            // A session that stands takes every request, and answers later.
+            // While connected, the response always arrives later.
             let (number, _) = self.library.ask(command, turn);
             self.awaited = Some(Awaited { number, request });
         } else {
@@ -126,7 +126,7 @@ impl Queueing {
         }
     }
 
-    fn answered(
+    fn on_response(
         &mut self,
         request: Request,
         answer: Result<Answer, Error>,
@@ -134,7 +134,7 @@ impl Queueing {
         turn: &mut Turn<Self>,
     ) -> Progress {
         match (request, answer) {
-            (request, Err(Error::ConnectionLoss)) => self.unanswered(request),
+            (request, Err(Error::ConnectionLoss)) => self.on_connection_loss(request),
             (Request::Create, Ok(Answer::Created(path, stat))) => {
                 (self.node, self.created) = (Some(path), Some(stat.created));
                 self.ask(Request::Children, hold, turn)
@@ -150,30 +150,30 @@ impl Queueing {
                 self.created = Some(stat.created);
                 self.ask(Request::Children, hold, turn)
             }
-            (Request::Children, Ok(Answer::Children(names))) => self.look(names, hold, turn),
+            (Request::Children, Ok(Answer::Children(names))) => self.check_position(names, hold, turn),
             (Request::Watch, Ok(Answer::Data(data, _))) => {
                 if let Some(watched) = &mut self.watched {
                     watched.owner = Hold::of_token(&data);
                 }
                 Progress::Queued(None)
             }
-            // It went while the client looked: who is before it now?
+            // The predecessor was deleted before the watch was set.
             (Request::Watch, Err(Error::NoNode)) => self.ask(Request::Children, hold, turn),
-            // Somebody else has deleted it.
+            // Deleted externally.
             (Request::Stat, Err(Error::NoNode)) => Progress::Lost,
             (Request::First, Ok(Answer::Children(names))) => match in_order(names).into_iter().next() {
                 Some(first) => self.ask(Request::DeleteFirst { path: format!("{LOCK}{first}").into() }, hold, turn),
                 None => self.released(),
             },
             (Request::Delete | Request::DeleteFirst { .. }, _) => self.released(),
-            // Of an end of the session the library tells by itself.
+            // The library reports session expiry separately.
             _ => Progress::Nothing,
         }
     }
 
-    /// Whether a request took effect whose answer is lost nobody can tell. To delete or to look again does no harm; a second
-    /// node does, so that a protected client first looks for its name.
-    fn unanswered(&mut self, request: Request) -> Progress {
+    /// Handles ConnectionLoss. Deletes and reads are safe to retry; a create is not, so a protected client first
+    /// searches for its GUID.
+    fn on_connection_loss(&mut self, request: Request) -> Progress {
         match request {
             Request::Create if !self.settings.protects => return Progress::Lost,
             Request::Create => self.postponed = Some(Request::Find),
@@ -182,13 +182,13 @@ impl Queueing {
         Progress::Nothing
     }
 
-    /// Looks where it stands in the queue: whoever is first holds the lock.
-    fn look(&mut self, names: Vec<Word>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    /// Takes the lock if the client's znode is first, and otherwise sets a watch.
+    fn check_position(&mut self, names: Vec<Word>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let queue = in_order(names);
         let own = self.node.as_deref().map(zookeeper::name);
         let place = queue.iter().position(|name| Some(&**name) == own);
         let watched = match place {
-            // Somebody else has deleted its node.
+            // The client's znode was deleted externally.
             None => return Progress::Lost,
             Some(0) => return Progress::Granted(None),
             Some(_) if self.settings.watches_first => 0,
@@ -205,45 +205,45 @@ impl Queueing {
 
     // -- The session -------------------------------------------------------------------------------------------------
 
-    /// Of what the library tells at once, one thing at most matters to the client.
-    fn hear_all(&mut self, heard: Vec<Heard>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        heard.into_iter().fold(Progress::Nothing, |progress, heard| match self.hear(heard, hold, turn) {
+    /// At most one event of a batch affects the client's progress.
+    fn on_events(&mut self, heard: Vec<Heard>, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+        heard.into_iter().fold(Progress::Nothing, |progress, heard| match self.on_event(heard, hold, turn) {
             Progress::Nothing => progress,
             other => other,
         })
     }
 
-    fn hear(&mut self, heard: Heard, hold: Hold, turn: &mut Turn<Self>) -> Progress {
+    fn on_event(&mut self, heard: Heard, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         match heard {
-            // The session stands, and with it the client's node.
+            // The session is valid, so the znode still exists.
             Heard::Connected => {
                 if let Some(request) = self.postponed.take() {
                     self.ask(request, hold, turn);
                 }
                 if std::mem::take(&mut self.suspended) { Progress::Resumed } else { Progress::Nothing }
             }
-            // The connection is lost, the session perhaps.
+            // The session may or may not be valid.
             Heard::Suspended if self.settings.heeds_suspension => {
                 self.suspended = true;
                 Progress::Suspended
             }
             Heard::Suspended => Progress::Nothing,
-            // The session is over, and its nodes are gone: the lock may have been somebody else's for long.
+            // The znode is gone; the lock may have changed hands long ago.
             Heard::Expired => {
                 self.released();
                 (self.awaited, self.postponed) = (None, None);
                 Progress::Lost
             }
-            Heard::Event(event) => self.woken(&event),
+            Heard::Event(event) => self.on_watch_event(&event),
             Heard::Answer { number, answer } => match self.awaited.take_if(|awaited| awaited.number == number) {
-                Some(awaited) => self.answered(awaited.request, answer, hold, turn),
+                Some(awaited) => self.on_response(awaited.request, answer, hold, turn),
                 None => Progress::Nothing,
             },
         }
     }
 
-    /// A watch has fired. That the lock is free is not said: whoever stood before it may have died waiting.
-    fn woken(&mut self, event: &Event) -> Progress {
+    /// Handles a watch event. It is not a grant: the predecessor may have been a waiter that crashed.
+    fn on_watch_event(&mut self, event: &Event) -> Progress {
         let is_watched = self.watched.as_ref().is_some_and(|watched| watched.path == event.path);
         if is_watched { Progress::Free } else { Progress::Nothing }
     }
@@ -288,7 +288,7 @@ impl Recipe for Queueing {
         self.ask(Request::Create, hold, turn);
     }
 
-    /// It keeps its place, and looks where that is by now.
+    /// Keeps the znode and lists the children again.
     fn retry(&mut self, hold: &mut Hold, turn: &mut Turn<Self>) {
         self.ask(Request::Children, *hold, turn);
     }
@@ -303,24 +303,24 @@ impl Recipe for Queueing {
 
     fn receive(&mut self, from: NodeId, message: &ZooKeeper, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let heard = self.library.receive(from, message, turn);
-        self.hear_all(heard, hold, turn)
+        self.on_events(heard, hold, turn)
     }
 
     fn fire(&mut self, timer: &LibraryTimer, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let heard = self.library.fire(*timer, turn);
-        self.hear_all(heard, hold, turn)
+        self.on_events(heard, hold, turn)
     }
 
     fn disconnected(&mut self, peer: NodeId, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         let heard = self.library.disconnected(peer, turn);
-        self.hear_all(heard, hold, turn)
+        self.on_events(heard, hold, turn)
     }
 
     fn fencing_token(&self) -> Option<u64> {
         self.created.filter(|_| self.settings.fencing).map(Zxid::number)
     }
 
-    /// It has heard nothing of its server for so long that its session may be over.
+    /// Whether the read timeout has passed, so that the session may have expired.
     fn doubts(&self, now: LocalTime) -> bool {
         self.settings.heeds_suspension && (self.suspended || now >= self.library.suspended_at())
     }

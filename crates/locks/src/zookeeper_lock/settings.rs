@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! The protocol's parameters, with their defaults and sources.
 
 use faultline_components::Word;
 use faultline_components::locking::{Hold, claim, parameters as shared};
@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The parameter values of one run, in form order.
     pub struct Settings {
         clients: u8 = shared::CLIENTS,
         turns: u32 = shared::TURNS,
@@ -115,7 +115,7 @@ settings! {
     }
 }
 
-/// How many servers there are.
+/// The ensemble size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Ensemble {
     /// one
@@ -129,12 +129,11 @@ pub enum Ensemble {
     Five,
 }
 
-/// The lock: the node whose children are the queue. The clients' connect string ends in its path (a chroot), so that to them
-/// it is the root.
+/// The lock's parent znode. Clients use it as their chroot, so they see it as the root.
 pub const LOCK: &str = "/";
 
 impl Settings {
-    /// How many servers there are.
+    /// The number of servers.
     pub fn servers(&self) -> u8 {
         match self.ensemble {
             Ensemble::One => 1,
@@ -148,13 +147,12 @@ impl Settings {
         (self.clients..self.clients + self.servers()).map(NodeId)
     }
 
-    /// The session time-out that is granted.
+    /// The negotiated session timeout.
     pub fn granted(&self) -> Span {
         self.session.clamp(self.tick.times(SESSION_TICKS_MIN), self.tick.times(SESSION_TICKS_MAX))
     }
 
-    /// What the path of a client's node begins with; ZooKeeper adds a number. Real clients draw a GUID, which only needs to
-    /// differ, as a hold's token does.
+    /// The path prefix of a client's znode. The owner ID replaces the GUID, which only needs to be unique.
     pub fn prefix(&self, hold: Hold) -> Word {
         match self.protects {
             true => format!("{LOCK}_c_{}-lock-", hold.token()).into(),
@@ -163,7 +161,7 @@ impl Settings {
     }
 }
 
-/// The queue: the nodes by the numbers at their ends, whatever they begin with.
+/// Sorts znodes by sequence number, ignoring their prefixes.
 pub fn in_order(mut names: Vec<Word>) -> Vec<Word> {
     names.retain(|name| sequence(name).is_some());
     sort_by_key(&mut names, |name| sequence(name));

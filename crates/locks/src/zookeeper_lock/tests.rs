@@ -1,4 +1,4 @@
-//! The ZooKeeper lock, run: what handing it on costs, when a dead holder's is free, and what its tokens are.
+//! Tests of handover cost, session expiry and fencing tokens.
 
 use super::recipe::Message;
 use crate::tests::scenario;
@@ -15,11 +15,10 @@ fn sent(run: &Run, kind: &str) -> usize {
     run.trace.messages.iter().filter(|message| message.name.kind == kind).count()
 }
 
-/// The messages that hand the lock on, from a watch's event to the next one's look or watch: everything beyond what each
-/// client needs to take its place, which is one look at the queue and, but for the first, one watch.
+/// Counts handover messages: all but each client's initial getChildren and watch.
 fn hand_over(clients: usize, watch: &str) -> usize {
     let run = run(&format!("clients={clients}&watch={watch}&think=0ms&until=60s"));
-    // Each look and each watch is asked and answered.
+    // Each getChildren and getData is a request and a response.
     let looks = sent(&run, "get-children") - clients;
     let watches = sent(&run, "get-data") - (clients - 1);
     sent(&run, "event") + 2 * looks + 2 * watches
@@ -27,7 +26,7 @@ fn hand_over(clients: usize, watch: &str) -> usize {
 
 /// Each release wakes N − 1 in a herd, one in a chain.
 #[test]
-fn a_herd_takes_messages_by_the_square_and_a_chain_by_the_number() {
+fn handover_cost_is_quadratic_for_a_herd_and_linear_for_a_chain() {
     for clients in 2..=6 {
         let (releases, wakes) = (clients - 1, clients * (clients - 1) / 2);
         assert_eq!(hand_over(clients, "predecessor"), 3 * releases, "a chain of {clients}");
@@ -36,9 +35,9 @@ fn a_herd_takes_messages_by_the_square_and_a_chain_by_the_number() {
     assert_eq!((hand_over(5, "predecessor"), hand_over(5, "first")), (12, 42), "as the catalogue says");
 }
 
-/// Freed after the session time-out, not immediately; 60 s are cut down to 20 ticks, 1 s is raised to two.
+/// 60 s is clamped to 20 ticks, and 1 s to two.
 #[test]
-fn a_dead_holders_lock_is_free_after_the_time_out_that_was_granted_and_at_most_a_tick_later() {
+fn crashed_holders_lock_is_freed_within_a_tick_of_the_session_timeout() {
     for (asked, granted) in [("1s", 4), ("10s", 10), ("60s", 40)] {
         let run = run(&format!("session={asked}&think=0ms&until=60s&crash=c1@500ms"));
         let told = run.trace.messages.iter().find(|message| message.name.kind == "event").expect("the waiter is told");
@@ -48,9 +47,9 @@ fn a_dead_holders_lock_is_free_after_the_time_out_that_was_granted_and_at_most_a
     }
 }
 
-/// Tokens grow from holder to holder, over a change of leaders too: the epoch is their upper half.
+/// The epoch is the upper half of the zxid.
 #[test]
-fn tokens_grow_even_when_another_server_leads() {
+fn fencing_tokens_increase_across_leader_changes() {
     let run = run("servers=3&clients=3&turns=2&fencing=on&work=2s&until=60s&crash=z3@4s");
     let tokens: Vec<u64> = run
         .trace
@@ -100,7 +99,7 @@ fn the_panel_shows_the_chain_and_an_orphan_at_its_head() {
 }
 
 #[test]
-fn queues_are_ordered_by_their_numbers_whatever_the_names_begin_with() {
+fn znodes_sort_by_sequence_number_regardless_of_prefix() {
     let names = ["_c_z-lock-0000000002", "lock-0000000010", "_c_a-lock-0000000003", "not-a-number"];
     let ordered = super::settings::in_order(names.map(Word::from).to_vec());
     assert_eq!(ordered.iter().filter_map(|name| zookeeper::sequence(name)).collect::<Vec<_>>(), [2, 3, 10]);

@@ -1,4 +1,4 @@
-//! How leader and followers agree on one order of transactions.
+//! Zab: discovery, synchronisation and atomic broadcast.
 
 use super::super::ensemble::{Follower, Leading, Phase, Place, Stage};
 use super::super::message::{Between, Message, Origin, Timer};
@@ -9,11 +9,11 @@ use crate::Carries;
 use faultline_protocol::prelude::*;
 
 impl<M: Carries<Message>> Server<M> {
-    /// A leader goes as far as what it has heard, and what is on its own disk, allows.
+    /// Advances the leader's phase and commits what a quorum has acknowledged.
     pub(super) fn advance(&mut self, turn: &mut Turn<Self>) {
         let quorum = self.setup.quorum();
         let Place::Leading(leading) = &mut self.place else { return };
-        // Of its own disk only what is durable counts.
+        // The leader counts itself only for durable records.
         let (promised, epoch, logged) = (turn.disk().promised(), turn.disk().epoch(), turn.disk().tree().last());
         match leading.phase {
             Phase::Gathering if leading.count(true, |_| true) >= quorum => {
@@ -66,7 +66,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Every session gets its whole time-out anew: nobody knows how long ago the last leader heard of it.
+    /// Restarts every session's timeout, because the previous leader's deadlines are unknown.
     pub(super) fn begin_to_serve(&mut self, turn: &mut Turn<Self>) {
         let sessions: Vec<SessionId> = self.tree.sessions().map(|(session, _)| session).collect();
         sessions.into_iter().for_each(|session| self.touch(session, turn.now()));
@@ -86,7 +86,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Ends the sessions of which nobody has heard.
+    /// Expires the sessions that have timed out.
     pub(super) fn expire(&mut self, turn: &mut Turn<Self>) {
         let Place::Leading(leading) = &mut self.place else { return };
         leading.expiry = None;
@@ -96,30 +96,30 @@ impl<M: Carries<Message>> Server<M> {
         self.watch_sessions(turn);
     }
 
-    /// What servers hand on to the leader.
-    pub(super) fn judge(&mut self, said: Between, turn: &mut Turn<Self>) {
+    /// Handles a request forwarded to the leader.
+    pub(super) fn on_forwarded(&mut self, said: Between, turn: &mut Turn<Self>) {
         if !self.is_leader() {
             return;
         }
         let Place::Leading(leading) = &self.place else { return };
         match said {
             Between::Forward { origin, session, request } => {
-                // Nothing may overtake a client on its way to another server: what is still under way from the last one
-                // is refused. A session's end is its end wherever it comes from.
+                // Reject requests still in flight from a session's previous server, to preserve order. A close is
+                // accepted from any server.
                 let is_late = leading.sessions.is_elsewhere(session, origin.server) && request != Request::Close;
                 let change = match is_late {
                     true => Change::Refuse(Error::SessionMoved),
                     false => leading.ahead.decide(session, &request),
                 };
                 if !is_late {
-                    self.hear_through(session, origin.server, turn.now());
+                    self.touch_via(session, origin.server, turn.now());
                 }
                 self.propose(Some(origin), change, turn);
             }
             Between::Open { origin, timeout } => self.propose(Some(origin), Change::OpenSession { timeout }, turn),
             Between::Revalidate { origin, session } => {
                 let timeout = leading.ahead.session(session);
-                self.hear_through(session, origin.server, turn.now());
+                self.touch_via(session, origin.server, turn.now());
                 self.watch_sessions(turn);
                 self.answer_validity(origin, session, timeout, turn);
             }
@@ -127,8 +127,8 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// A session was heard of through that server, to which its client is connected now.
-    fn hear_through(&mut self, session: SessionId, server: NodeId, now: LocalTime) {
+    /// Records a session's activity and its current server.
+    fn touch_via(&mut self, session: SessionId, server: NodeId, now: LocalTime) {
         self.touch(session, now);
         if let Place::Leading(leading) = &mut self.place {
             leading.sessions.move_to(session, server);
@@ -142,7 +142,7 @@ impl<M: Carries<Message>> Server<M> {
         self.say(origin.server, Between::Valid { origin, session, timeout }, turn);
     }
 
-    /// Gives a change its place in the order, and has it logged everywhere.
+    /// Assigns the next zxid and broadcasts the proposal.
     fn propose(&mut self, origin: Option<Origin>, change: Change, turn: &mut Turn<Self>) {
         let Place::Leading(leading) = &mut self.place else { return };
         if let Change::CloseSession { session } = change {
@@ -152,7 +152,7 @@ impl<M: Carries<Message>> Server<M> {
         let proposal = leading.number(origin, change);
         let (opened, followers) = (leading.ahead.last_session(), leading.at_least(Stage::Loading));
         if let Some(Origin { server, .. }) = opened_at {
-            self.hear_through(opened, server, turn.now());
+            self.touch_via(opened, server, turn.now());
         }
         // Before the fsync: what is ordered after it waits for its end.
         self.watch_sessions(turn);
@@ -164,7 +164,7 @@ impl<M: Carries<Message>> Server<M> {
         self.pending.push_back(proposal);
     }
 
-    /// An operator, at the leader, deletes a sequential node by its number. Says whether there is one, without children.
+    /// Deletes a sequential znode by number at the leader. Returns whether one without children exists.
     pub(super) fn delete_numbered(&mut self, number: u32, turn: &mut Turn<Self>) -> bool {
         let Place::Leading(leading) = &self.place else { return false };
         let Some(path) = leading.ahead.numbered(number).filter(|_| self.is_leader()) else { return false };
@@ -172,7 +172,7 @@ impl<M: Carries<Message>> Server<M> {
         true
     }
 
-    /// Sends a follower everything.
+    /// Sends a follower a full snapshot.
     fn load(&mut self, follower: NodeId, turn: &mut Turn<Self>) {
         let Place::Leading(leading) = &mut self.place else { return };
         if let Some(of) = leading.followers.get_mut(&follower) {
@@ -182,13 +182,13 @@ impl<M: Carries<Message>> Server<M> {
         self.say(follower, Between::NewLeader { epoch, tree: self.tree.clone(), proposals }, turn);
     }
 
-    /// What a leader hears from its followers, and from those that would follow.
-    pub(super) fn hear_follower(&mut self, from: NodeId, said: &Between, turn: &mut Turn<Self>) {
-        let own = self.standing();
+    /// Handles a message from a follower or prospective follower.
+    pub(super) fn on_follower_message(&mut self, from: NodeId, said: &Between, turn: &mut Turn<Self>) {
+        let own = self.election_rank();
         let Place::Leading(leading) = &mut self.place else { return };
         if let Between::Follow { promised } = said {
             let stage = Stage::Asked { promised: *promised };
-            // A promise stands, however often its maker asks.
+            // A repeated request does not undo an accepted epoch.
             let counts = leading.followers.get(&from).is_some_and(|before| before.counts);
             let follower = Follower { stage, counts, heard: turn.now(), accepted: Zxid::default() };
             leading.followers.insert(from, follower);
@@ -204,7 +204,7 @@ impl<M: Carries<Message>> Server<M> {
         match said {
             Between::Promised { epoch, standing } if *epoch == leads_in => {
                 if phase == Phase::Discovery && standing.is_some_and(|standing| standing > own) {
-                    // Somebody knows more: that one must lead.
+                    // A follower has a newer history, so step down.
                     return self.look_for_leader(turn);
                 }
                 follower.stage = Stage::Promised;
@@ -229,12 +229,12 @@ impl<M: Carries<Message>> Server<M> {
                 sessions.iter().for_each(|session| self.touch(*session, turn.now()));
                 self.watch_sessions(turn);
             }
-            _ => self.judge(said.clone(), turn),
+            _ => self.on_forwarded(said.clone(), turn),
         }
     }
 
-    /// What a follower hears from its leader.
-    pub(super) fn hear_leader(&mut self, said: &Between, turn: &mut Turn<Self>) {
+    /// Handles a message from the leader.
+    pub(super) fn on_leader_message(&mut self, said: &Between, turn: &mut Turn<Self>) {
         let Place::Following(following) = &mut self.place else { return };
         following.heard = turn.now();
         let leader = following.leader;
@@ -244,7 +244,7 @@ impl<M: Carries<Message>> Server<M> {
                 if *epoch < self.promised {
                     return self.look_for_leader(turn);
                 }
-                let standing = (*epoch > self.promised).then(|| self.standing());
+                let standing = (*epoch > self.promised).then(|| self.election_rank());
                 if standing.is_some() {
                     self.promised = *epoch;
                     turn.write(Record::Promise { epoch: *epoch });
@@ -286,7 +286,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Half a tick is over: a leader shows that it is there, and all see whether they still have whom they need.
+    /// Sends the leader's pings and checks for a lost leader or quorum.
     pub(super) fn half_tick(&mut self, turn: &mut Turn<Self>) {
         let (tick, now, quorum) = (self.setup.tick, turn.now(), self.setup.quorum());
         let limit = |ticks: u64| tick.times(ticks);

@@ -1,4 +1,4 @@
-//! How a server finds a leader, or becomes one.
+//! Fast leader election.
 
 use super::super::ensemble::{FINALIZE_WAIT, Following, JOIN_AGAIN, Leading, Looking, Place, REPEAT_MAX};
 use super::super::message::{Between, Message, Timer, Vote};
@@ -7,7 +7,7 @@ use crate::Carries;
 use faultline_protocol::prelude::*;
 
 impl<M: Carries<Message>> Server<M> {
-    /// Nobody leads: clients are sent away, and everything that is logged counts, whether or not it was committed.
+    /// Disconnects clients and starts an election. All logged transactions count, committed or not.
     pub(super) fn look_for_leader(&mut self, turn: &mut Turn<Self>) {
         self.close_all(turn);
         self.last_origin = None;
@@ -18,12 +18,12 @@ impl<M: Carries<Message>> Server<M> {
             turn.cancel(timer);
         }
         self.round += 1;
-        let own = Vote { standing: self.standing(), leader: turn.me() };
+        let own = Vote { standing: self.election_rank(), leader: turn.me() };
         self.place = Place::Looking(Looking::begin(self.round, own));
         self.announce(turn);
     }
 
-    /// Says to all whom it would have, and says it again after a while.
+    /// Broadcasts the vote and schedules a resend.
     fn announce(&mut self, turn: &mut Turn<Self>) {
         let Place::Looking(looking) = &self.place else { return };
         let (me, round, vote) = (turn.me(), looking.round, looking.vote);
@@ -40,7 +40,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    pub(super) fn hear_vote(&mut self, from: NodeId, round: u32, vote: Vote, settled: bool, turn: &mut Turn<Self>) {
+    pub(super) fn on_vote(&mut self, from: NodeId, round: u32, vote: Vote, settled: bool, turn: &mut Turn<Self>) {
         let quorum = self.setup.quorum();
         let leader = match &mut self.place {
             Place::Looking(looking) if settled => {
@@ -50,7 +50,7 @@ impl<M: Carries<Message>> Server<M> {
                 }
                 return;
             }
-            Place::Looking(_) => return self.hear_candidate(from, round, vote, turn),
+            Place::Looking(_) => return self.on_looking_vote(from, round, vote, turn),
             Place::Following(following) => following.leader,
             Place::Leading(_) => turn.me(),
         };
@@ -61,12 +61,12 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// The vote of another one that looks for a leader.
-    fn hear_candidate(&mut self, from: NodeId, round: u32, vote: Vote, turn: &mut Turn<Self>) {
-        let own = Vote { standing: self.standing(), leader: turn.me() };
+    /// Handles a vote from another looking server.
+    fn on_looking_vote(&mut self, from: NodeId, round: u32, vote: Vote, turn: &mut Turn<Self>) {
+        let own = Vote { standing: self.election_rank(), leader: turn.me() };
         let Place::Looking(looking) = &mut self.place else { return };
         if round < looking.round {
-            // It has missed the beginning of this round.
+            // The sender missed the start of this round.
             let again = Between::Vote { round: looking.round, vote: looking.vote, settled: false };
             return turn.send(from, M::carrying(Message::Between(again)));
         }
@@ -83,7 +83,7 @@ impl<M: Carries<Message>> Server<M> {
             looking.repeat_after = FINALIZE_WAIT;
             self.announce(turn);
         }
-        // Whoever sees a quorum agree only listens; otherwise it speaks again after a while.
+        // Once a quorum agrees, wait for a better vote; otherwise resend later.
         if agreed {
             turn.cancel(Timer::Vote);
             turn.set(Timer::Elected, FINALIZE_WAIT);
@@ -93,7 +93,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Nobody better has come forward since a quorum agreed.
+    /// Concludes the election after `finalizeWait`.
     pub(super) fn elected(&mut self, turn: &mut Turn<Self>) {
         let Place::Looking(looking) = &self.place else { return };
         if looking.agreeing() >= self.setup.quorum() {
@@ -115,7 +115,7 @@ impl<M: Carries<Message>> Server<M> {
         }
     }
 
-    /// Asks the chosen leader to be led, until it answers.
+    /// Sends FOLLOWERINFO until the leader responds.
     pub(super) fn join(&mut self, turn: &mut Turn<Self>) {
         if let Place::Following(following) = &self.place {
             self.say(following.leader, Between::Follow { promised: self.promised }, turn);

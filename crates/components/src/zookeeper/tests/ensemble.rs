@@ -12,7 +12,7 @@ use faultline_sim::fault::{Fault, Place};
 use faultline_sim::random::draw;
 use faultline_sim::recorder::Silent;
 
-/// A process that asks what its script says, when it says, and remembers what it hears.
+/// A scripted client that records its events.
 #[derive(Clone, Serialize)]
 struct User {
     #[serde(skip)]
@@ -116,13 +116,13 @@ impl Role for User {
 }
 
 /// An ensemble and its users after some time under some faults. Messages take 1 ms, fsyncs 2 ms.
-struct Town {
+struct Cluster {
     driver: Driver,
     servers: usize,
 }
 
-impl Town {
-    fn after(until: Span, servers: usize, scripts: &[Vec<(Span, Request)>], faults: &[Fault]) -> Town {
+impl Cluster {
+    fn after(until: Span, servers: usize, scripts: &[Vec<(Span, Request)>], faults: &[Fault]) -> Cluster {
         const NAMES: [&str; 8] = ["z1", "z2", "z3", "z4", "z5", "u1", "u2", "u3"];
         let ensemble: Vec<NodeId> = (0..servers as u8).map(NodeId).collect();
         let server = |_| process::<Server<Message>>(Setup { ensemble: ensemble.clone(), tick: TICK });
@@ -147,7 +147,7 @@ impl Town {
         };
         let mut driver = Driver::new(&topology, 7, faults, Instant::START + until, Limits::default());
         while driver.advance(&mut Silent).is_none() {}
-        Town { driver, servers }
+        Cluster { driver, servers }
     }
 
     fn server(&self, index: usize) -> Option<&Server<Message>> {
@@ -173,29 +173,29 @@ fn at(instant: Span) -> Place {
 }
 
 #[test]
-fn one_server_alone_serves_as_an_ensemble_does() {
+fn standalone_server_behaves_like_an_ensemble() {
     let script = vec![(Span::seconds(1), create("/a", EPHEMERAL)), (Span::seconds(2), exists("/a", false))];
     for servers in [1, 3] {
-        let town = Town::after(Span::seconds(3), servers, std::slice::from_ref(&script), &[]);
-        assert_eq!(town.leaders().len(), 1, "{servers} servers");
-        let answers = town.user(0).answers();
+        let cluster = Cluster::after(Span::seconds(3), servers, std::slice::from_ref(&script), &[]);
+        assert_eq!(cluster.leaders().len(), 1, "{servers} servers");
+        let answers = cluster.user(0).answers();
         assert_eq!(created(&answers[0]), Some("/a"), "{servers} servers");
         assert!(matches!(answers[1], Ok(Answer::Stat(Stat { owner: Some(_), .. }))), "{servers} servers: {answers:?}");
     }
 }
 
 #[test]
-fn an_ensemble_agrees_on_the_server_with_the_highest_number_where_all_know_the_same() {
-    let town = Town::after(Span::seconds(2), 3, &[], &[]);
-    assert_eq!(town.leaders(), [2]);
+fn highest_server_id_wins_with_equal_zxids() {
+    let cluster = Cluster::after(Span::seconds(2), 3, &[], &[]);
+    assert_eq!(cluster.leaders(), [2]);
 }
 
 #[test]
-fn a_watch_reaches_another_client_before_the_news_does() {
+fn watch_event_precedes_reads_of_the_change() {
     let watches = vec![(Span::seconds(1), exists("/a", true)), (Span::millis(1_500), exists("/a", true))];
     let creates = vec![(Span::millis(1_200), create("/a", NODE))];
-    let town = Town::after(Span::seconds(3), 3, &[watches, creates], &[]);
-    let heard: Vec<&Heard> = town.user(0).heard.iter().map(|(_, heard)| heard).collect();
+    let cluster = Cluster::after(Span::seconds(3), 3, &[watches, creates], &[]);
+    let heard: Vec<&Heard> = cluster.user(0).heard.iter().map(|(_, heard)| heard).collect();
     let event = Heard::Event(Event { kind: EventKind::Created, path: word("/a") });
     assert!(matches!(heard[1], Heard::Answer { answer: Err(Error::NoNode), .. }));
     assert_eq!(*heard[2], event);
@@ -203,32 +203,32 @@ fn a_watch_reaches_another_client_before_the_news_does() {
 }
 
 #[test]
-fn an_ephemeral_node_outlives_its_crashed_client_by_the_session_time_out() {
+fn an_ephemeral_node_outlives_its_crashed_client_by_the_session_timeout() {
     let holder = vec![(Span::seconds(1), create("/a", EPHEMERAL))];
     let watcher = vec![(Span::seconds(2), exists("/a", true))];
     let crash = Fault::Crash { node: NodeId(3), place: at(Span::seconds(3)) };
-    let town = Town::after(Span::seconds(20), 3, &[holder, watcher], &[crash]);
+    let cluster = Cluster::after(Span::seconds(20), 3, &[holder, watcher], &[crash]);
     let gone = Heard::Event(Event { kind: EventKind::Deleted, path: word("/a") });
-    let after = town.user(1).heard_at(&gone).expect("the watcher hears of it");
-    // Last heard of between 2 and 3 s, agreed upon are 4 s, a tick is 2 s.
+    let after = cluster.user(1).heard_at(&gone).expect("the watcher hears of it");
+    // The last heartbeat is between 2 and 3 s; the timeout is 4 s and a tick 2 s.
     assert!((6_000..=9_100).contains(&after), "gone after {after} ms");
 }
 
 #[test]
-fn a_leaders_crash_costs_no_session_and_nothing_that_was_answered() {
+fn leader_crash_preserves_sessions_and_acknowledged_writes() {
     let user = vec![(Span::seconds(1), create("/a", EPHEMERAL)), (Span::seconds(12), create("/b", NODE))];
     let crash = Fault::Crash { node: NodeId(2), place: at(Span::seconds(3)) };
     let restart = Fault::Restart { node: NodeId(2), place: at(Span::seconds(8)) };
-    let town = Town::after(Span::seconds(15), 3, &[user], &[crash, restart]);
-    assert_eq!(town.user(0).answers().iter().map(created).collect::<Vec<_>>(), [Some("/a"), Some("/b")]);
-    assert_eq!(town.leaders(), [1], "the one that comes back follows");
+    let cluster = Cluster::after(Span::seconds(15), 3, &[user], &[crash, restart]);
+    assert_eq!(cluster.user(0).answers().iter().map(created).collect::<Vec<_>>(), [Some("/a"), Some("/b")]);
+    assert_eq!(cluster.leaders(), [1], "the one that comes back follows");
     for index in 0..3 {
-        assert_eq!(town.paths(index), ["/a", "/b"], "server {index}");
+        assert_eq!(cluster.paths(index), ["/a", "/b"], "server {index}");
     }
 }
 
 #[test]
-fn a_leader_without_a_quorum_serves_nobody_and_forgets_what_only_it_had_logged() {
+fn isolated_leader_stops_serving_and_discards_uncommitted_proposals() {
     // The user's second server is the leader's, which is cut off from the others but not from the user.
     let user = vec![(Span::seconds(1), create("/a", NODE)), (Span::millis(3_100), create("/lost", NODE))];
     let other = vec![(Span::seconds(20), create("/b", NODE))];
@@ -239,53 +239,53 @@ fn a_leader_without_a_quorum_serves_nobody_and_forgets_what_only_it_had_logged()
         at: Instant::START + Span::seconds(3),
         lasting: Some(Span::seconds(30)),
     };
-    let town = Town::after(Span::seconds(60), 3, &[vec![], other, user], &[cut]);
-    let answers = town.user(2).answers();
+    let cluster = Cluster::after(Span::seconds(60), 3, &[vec![], other, user], &[cut]);
+    let answers = cluster.user(2).answers();
     assert_eq!(answers.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
     assert_eq!(answers[1], Err(Error::ConnectionLoss));
-    assert_eq!(town.user(1).answers().iter().map(created).collect::<Vec<_>>(), [Some("/b")]);
-    assert_eq!(town.leaders(), [1]);
+    assert_eq!(cluster.user(1).answers().iter().map(created).collect::<Vec<_>>(), [Some("/b")]);
+    assert_eq!(cluster.leaders(), [1]);
     for index in 0..3 {
-        assert_eq!(town.paths(index), ["/a", "/b"], "server {index}");
+        assert_eq!(cluster.paths(index), ["/a", "/b"], "server {index}");
     }
 }
 
 #[test]
-fn what_was_under_way_to_a_server_that_the_client_has_left_changes_nothing() {
+fn request_to_the_previous_server_has_no_effect() {
     let script = vec![(Span::millis(2_500), create("/a", NODE)), (Span::seconds(3), create("/late", NODE))];
     let scripts = [vec![], vec![], vec![]];
-    let quiet = Town::after(Span::millis(2_500), 3, &scripts, &[]);
+    let quiet = Cluster::after(Span::millis(2_500), 3, &scripts, &[]);
     let server_of = |user: usize| quiet.user(user).client.server().filter(|server| *server != NodeId(2));
     let (user, node) = (0..3).find_map(|user| Some((user, server_of(user)?))).expect("not all at the leader");
     let mut scripts = scripts;
     scripts[user] = script;
     // The server wakes with the request in its queue; by then the client has moved on to the next server.
     let pause = Fault::Pause { node, place: at(Span::millis(2_900)), lasting: Span::seconds(5) };
-    let town = Town::after(Span::seconds(15), 3, &scripts, &[pause]);
-    let answers = town.user(user).answers();
+    let cluster = Cluster::after(Span::seconds(15), 3, &scripts, &[pause]);
+    let answers = cluster.user(user).answers();
     assert_eq!(answers.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
     assert_eq!(answers[1], Err(Error::ConnectionLoss));
-    assert!(town.user(user).client.is_connected(), "its session has outlived the change of servers");
+    assert!(cluster.user(user).client.is_connected(), "its session has outlived the change of servers");
     for index in 0..3 {
-        assert_eq!(town.paths(index), ["/a"], "server {index}");
+        assert_eq!(cluster.paths(index), ["/a"], "server {index}");
     }
 }
 
 #[test]
-fn a_client_that_slept_through_its_session_learns_of_it_when_it_is_back() {
+fn paused_client_learns_of_expiry_on_reconnect() {
     let holder = vec![(Span::seconds(1), create("/a", EPHEMERAL))];
     let pause = Fault::Pause { node: NodeId(3), place: at(Span::seconds(2)), lasting: Span::seconds(12) };
-    let town = Town::after(Span::seconds(20), 3, &[holder], &[pause]);
-    let expired = town.user(0).heard_at(&Heard::Expired).expect("it is told");
+    let cluster = Cluster::after(Span::seconds(20), 3, &[holder], &[pause]);
+    let expired = cluster.user(0).heard_at(&Heard::Expired).expect("it is told");
     assert!(expired >= 14_000, "told after {expired} ms");
-    assert_eq!(town.paths(0), [""; 0]);
+    assert_eq!(cluster.paths(0), [""; 0]);
 }
 
-/// Random crashes, restarts and cuts: whatever was answered is there in the end, everywhere, and one leads.
+/// After random crashes, restarts and partitions, every acknowledged write is on all servers, and there is one leader.
 #[test]
-fn nothing_that_was_answered_is_lost_whatever_crashes() {
+fn acknowledged_writes_survive_random_faults() {
     for seed in 0..60 {
-        let random = |name: u64, below: u64| draw(seed, "town", &[name]) % below;
+        let random = |name: u64, below: u64| draw(seed, "cluster", &[name]) % below;
         let mut faults = Vec::new();
         for round in 0..4 {
             let from = Span::millis(2_000 + 12_000 * round + random(round, 6_000));
@@ -305,13 +305,13 @@ fn nothing_that_was_answered_is_lost_whatever_crashes() {
             let request = |index: u64| (Span::millis(1_000 + index * 700), create(&format!("/{user}-"), SEQUENTIAL));
             (0..70).map(request).collect()
         };
-        let town = Town::after(Span::seconds(120), 3, &[script(1), script(2)], &faults);
-        assert_eq!(town.leaders().len(), 1, "seed {seed}");
-        let everywhere = town.paths(0);
+        let cluster = Cluster::after(Span::seconds(120), 3, &[script(1), script(2)], &faults);
+        assert_eq!(cluster.leaders().len(), 1, "seed {seed}");
+        let everywhere = cluster.paths(0);
         for index in 1..3 {
-            assert_eq!(town.paths(index), everywhere, "seed {seed}, server {index}");
+            assert_eq!(cluster.paths(index), everywhere, "seed {seed}, server {index}");
         }
-        let answered = [0, 1].iter().flat_map(|user| town.user(*user).answers());
+        let answered = [0, 1].iter().flat_map(|user| cluster.user(*user).answers());
         let mut count = 0;
         for answer in answered {
             if let Ok(Answer::Created(path, _)) = answer {

@@ -1,4 +1,4 @@
-//! What happens at clients.
+//! Narration of client events.
 
 use super::{Event, format_timeout};
 use faultline_components::locking::stage::{Stage, Timer};
@@ -13,10 +13,7 @@ impl Event<'_> {
         let before = self.before()?;
         let library = before.recipe().library();
         if !library.listens_to(from, connection) {
-            return Some(say!(
-                "{here} ignores a message on an old connection",
-                "{here:#}忽略旧连接上的消息"
-            ));
+            return Some(say!("{here} ignores a message on an old connection", "{here:#}忽略旧连接上的消息"));
         }
         let holds = matches!(before.stage(), Stage::Holding(_));
         Some(match said {
@@ -47,7 +44,10 @@ impl Event<'_> {
                 "{server:#}断开连接，{here:#}无法确定是否仍持有锁"
             ),
             ToClient::Closed => {
-                say!("{server} closes the connection, and {here} will reconnect", "{server:#}断开连接，{here:#}稍后重连")
+                say!(
+                    "{server} closes the connection, and {here} will reconnect",
+                    "{server:#}断开连接，{here:#}稍后重连"
+                )
             }
             ToClient::Pong => {
                 say!("{server} acknowledges {here}'s heartbeat", "{server:#}响应{here:#}的心跳")
@@ -101,8 +101,11 @@ impl Event<'_> {
                 say!("{here} assumes that the first znode is its own", "{here:#}把排第一的节点当成了自己的")
             }
             (Ok(Answer::Data(..)), _, Stage::Waiting) => {
-                let owner =
-                    after.recipe().watched().and_then(|watched| watched.owner).map_or(Text::same("?"), |owner| self.moment.display_name(owner.client));
+                let owner = after
+                    .recipe()
+                    .watched()
+                    .and_then(|watched| watched.owner)
+                    .map_or(Text::same("?"), |owner| self.moment.display_name(owner.client));
                 say!(
                     "The watch is set: {here} will be notified when {owner}'s znode is deleted",
                     "监听成功：{owner:#}的节点一删除，{here:#}就会收到通知"
@@ -129,16 +132,18 @@ impl Event<'_> {
         })
     }
 
-    /// What is otherwise than with other locks when a client's timer fires.
+    /// Overrides the shared narration of client timers.
     pub(super) fn fired(&self, timer: Timer) -> Option<Text> {
         let here = self.name();
         Some(match timer {
-            Timer::Want(_) if self.moment.sends("connect") => say!(
-                "{here} needs the lock and first opens a session",
-                "{here:#}准备加锁，先建立会话"
-            ),
+            Timer::Want(_) if self.moment.sends("connect") => {
+                say!("{here} needs the lock and first opens a session", "{here:#}准备加锁，先建立会话")
+            }
             Timer::Want(_) => {
-                say!("{here} requests the lock by creating an ephemeral sequential znode", "{here:#}创建临时顺序节点，申请加锁")
+                say!(
+                    "{here} requests the lock by creating an ephemeral sequential znode",
+                    "{here:#}创建临时顺序节点，申请加锁"
+                )
             }
             _ => match (self.before()?.stage(), self.after()?.stage()) {
                 (Stage::Holding(was), Stage::Holding(is)) if is.writes == was.writes => say!(
@@ -162,7 +167,12 @@ impl Event<'_> {
                 "会话超时过了 2/3 仍无响应：{here:#}断开连接，准备重连"
             ),
             LibraryTimer::Reconnect => {
-                let server = self.after()?.recipe().library().server().map_or(Text::same("?"), |server| self.moment.display_name(server));
+                let server = self
+                    .after()?
+                    .recipe()
+                    .library()
+                    .server()
+                    .map_or(Text::same("?"), |server| self.moment.display_name(server));
                 say!("{here} tries to connect to {server}", "{here:#}尝试连接{server:#}")
             }
         })

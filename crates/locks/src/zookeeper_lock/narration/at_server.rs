@@ -1,9 +1,9 @@
-//! What happens at servers, between them and their clients, and what faults mean to them.
+//! Narration of client requests, server timers and faults.
 
 use super::{Event, format_timeout, number, queue};
 use crate::zookeeper_lock::settings::LOCK;
-use faultline_components::locking::stage::Stage;
 use faultline_components::locking::Hold;
+use faultline_components::locking::stage::Stage;
 use faultline_components::zookeeper::message::{FromClient, Timer};
 use faultline_components::zookeeper::{Request, sequence};
 use faultline_protocol::prelude::*;
@@ -28,10 +28,9 @@ impl Event<'_> {
                 "{client} reconnects with its session, which the leader must validate",
                 "{client:#}带着原会话重连，由 Leader 校验是否有效"
             ),
-            FromClient::Ping => say!(
-                "{client}'s heartbeat resets its session timeout",
-                "收到{client:#}的心跳，会话超时重新计时"
-            ),
+            FromClient::Ping => {
+                say!("{client}'s heartbeat resets its session timeout", "收到{client:#}的心跳，会话超时重新计时")
+            }
             FromClient::Renew { .. } => say!(
                 "{here} re-registers {client}'s watches and sends any missed events",
                 "{client:#}在{here:#}上重新注册 watch，错过的事件随即补发"
@@ -70,7 +69,10 @@ impl Event<'_> {
             Request::GetChildren { .. } => {
                 let entries = queue(self.moment.before, self.node);
                 let Some(first) = entries.first() else {
-                    return Some(say!("{client} lists the children: the queue is empty", "{client:#}查询子节点：队列为空"));
+                    return Some(say!(
+                        "{client} lists the children: the queue is empty",
+                        "{client:#}查询子节点：队列为空"
+                    ));
                 };
                 let (count, owner, number) = (entries.len(), self.owner(first), number(first));
                 say!(
@@ -80,10 +82,7 @@ impl Event<'_> {
             }
             Request::GetData { path, .. } if self.moment.sends("error") => {
                 let number = sequence(path).unwrap_or_default();
-                say!(
-                    "Znode {number} is already deleted, so no watch is set",
-                    "{number} 号节点已被删除，无法监听"
-                )
+                say!("Znode {number} is already deleted, so no watch is set", "{number} 号节点已被删除，无法监听")
             }
             Request::GetData { path, .. } => {
                 let number = sequence(path).unwrap_or_default();
@@ -119,10 +118,7 @@ impl Event<'_> {
                 "A session times out: {here} expires it and deletes its ephemeral znodes",
                 "有会话超时：{here:#}判定它过期，并删除其临时节点"
             ),
-            Timer::Expiry => say!(
-                "{here} checks for expired sessions and finds none",
-                "{here:#}检查会话，没有过期的"
-            ),
+            Timer::Expiry => say!("{here} checks for expired sessions and finds none", "{here:#}检查会话，没有过期的"),
             Timer::Vote => say!("{here} resends its vote", "{here:#}重发选票"),
             Timer::Elected if self.moment.sends("follow") => {
                 say!(
@@ -152,17 +148,14 @@ impl Event<'_> {
         }
     }
 
-    /// Something has reached a server's disk, and the queue is as it was.
+    /// Narrates an fsync that leaves the queue unchanged.
     pub(super) fn logged(&self) -> Option<Text> {
         super::server(self.moment.after, self.node)?;
         let here = self.name();
         Some(if self.moment.sends("connected") {
             say!("{here} persists the new session, which is now established", "新会话已在{here:#}落盘，会话建立成功")
         } else if self.moment.sends("ok") || self.moment.sends("error") || self.moment.sends("closed") {
-            say!(
-                "{here} persists the transaction, then responds to the client",
-                "事务已在{here:#}落盘，随后响应客户端"
-            )
+            say!("{here} persists the transaction, then responds to the client", "事务已在{here:#}落盘，随后响应客户端")
         } else if self.moment.sends("ack") {
             say!(
                 "{here} persists the transaction and sends ACK to the leader",
@@ -182,7 +175,6 @@ impl Event<'_> {
         matches!(kind, faultline_sim::trace::StepKind::Write(_))
     }
 
-    /// What a crash means to the lock.
     pub(super) fn on_fault(&self) -> Option<Text> {
         let here = self.name();
         if let (Some(before), None) = (self.before(), self.after()) {

@@ -1,4 +1,4 @@
-//! What servers say to each other.
+//! Narration of election and Zab messages.
 
 use super::Event;
 use faultline_components::zookeeper::message::Between;
@@ -27,10 +27,9 @@ impl Event<'_> {
             Between::Promised { epoch, .. } => {
                 say!("{sender} has accepted and persisted epoch {epoch}", "{sender:#}已接受 epoch {epoch} 并落盘")
             }
-            Between::NewLeader { .. } => say!(
-                "{here} replaces its state with {sender}'s snapshot",
-                "{here:#}用{sender:#}的快照全量同步"
-            ),
+            Between::NewLeader { .. } => {
+                say!("{here} replaces its state with {sender}'s snapshot", "{here:#}用{sender:#}的快照全量同步")
+            }
             Between::Loaded { .. } => say!("{sender} has persisted the snapshot", "{sender:#}已将快照落盘"),
             Between::UpToDate => say!(
                 "A quorum is in sync with {sender}: {here} starts serving clients",
@@ -40,10 +39,9 @@ impl Event<'_> {
                 "{here} assigns the request the next zxid and broadcasts the proposal",
                 "{here:#}为请求分配 zxid，并广播提案"
             ),
-            Between::Open { .. } => say!(
-                "Creating a session is a transaction too, so it is replicated",
-                "创建会话也是事务，同样需要复制"
-            ),
+            Between::Open { .. } => {
+                say!("Creating a session is a transaction too, so it is replicated", "创建会话也是事务，同样需要复制")
+            }
             Between::Revalidate { .. } => say!(
                 "A client has reconnected to {sender}, so {here} validates its session",
                 "有客户端重连到{sender:#}，由{here:#}校验它的会话"

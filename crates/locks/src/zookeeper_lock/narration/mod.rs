@@ -1,4 +1,4 @@
-//! What happened at an event and why it matters, in one sentence.
+//! One-sentence narration of each event.
 
 mod at_client;
 mod at_server;
@@ -7,8 +7,8 @@ mod between;
 use super::queue_in;
 use super::recipe::{Message, Queueing};
 use faultline_components::locking::message::Timer;
-use faultline_components::locking::queue::Entry;
 use faultline_components::locking::narration;
+use faultline_components::locking::queue::Entry;
 use faultline_components::zookeeper::message::{Message as ZooKeeper, Timer as ServerTimer};
 use faultline_components::zookeeper::sequence;
 use faultline_components::zookeeper::server::Server;
@@ -57,17 +57,16 @@ fn server(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<&Server<Message>> {
     look::<Server<Message>>(&**nodes.get(node.index())?)?.0
 }
 
-/// The queue as a server has it.
+/// One server's view of the queue.
 fn queue(nodes: &[Arc<dyn Node>], node: NodeId) -> Vec<Entry> {
     server(nodes, node).map_or_else(Vec::new, |server| queue_in(server.tree()))
 }
 
-/// Its number.
 fn number(entry: &Entry) -> u32 {
     sequence(&entry.name).unwrap_or_default()
 }
 
-/// A time-out as it was set: `60 s`, `1500 ms`.
+/// Formats a timeout as `60 s` or `1500 ms`.
 fn format_timeout(timeout: Span) -> String {
     let millis = timeout.as_micros() / 1_000;
     if millis.is_multiple_of(1_000) { format!("{} s", millis / 1_000) } else { format!("{millis} ms") }
@@ -82,7 +81,7 @@ impl Event<'_> {
         self.moment.display_name(entry.owner.client)
     }
 
-    /// What has changed in the queue as this server has it.
+    /// Narrates a change to this server's queue.
     fn changed(&self) -> Option<Text> {
         let (before, after) = (queue(self.moment.before, self.node), queue(self.moment.after, self.node));
         let knows = |queue: &[Entry], entry: &Entry| queue.iter().any(|known| known.name == entry.name);
