@@ -1,4 +1,4 @@
-//! One payment sent twice, and one order in three steps: all ways under the same faults and seeds.
+//! Comparisons of the idempotency and ordering strategies under the same faults and seeds.
 
 use faultline_protocol::comparison::{Column, Comparison, Load, Trial, Way};
 use faultline_protocol::prelude::*;
@@ -9,7 +9,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
     id: "idempotency",
     family: Family::Requests,
     question: Text::new(
-        "One payment, sent twice: which ways charge exactly once?",
+        "One payment, sent twice: which strategies charge exactly once?",
         "一笔支付发了两次：哪些方案恰好扣一次款？",
     ),
     about: Text::new(
@@ -19,17 +19,17 @@ pub static IDEMPOTENCY: Comparison = Comparison {
          毫秒。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Commit the key's row with the charge: that is safe and costs no further round trip. For longer work, claim \
-         the key and check the claim when charging. For a charge elsewhere, pass a key on. A key in Redis \
-         shares no transaction with the charge, so it needs one of these behind it.",
+        "Commit the idempotency record with the charge: it is safe and costs no extra round trip. For \
+         long-running work, claim the key and fence the charge. For an external charge, pass a key downstream. A key \
+         in Redis shares no transaction with the charge, so it needs one of these behind it.",
         "幂等记录和扣款放进同一个事务：可靠，也不多一次往返。处理较久就先占位，扣款时校验持有者。扣款在外部系统，\
          就把幂等键传过去。Redis 里的键和扣款不在一个事务里，仍要用以上做法之一兜底。",
     ),
     ways: &[
-        payment(Text::new("Map in memory", "单机内存 Map"), &["way=memory"], FIRST_COMMIT),
-        payment(Text::new("Look first", "先查再扣"), &["way=look-first"], FIRST_COMMIT),
-        payment(Text::new("Charge, then row", "先扣款，后插记录"), &["way=charge-first"], FIRST_COMMIT),
-        payment(Text::new("Row, then charge", "先插记录，后扣款"), &["way=row-first"], FIRST_COMMIT),
+        payment(Text::new("In-memory map", "单机内存 Map"), &["way=memory"], FIRST_COMMIT),
+        payment(Text::new("Check, then charge", "先查再扣"), &["way=look-first"], FIRST_COMMIT),
+        payment(Text::new("Charge, then insert", "先扣款，后插记录"), &["way=charge-first"], FIRST_COMMIT),
+        payment(Text::new("Insert, then charge", "先插记录，后扣款"), &["way=row-first"], FIRST_COMMIT),
         payment(Text::new("Token deleted first", "先删 Token"), &["way=token-first"], FIRST_COMMIT),
         payment(Text::new("Token deleted last", "后删 Token"), &["way=token-last"], FIRST_COMMIT),
         payment(
@@ -40,7 +40,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         payment(Text::new("One transaction", "同一个事务"), &["way=transaction"], FIRST_COMMIT),
         payment(Text::new("Fenced claim", "占位并校验持有者"), &["way=fenced"], FIRST_COMMIT),
         payment(
-            Text::new("Key for the provider", "带幂等键调渠道"),
+            Text::new("Provider key", "带幂等键调渠道"),
             &["way=provider-key"],
             &[&["crash=s1@before:p:collected.1"], PAUSE],
         ),
@@ -54,8 +54,8 @@ pub static IDEMPOTENCY: Comparison = Comparison {
     searched: None,
     trials: &[
         Trial {
-            title: Text::new("Nothing fails", "没有故障"),
-            note: Text::new("What every payment costs.", "每笔支付都要付出的开销。"),
+            title: Text::new("No faults", "没有故障"),
+            note: Text::new("The overhead of every payment.", "每笔支付都要付出的开销。"),
             loads: &[Load::of(Text::NONE, &[JITTER])],
             columns: &[Column::Cost("answer-time"), Column::Cost("store-calls"), Column::Cost("commits")],
         },
@@ -66,15 +66,16 @@ pub static IDEMPOTENCY: Comparison = Comparison {
             columns: PAID,
         },
         Trial {
-            title: Text::new("The answer is lost", "答复丢失"),
-            note: Text::new("After a second the client asks the other instance.", "一秒后，客户端向另一个实例重试。"),
+            title: Text::new("The response is lost", "响应丢失"),
+            note: Text::new("After 1 s the client retries on the other instance.", "一秒后，客户端向另一个实例重试。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "drop=s1:paid.1:c"])],
             columns: PAID,
         },
         Trial {
-            title: Text::new("A crash at the worst instant", "在最不巧的时刻宕机"),
+            title: Text::new("A crash at the worst moment", "在最不巧的时刻宕机"),
             note: Text::new(
-                "The instance dies between the charge and its record; where these are one, after its first commit.",
+                "The instance crashes between the charge and its record or, if those are atomic, \
+                 after its first commit.",
                 "实例在扣款和记录之间宕机；两者同属一个事务时，在第一次提交之后宕机。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(0) }],
@@ -83,7 +84,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         Trial {
             title: Text::new("An instance pauses", "实例停顿"),
             note: Text::new(
-                "For 5 s after its first commit (with Redis, that is the charge); a claim lasts 2 s.",
+                "For 5 s after its first commit (with Redis, that is the charge); the lease is 2 s.",
                 "第一次提交（Redis 方案里就是扣款）之后停顿 5 秒；占位租约为 2 秒。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(1) }],
@@ -108,38 +109,38 @@ pub static ORDERING: Comparison = Comparison {
     id: "ordering",
     family: Family::Requests,
     question: Text::new(
-        "One order, three steps: which ways keep them in order, and at what cost?",
+        "One order, three steps: which strategies keep them in order, and at what cost?",
         "一笔订单三个步骤：哪些方案不乱序，代价是什么？",
     ),
     about: Text::new(
-        "Two instances of four threads; brokers have six partitions. Each order is inserted, updated and deleted. \
-         Each number is the median over the seeds, and opens the run that it comes from.",
+        "Two instances with four threads each; brokers have six partitions. Each order is inserted, updated and \
+         deleted. Each number is the median over the seeds, and opens the run that it comes from.",
         "两个实例，各四个线程；消息队列有六个分区。每笔订单依次插入、修改、删除。\
          每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "A log keeps steps through a crash, and numbers in the database keep their order through a pause: take both. \
-         Keep the producer's retries in order too, or an early step can jam its partition. Where only the last \
-         state matters, versions leave all threads free.",
+        "Use both a durable log, which survives a crash, and a sequence check in the database, which survives a \
+         pause. Keep the producer's retries in order too, or an early step can block its partition. If only the \
+         final state matters, version checks let all threads run in parallel.",
         "消息落盘，宕机才不丢；数据库校验序号，停顿才不乱：两者一起用。生产者重发也要保序，否则来早的步骤可能卡死分区。\
          只关心最终状态时用版本号，所有线程都能并行。",
     ),
     ways: &[
         steps(Text::new("Any instance", "任意实例"), &["way=any"]),
-        steps(Text::new("Hash and memory queues", "哈希 + 内存队列"), &["way=hash-queue"]),
-        steps(Text::new("Kafka's partitions", "Kafka 分区"), &["way=partitions"]),
-        steps(Text::new("RocketMQ's locked queues", "RocketMQ 队列锁"), &["way=locked-queue"]),
-        steps(Text::new("Lock with numbers", "分布式锁 + 序号"), &["way=lock", "guard=sequence"]),
-        steps(Text::new("Any instance, versions", "任意实例 + 版本号"), &["way=any", "guard=version"]),
-        steps(Text::new("Kafka with numbers", "Kafka + 序号"), &["way=partitions", "guard=sequence"]),
+        steps(Text::new("Hash + in-memory queues", "哈希 + 内存队列"), &["way=hash-queue"]),
+        steps(Text::new("Kafka partitions", "Kafka 分区"), &["way=partitions"]),
+        steps(Text::new("RocketMQ queue locks", "RocketMQ 队列锁"), &["way=locked-queue"]),
+        steps(Text::new("Lock + sequence check", "分布式锁 + 序号"), &["way=lock", "guard=sequence"]),
+        steps(Text::new("Any instance + versions", "任意实例 + 版本号"), &["way=any", "guard=version"]),
+        steps(Text::new("Kafka + sequence check", "Kafka + 序号"), &["way=partitions", "guard=sequence"]),
     ],
     searched: None,
     trials: &[
         Trial {
-            title: Text::new("What order costs", "保序的代价"),
+            title: Text::new("The cost of ordering", "保序的代价"),
             note: Text::new(
-                "A burst of 16 orders; a hot key has half of them. The fullest queue decides, so the brokers differ \
-                 in how their hashes spread these keys.",
+                "A burst of 16 orders; a hot key has half of them. The longest queue is the bottleneck, so the \
+                 brokers differ by how evenly they hash these keys.",
                 "16 笔订单同时到达；热点键占其中一半。快慢取决于最满的队列，两种消息队列的差别在于这批键分得匀不匀。",
             ),
             loads: &[
@@ -150,19 +151,22 @@ pub static ORDERING: Comparison = Comparison {
         },
         Trial {
             title: Text::new("An instance joins", "加入一个实例"),
-            note: Text::new("While the inserts of four orders are at work.", "此时四笔订单的插入正在处理。"),
+            note: Text::new("While the inserts of four orders are in progress.", "此时四笔订单的插入正在处理。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "standby=1", "do=s3@6ms:join", "until=30s"])],
             columns: APPLIED,
         },
         Trial {
-            title: Text::new("An instance dies", "一个实例宕机"),
-            note: Text::new("In the middle of its work, for good.", "处理到一半宕机，不再恢复。"),
+            title: Text::new("An instance crashes", "一个实例宕机"),
+            note: Text::new("Mid-step, with no restart.", "处理到一半宕机，不再恢复。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "crash=s1@20ms", "until=90s"])],
             columns: APPLIED,
         },
         Trial {
             title: Text::new("An instance pauses", "一个实例停顿"),
-            note: Text::new("For 130 s, longer than every session and lock.", "停顿 130 秒，超过所有会话和锁的期限。"),
+            note: Text::new(
+                "For 130 s, longer than any session timeout or lease.",
+                "停顿 130 秒，超过所有会话和锁的期限。",
+            ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "pause=s1@20ms+130s", "until=3min"])],
             columns: APPLIED,
         },

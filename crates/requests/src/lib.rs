@@ -1,4 +1,4 @@
-//! Requests that come twice, and requests that must not overtake each other.
+//! Idempotent requests and ordered requests.
 
 // Derived code names `::faultline::derived`.
 extern crate faultline_protocol as faultline;
@@ -10,13 +10,13 @@ mod show;
 
 use faultline_protocol::prelude::*;
 
-/// A sentence about an event, which says first if the message that arrives in it has arrived before.
-fn noting_a_copy(moment: &Moment, said: Text) -> Text {
+/// Prefixes the narration with a note if the delivered message is a duplicate.
+fn note_duplicate(moment: &Moment, said: Text) -> Text {
     let StepKind::Deliver(message) = moment.step().kind else { return said };
     let (trace, now) = (moment.trace, moment.trace.events[moment.event as usize]);
     let mut earlier = trace.message(message).ends.iter().filter(|end| **end < now);
     match earlier.any(|end| matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_))) {
-        true => say!("A copy of an earlier message arrives. {said}", "先前的消息又到了一份。{}", said.zh),
+        true => say!("A duplicate message arrives. {said}", "收到一条重复消息。{said:#}"),
         false => said,
     }
 }

@@ -1,14 +1,14 @@
-//! What the cards and labels of both protocols share.
+//! Card and label helpers shared by both protocols.
 
 use faultline_components::redis::Reply;
 use faultline_protocol::prelude::*;
 
-/// The items as one list; none if there are none.
+/// A comma-separated list, or `None` if there are no items.
 pub fn joined(items: Vec<Text>) -> Option<Text> {
     items.into_iter().reduce(|list, item| say!("{list}, {item}", "{}、{}", list.zh, item.zh))
 }
 
-/// When a node's wall clock will show this time; none if it is past.
+/// The instant at which a node's wall clock reaches `time`, or `None` if it already has.
 pub fn instant_of(world: &World, node: NodeId, time: WallTime) -> Option<Instant> {
     let (clock, now) = (world.clock(node), world.clock(node).wall(world.now()));
     (now < time).then(|| clock.instant_of(world.monotonic(node).after(time.since(now))))

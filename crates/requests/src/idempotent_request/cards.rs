@@ -1,4 +1,4 @@
-//! State cards: what is remembered of each idempotency key, beside the money that was taken.
+//! State cards: the idempotency records and the charges.
 
 use super::Redis;
 use super::client::{Belief, Client};
@@ -53,13 +53,14 @@ fn client_card(view: &View, client: Option<&Client>) -> Card {
             _ => return None,
         })
     });
-    let told = client.and_then(|client| client.response).map(response);
-    let band = told.as_ref().filter(|_| client.is_some_and(|client| client.belief() != Belief::Waiting)).map(|told| {
-        let (kind, long) = (if alert.is_some() { BandKind::FalseBelief } else { BandKind::Value }, &told.long);
-        Band::new(kind, say!("told: {long}", "收到：{}", long.zh), told.short.clone())
-    });
+    let received = client.and_then(|client| client.response).map(response);
+    let band =
+        received.as_ref().filter(|_| client.is_some_and(|client| client.belief() != Belief::Waiting)).map(|received| {
+            let (kind, long) = (if alert.is_some() { BandKind::FalseBelief } else { BandKind::Value }, &received.long);
+            Band::new(kind, say!("got: {long}", "收到：{}", long.zh), received.short.clone())
+        });
     Card::new(Icon::Client)
-        .optional(Text::new("response", "响应"), told.map(|told| told.short))
+        .optional(Text::new("response", "响应"), received.map(|received| received.short))
         .optional(Text::new("key", "幂等键"), client.and_then(|client| client.request.key).map(literal))
         .optional(Text::new("amount", "金额"), client.map(|client| literal(client.request.amount)))
         .band(band)
@@ -68,7 +69,8 @@ fn client_card(view: &View, client: Option<&Client>) -> Card {
 
 fn instance_card(instance: Option<&Instance>, settings: &Settings) -> Card {
     let handled = instance.and_then(Instance::handled_key).map(|key| say!("key {key}", "键 {key}"));
-    let working = handled.clone().map(|key| Band::new(BandKind::Waiting, say!("handles {key}", "处理{}", key.zh), key));
+    let working =
+        handled.clone().map(|key| Band::new(BandKind::Waiting, say!("handling {key}", "处理{}", key.zh), key));
     let mut card = Card::new(Icon::Server);
     if settings.way == Way::Memory {
         let remembered = instance.into_iter().flat_map(Instance::memory).filter_map(payment);
@@ -95,7 +97,7 @@ fn payment(payment: &Payment) -> Option<Text> {
     Some(keyed(&key, state(payment.state)))
 }
 
-/// The card of the node that takes the money.
+/// The card of the node that records the charges.
 fn charges_card(view: &View, node: NodeId, icon: Icon) -> Card {
     let charges: Vec<Receipt> = charges_at(view, node).collect();
     let is_double = charges.iter().any(|charge| times_charged(view, charge.customer) > 1);
@@ -116,20 +118,20 @@ fn charges_card(view: &View, node: NodeId, icon: Icon) -> Card {
 
 fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings) -> Card {
     let node = settings.store();
-    let takes_money = !settings.way.calls_provider();
-    let card = if takes_money { charges_card(view, node, Icon::Database) } else { Card::new(Icon::Database) };
-    if takes_money && (settings.way == Way::Memory || settings.uses_redis()) {
+    let records_charges = !settings.way.calls_provider();
+    let card = if records_charges { charges_card(view, node, Icon::Database) } else { Card::new(Icon::Database) };
+    if records_charges && (settings.way == Way::Memory || settings.uses_redis()) {
         return card;
     }
     let tables = Tables::recovered(&tables::initial(settings), log);
     let payments = || tables.rows().filter_map(|row| if let Row::Payment(row) = row { Some(row) } else { None });
-    // A band says both halves, because the lesson is whether they agree.
+    // The band shows both the record and the charge, so a mismatch is visible.
     let charged = card.band.clone();
     let band = |kind, keys: Text, short| match &charged {
         Some(Band { kind, label, short }) => {
             Band::new(*kind, say!("{label}, {keys}", "{}，{}", label.zh, keys.zh), short.clone())
         }
-        None if takes_money => Band::new(kind, say!("{keys}, no charge", "{}，未扣款", keys.zh), short),
+        None if records_charges => Band::new(kind, say!("{keys}, no charge", "{}，未扣款", keys.zh), short),
         None => Band::new(kind, keys, short),
     };
     if settings.way.has_tokens() {
@@ -162,7 +164,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
         .optional(Text::new("version", "版本号"), last.map(|row| literal(row.version)))
 }
 
-/// What a Redis value says of its request. The bare marker of `keys-in=redis` stands for a payment.
+/// The request state in a Redis value. The bare marker of `keys-in=redis` means paid.
 pub(super) fn redis_state(value: &str) -> Text {
     RedisValue::decode(value).map_or(PAID, |value| value.response().map_or(IN_PROGRESS, outcome))
 }

@@ -1,26 +1,26 @@
-//! A customer's client: it wants one order paid, and asks until it knows how that ended.
+//! The client, which pays for one order and retries until it learns the outcome.
 
 use super::message::{Message, Reply, Request, Timer, Verb};
 use super::settings::{Mistake, OnTimeout, Plan, Settings};
 use faultline_protocol::prelude::*;
 
 const PRICE: u32 = 100;
-/// More than a client ever sends: the second customer's numbers begin behind them.
-const NUMBERS_OF_A_CUSTOMER: u32 = 100;
-/// How often a client backs off, each time twice as long, before it takes an answer as the last.
-const BACK_OFFS_MAX: u8 = 10;
+/// More than a client ever sends, so the request numbers of two customers never collide.
+const REQUESTS_PER_CUSTOMER: u32 = 100;
+/// The number of exponential backoffs after which a 409 is treated as final.
+const MAX_BACKOFFS: u8 = 10;
 
 #[derive(Clone, Serialize)]
 pub struct Client {
     #[serde(skip)]
     settings: Settings,
-    /// The latest that was sent.
+    /// The latest request.
     pub(super) request: Request,
-    /// The numbers of those whose answers are still listened for.
+    /// The numbers of the outstanding requests.
     awaited: Vec<u32>,
-    /// The place of the instance that it talks to.
+    /// The index of the current instance.
     instance: u8,
-    /// Attempts that ended in silence or in an error.
+    /// Attempts that ended in a timeout or an error.
     failures: u8,
     back_offs: u8,
     belief: Belief,
@@ -29,15 +29,15 @@ pub struct Client {
     pub(super) response: Option<Reply>,
 }
 
-/// What the customer is shown.
+/// The status shown to the customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Belief {
     Waiting,
     Paid,
     Unpaid,
-    /// Turned away because of an earlier request, whose outcome it is not told.
+    /// Rejected as a duplicate, without the original result.
     TurnedAway,
-    /// Told what is wrong with the request.
+    /// Rejected as invalid.
     Rejected,
     Unknown,
 }
@@ -55,52 +55,52 @@ impl Client {
         self.awaited.contains(&request.number)
     }
 
-    fn ask(&mut self, verb: Verb, turn: &mut Turn<Client>) {
+    fn send(&mut self, verb: Verb, turn: &mut Turn<Client>) {
         self.request = Request { number: self.request.number + 1, verb, ..self.request };
         self.awaited.push(self.request.number);
         turn.send(self.settings.instance(self.instance), Message::Request(self.request));
         turn.set(Timer::Timeout, self.settings.timeout);
     }
 
-    fn pay_again(&mut self, turn: &mut Turn<Client>) {
+    fn retry_payment(&mut self, turn: &mut Turn<Client>) {
         if self.settings.mistake == Mistake::KeyPerAttempt {
-            self.take_new_key();
+            self.generate_key();
         }
-        self.ask(Verb::Pay, turn);
+        self.send(Verb::Pay, turn);
     }
 
-    fn take_new_key(&mut self) {
+    fn generate_key(&mut self) {
         self.request.key = self.request.key.map(|key| key + 1);
     }
 
-    fn turn_to_next_instance(&mut self) {
+    fn switch_instance(&mut self) {
         self.instance = (self.instance + 1) % self.settings.instances;
     }
 
-    fn answered(&mut self, reply: Reply, turn: &mut Turn<Client>) {
+    fn on_response(&mut self, reply: Reply, turn: &mut Turn<Client>) {
         self.response = Some(reply);
         match reply {
             Reply::Paid(_) if self.settings.plan == Plan::OtherAmount && self.request.amount == PRICE => {
                 self.request.amount = 2 * PRICE;
-                self.ask(Verb::Pay, turn);
+                self.send(Verb::Pay, turn);
             }
             Reply::Paid(_) => self.belief = Belief::Paid,
             Reply::Closed => self.belief = Belief::Unpaid,
             Reply::Mismatch | Reply::Invalid => self.belief = Belief::Rejected,
-            Reply::InProgress if self.back_offs < BACK_OFFS_MAX => self.back_off(turn),
+            Reply::InProgress if self.back_offs < MAX_BACKOFFS => self.back_off(turn),
             Reply::InProgress | Reply::Duplicate => self.belief = Belief::TurnedAway,
             Reply::Failed => self.failed(turn),
             Reply::NotFound => match self.settings.on_timeout {
                 OnTimeout::QueryAndGiveUp => self.belief = Belief::Unpaid,
-                OnTimeout::QueryAndClose => self.ask(Verb::Close, turn),
-                OnTimeout::QueryAndRetry | OnTimeout::Retry => self.pay_again(turn),
+                OnTimeout::QueryAndClose => self.send(Verb::Close, turn),
+                OnTimeout::QueryAndRetry | OnTimeout::Retry => self.retry_payment(turn),
             },
         }
     }
 
     fn failed(&mut self, turn: &mut Turn<Client>) {
         if self.settings.mistake == Mistake::KeyAfterError {
-            self.take_new_key();
+            self.generate_key();
         }
         if self.spend_attempt() {
             self.back_off(turn);
@@ -112,14 +112,14 @@ impl Client {
         if !self.spend_attempt() {
             return;
         }
-        self.turn_to_next_instance();
+        self.switch_instance();
         match self.settings.on_timeout {
-            OnTimeout::Retry => self.pay_again(turn),
-            _ => self.ask(Verb::Query, turn),
+            OnTimeout::Retry => self.retry_payment(turn),
+            _ => self.send(Verb::Query, turn),
         }
     }
 
-    /// Says whether another is left.
+    /// Returns whether any attempt is left.
     fn spend_attempt(&mut self) -> bool {
         self.failures += 1;
         if self.failures >= self.settings.attempts {
@@ -129,7 +129,7 @@ impl Client {
     }
 
     fn back_off(&mut self, turn: &mut Turn<Client>) {
-        self.back_offs = BACK_OFFS_MAX.min(self.back_offs + 1);
+        self.back_offs = MAX_BACKOFFS.min(self.back_offs + 1);
         turn.set(Timer::BackOff, self.settings.timeout.times(1 << self.back_offs));
     }
 }
@@ -140,10 +140,10 @@ impl Role for Client {
     type Durable = Diskless;
     type Setup = (Settings, u8);
 
-    /// The key comes from the order, so a client that starts again has the same.
+    /// The key comes from the order, so a client that restarts uses the same key.
     fn start(&(settings, customer): &(Settings, u8), turn: &mut Turn<Client>) -> Client {
         let request = Request {
-            number: u32::from(customer - 1) * NUMBERS_OF_A_CUSTOMER,
+            number: u32::from(customer - 1) * REQUESTS_PER_CUSTOMER,
             verb: Verb::Pay,
             customer,
             key: (settings.plan != Plan::NoKey).then_some(1),
@@ -159,10 +159,10 @@ impl Role for Client {
             belief: Belief::Waiting,
             response: None,
         };
-        client.ask(Verb::Pay, turn);
+        client.send(Verb::Pay, turn);
         if settings.plan == Plan::DoubleClick {
-            client.turn_to_next_instance();
-            client.pay_again(turn);
+            client.switch_instance();
+            client.retry_payment(turn);
         }
         client
     }
@@ -173,18 +173,18 @@ impl Role for Client {
             return;
         }
         self.awaited.retain(|number| *number != request.number);
-        // Of two clicks the other may still succeed.
+        // After a double click, the other request may still succeed.
         if self.awaited.is_empty() || matches!(reply, Reply::Paid(_)) {
             self.awaited.clear();
             turn.cancel(Timer::Timeout);
-            self.answered(*reply, turn);
+            self.on_response(*reply, turn);
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         match timer {
             Timer::Timeout => self.timed_out(turn),
-            Timer::BackOff => self.pay_again(turn),
+            Timer::BackOff => self.retry_payment(turn),
         }
     }
 

@@ -1,4 +1,4 @@
-//! An instance of the payment service. It has no disk: each request has a handler, which takes the steps of the way.
+//! A stateless instance of the payment service. One handler per request executes the strategy's steps.
 
 mod in_redis;
 
@@ -24,9 +24,9 @@ const KEYS_PER_CUSTOMER: u32 = 100;
 pub struct Instance {
     #[serde(skip)]
     settings: Settings,
-    /// The handlers by their numbers, each with whom it waits for.
+    /// Blocked handlers by number, each with the peer it is waiting for.
     waiting: SortedMap<u32, (NodeId, Handler)>,
-    /// How many handlers there have been.
+    /// The number of handlers created so far.
     handlers: u32,
     /// The map of [`Way::Memory`](super::way::Way::Memory).
     memory: SortedMap<Key, Payment>,
@@ -43,9 +43,9 @@ struct Handler {
     request: Request,
     /// The key's row as this handler last wrote or read it; version 0 before that.
     row: Payment,
-    /// The steps that are not begun.
+    /// The remaining steps.
     rest: &'static [Step],
-    /// What it answers after the last.
+    /// The response to send after the last step.
     reply: Reply,
     /// Its latest Redis command. Unlike the database's, a response from Redis doesn't name the step.
     redis_step: Option<Step>,
@@ -58,7 +58,7 @@ impl Handler {
         Row::Payment(self.row)
     }
 
-    fn answer(self, reply: Reply, turn: &mut Turn<Instance>) {
+    fn respond(self, reply: Reply, turn: &mut Turn<Instance>) {
         if let Some(client) = self.client {
             turn.send(client, Message::Reply { request: self.request, reply });
         }
@@ -84,20 +84,20 @@ impl Instance {
         self.throws
     }
 
-    fn requested(&mut self, client: NodeId, request: Request, turn: &mut Turn<Instance>) {
+    fn on_request(&mut self, client: NodeId, request: Request, turn: &mut Turn<Instance>) {
         let Some(key) = request.key.filter(|_| request.amount > 0) else {
             return turn.send(client, Message::Reply { request, reply: Reply::Invalid });
         };
         let customer = (self.settings.mistake != Mistake::SharedKeys).then_some(request.customer);
         let handler = self.handler(Some(client), request, Key::Payment { customer, key });
-        self.go_on(handler, turn);
+        self.advance(handler, turn);
     }
 
     fn handler(&mut self, client: Option<NodeId>, request: Request, key: Key) -> Handler {
         let (rest, reply): (&[Step], _) = match request.verb {
             Verb::Pay => (self.settings.way.steps(), Reply::Paid(receipt(request))),
             Verb::Query => (&[Step::Look], Reply::NotFound),
-            // The unique key decides between this row and that of a payment which is still under way.
+            // The unique key decides between this row and that of a payment which is still in flight.
             Verb::Close => (&[Step::Insert], Reply::Closed),
         };
         self.handlers += 1;
@@ -105,17 +105,17 @@ impl Instance {
         Handler { number: self.handlers, client, request, row, rest, reply, redis_step: None }
     }
 
-    fn go_on(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
+    fn advance(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
         if std::mem::take(&mut self.throws) {
-            return self.caught(handler, turn);
+            return self.on_exception(handler, turn);
         }
         match handler.rest {
-            [step, rest @ ..] => self.take(*step, Handler { rest, ..handler }, turn),
-            [] => handler.answer(handler.reply, turn),
+            [step, rest @ ..] => self.execute(*step, Handler { rest, ..handler }, turn),
+            [] => handler.respond(handler.reply, turn),
         }
     }
 
-    fn take(&mut self, step: Step, mut handler: Handler, turn: &mut Turn<Instance>) {
+    fn execute(&mut self, step: Step, mut handler: Handler, turn: &mut Turn<Instance>) {
         let call = Call { request: handler.request.number, handler: handler.number, step };
         let (version, done) = (handler.row.version, State::Done(handler.reply));
         let claimed = State::Claimed { until: turn.wall().after(self.settings.lease) };
@@ -156,7 +156,7 @@ impl Instance {
         turn.send_connected(peer, message);
     }
 
-    /// The handler that waits for this answer, if one still does.
+    /// The handler waiting for this response, if any.
     fn resume(&mut self, number: u32, peer: NodeId) -> Option<Handler> {
         self.waiting.get(&number).filter(|(awaited, _)| *awaited == peer)?;
         self.waiting.remove(&number).map(|(_, handler)| handler)
@@ -166,14 +166,14 @@ impl Instance {
         let key = handler.row.key;
         let running = self.waiting.values().map(|(_, other)| &other.row).find(|row| row.key == key);
         match self.memory.get(&key).or(running) {
-            Some(row) => self.repeated(Step::Recall, handler, *row, turn),
-            None => self.go_on(handler, turn),
+            Some(row) => self.on_duplicate(Step::Recall, handler, *row, turn),
+            None => self.advance(handler, turn),
         }
     }
 
     fn remember(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
         self.memory.insert(handler.row.key, Payment { state: State::Done(handler.reply), ..handler.row });
-        self.go_on(handler, turn);
+        self.advance(handler, turn);
     }
 
     fn call_provider(&mut self, call: Call, handler: Handler, turn: &mut Turn<Instance>) {
@@ -188,33 +188,33 @@ impl Instance {
         self.call(self.settings.provider(), collect, handler, turn);
     }
 
-    fn store_answered(&mut self, step: Step, handler: Handler, answer: &Answer<Row>, turn: &mut Turn<Instance>) {
+    fn on_store_response(&mut self, step: Step, handler: Handler, answer: &Answer<Row>, turn: &mut Turn<Instance>) {
         match (step, answer) {
             (_, Answer::Found(Row::Payment(row)) | Answer::RolledBack(Some(Row::Payment(row)))) => {
-                self.repeated(step, handler, *row, turn)
+                self.on_duplicate(step, handler, *row, turn)
             }
-            // Too late to refuse: the money is taken.
-            (Step::DeleteToken, _) if handler.rest.is_empty() => self.go_on(handler, turn),
+            // Too late to reject: the charge is committed.
+            (Step::DeleteToken, _) if handler.rest.is_empty() => self.advance(handler, turn),
             (Step::CheckToken, Answer::Missing) | (Step::DeleteToken, Answer::RolledBack(_)) => {
-                handler.answer(Reply::Duplicate, turn)
+                handler.respond(Reply::Duplicate, turn)
             }
             // The row was pruned meanwhile.
-            (_, Answer::RolledBack(_)) => handler.answer(Reply::Failed, turn),
-            _ => self.go_on(handler, turn),
+            (_, Answer::RolledBack(_)) => handler.respond(Reply::Failed, turn),
+            _ => self.advance(handler, turn),
         }
     }
 
     /// Another request with this key has written the row.
-    fn repeated(&mut self, step: Step, handler: Handler, mut row: Payment, turn: &mut Turn<Instance>) {
+    fn on_duplicate(&mut self, step: Step, handler: Handler, mut row: Payment, turn: &mut Turn<Instance>) {
         if step == Step::Claim && row.state == State::Released && self.settings.errors == Errors::Forgotten {
             row.first = handler.request;
         }
         let response = if let State::Done(reply) = row.state { Some(reply) } else { None };
         match self.replay(handler.request, row.first.amount, response) {
             Reply::InProgress if step == Step::Claim && row.is_abandoned(turn.wall()) => {
-                self.take(Step::TakeOver, Handler { row, ..handler }, turn)
+                self.execute(Step::TakeOver, Handler { row, ..handler }, turn)
             }
-            reply => handler.answer(reply, turn),
+            reply => handler.respond(reply, turn),
         }
     }
 
@@ -229,28 +229,28 @@ impl Instance {
         }
     }
 
-    /// An exception: only the owner of a claim has something to put right.
-    fn caught(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
+    /// Only the owner of a claim has anything to clean up.
+    fn on_exception(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
         let handler = Handler { rest: &[], reply: Reply::Failed, ..handler };
         let (finish, release) = match self.settings.way.claims_in_redis() {
             true => (Step::StoreInRedis, Step::ReleaseInRedis),
             false => (Step::Finish, Step::Release),
         };
         match (handler.row.state, self.settings.errors) {
-            (State::Claimed { .. }, Errors::Stored) => self.take(finish, handler, turn),
-            (State::Claimed { .. }, _) => self.take(release, handler, turn),
-            _ => handler.answer(Reply::Failed, turn),
+            (State::Claimed { .. }, Errors::Stored) => self.execute(finish, handler, turn),
+            (State::Claimed { .. }, _) => self.execute(release, handler, turn),
+            _ => handler.respond(Reply::Failed, turn),
         }
     }
 
-    /// The sweeper repeats abandoned requests as their clients would.
+    /// The sweeper retries abandoned requests as their clients would.
     fn scanned(&mut self, rows: &[Row], turn: &mut Turn<Instance>) {
         for row in rows {
             if let Row::Payment(row) = row
                 && row.is_abandoned(turn.wall())
             {
                 let handler = self.handler(None, row.first, row.key);
-                self.go_on(handler, turn);
+                self.advance(handler, turn);
             }
         }
     }
@@ -275,19 +275,19 @@ impl Role for Instance {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Instance>) {
         match message {
-            Message::Request(request) => self.requested(from, *request, turn),
+            Message::Request(request) => self.on_request(from, *request, turn),
             Message::Store(store::Message::Answer { answer: Answer::Rows(rows), .. }) => self.scanned(rows, turn),
             Message::Store(store::Message::Answer { call, answer }) => {
                 let Some(handler) = self.resume(call.handler, from) else { return };
-                self.store_answered(call.step, handler, answer, turn);
+                self.on_store_response(call.step, handler, answer, turn);
             }
             Message::Collected { call, receipt } => {
                 let Some(handler) = self.resume(call.handler, from) else { return };
-                self.go_on(Handler { reply: Reply::Paid(*receipt), ..handler }, turn);
+                self.advance(Handler { reply: Reply::Paid(*receipt), ..handler }, turn);
             }
             Message::Redis(Redis::Answer { number, reply }) => {
                 let Some(handler) = self.resume(*number, from) else { return };
-                self.redis_answered(from, handler, reply, turn);
+                self.on_redis_response(from, handler, reply, turn);
             }
             Message::Redis(Redis::Promoted) => self.redis_master = from,
             _ => {}
@@ -297,7 +297,7 @@ impl Role for Instance {
     /// Whether the step took effect is not known, so claims are left to expire.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Instance>) {
         for (_, handler) in self.waiting.values().filter(|(awaited, _)| *awaited == peer) {
-            handler.answer(Reply::Failed, turn);
+            handler.respond(Reply::Failed, turn);
         }
         self.waiting.retain(|_, (awaited, _)| *awaited != peer);
     }

@@ -66,7 +66,7 @@ pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> 
                 word("token used", "Token 已用")
             }
             (_, Answer::RolledBack(Some(_))) => {
-                MessageLabel::new(Text::new("rejected: old version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
+                MessageLabel::new(Text::new("stale version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
             }
             _ => answer.label(),
         },

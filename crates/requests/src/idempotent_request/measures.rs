@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every way.
+//! Cost measures, computed from the trace in the same way for every strategy.
 
 use super::message::{Message, Reply};
 use faultline_check::measure::{Measure, Total, Unit};
@@ -7,8 +7,8 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::{Ending, Trace};
 
 pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
-    let sent = |is_meant: fn(&Message) -> bool| {
-        trace.messages.iter().filter(|message| message.payload.get().is_some_and(is_meant)).count() as u64
+    let sent = |matches: fn(&Message) -> bool| {
+        trace.messages.iter().filter(|message| message.payload.get().is_some_and(matches)).count() as u64
     };
     let requests = sent(|message| matches!(message, Message::Request(_)));
     let conflicts = sent(|message| matches!(message, Message::Reply { reply: Reply::InProgress, .. }));
@@ -17,25 +17,19 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     let to_redis = sent(|message| matches!(message, Message::Redis(redis::message::Message::Ask { .. })));
     let commits = trace.steps.iter().filter(|step| matches!(step.kind, StepKind::Write(_))).count() as u64;
     let count = |id, en, zh, value| Measure::of(id, Text::new(en, zh), Unit::Count, Total::of(value), ending);
-    let answered = Total { value: final_answer(trace).map(Instant::as_micros), goes_on: false };
+    let answered = Total { value: final_response(trace).map(Instant::as_micros), goes_on: false };
     vec![
-        Measure::of(
-            "answer-time",
-            Text::new("Time to the final answer", "得到最终答复的时间"),
-            Unit::Micros,
-            answered,
-            ending,
-        ),
+        Measure::of("answer-time", Text::new("Time to final response", "最终响应耗时"), Unit::Micros, answered, ending),
         count("requests", "Requests sent", "发出的请求数", requests),
-        count("conflicts", "Answers “in progress” (409)", "“处理中”（409）的次数", conflicts),
+        count("conflicts", "“In progress” responses (409)", "“处理中”（409）的次数", conflicts),
         count("store-calls", "Round trips to storage", "访问存储的次数", to_store + to_redis),
         count("commits", "Transactions committed", "提交的事务数", commits),
         count("provider-calls", "Calls to the provider", "调用支付渠道的次数", to_provider),
     ]
 }
 
-/// When a client last got an answer that it takes as final. One that it still awaited cancels its time-out.
-fn final_answer(trace: &Trace) -> Option<Instant> {
+/// The time of the last terminal response. An awaited response is recognised by the timeout it cancels.
+fn final_response(trace: &Trace) -> Option<Instant> {
     trace.steps.windows(2).rev().find_map(|pair| {
         let (StepKind::Deliver(message), StepKind::Cancel(_)) = (pair[0].kind, pair[1].kind) else { return None };
         let Message::Reply { reply, .. } = trace.message(message).payload.get()? else { return None };

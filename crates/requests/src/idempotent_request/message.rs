@@ -1,4 +1,4 @@
-//! What travels, and what is waited for. Each is about the number of the client's request.
+//! Messages and timers. The subject of each is the client's request number.
 
 use super::tables::Row;
 use super::way::Step;
@@ -14,8 +14,8 @@ pub enum Message {
     /// To the provider.
     #[named_by(call)]
     Collect { call: Call, key: u32, receipt: Receipt },
-    /// The provider has the money, since now or since an earlier call.
-    #[word("collected", "渠道已扣款", "支付渠道已扣款：可能是这一次，也可能是之前那次。")]
+    /// The provider has charged, in this call or an earlier one.
+    #[word("collected" = "charged", "渠道已扣款", "支付渠道已扣款：可能是这一次，也可能是之前那次。")]
     Collected { call: Call, receipt: Receipt },
     #[inner]
     Store(store::Message<Row>),
@@ -28,7 +28,7 @@ carries!(Message {
     Redis: redis::message::Message;
 });
 
-/// One attempt. Each customer has one order to pay: that is the intent, whatever keys the client makes for it.
+/// One attempt. Each customer pays for one order, however many keys its client generates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[named_by(verb)]
 pub struct Request {
@@ -47,13 +47,13 @@ impl About for Request {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Verb {
-    /// Pay this order, under this idempotency key.
+    /// Pays for the order, with an idempotency key.
     #[request("pay", "支付", "带着幂等键，请求支付这笔订单。")]
     Pay,
-    /// What became of the payment with this key?
+    /// Queries the status of the payment with this key.
     #[request("query", "查单", "查询这个幂等键对应的支付结果。")]
     Query,
-    /// Unless it is paid, let nothing be paid under this key any more.
+    /// Closes the payment unless it is already paid; later requests with this key are rejected.
     #[request("close", "关单", "如果还没支付，以后也不许再用这个键支付。")]
     Close,
 }
@@ -64,10 +64,10 @@ pub enum Reply {
     /// Paid, with a receipt.
     #[commit("paid", "支付成功", "支付成功，附回执。")]
     Paid(Receipt),
-    /// This was submitted before; how it ended is not said.
+    /// A duplicate request; the original result is not returned.
     #[word("duplicate", "重复提交", "这个请求提交过了，但不告知结果。")]
     Duplicate,
-    /// A request with this key is unfinished: ask again later.
+    /// A request with this key is in progress; retry later.
     #[word("in-progress" = "409 in progress", "409 处理中", "同一个键的请求还没处理完，请稍后重试。")]
     InProgress,
     /// The key was used with another payload.
@@ -76,7 +76,7 @@ pub enum Reply {
     /// The key or the amount is missing; nothing is stored.
     #[word("invalid" = "400 invalid", "400 参数缺失", "缺少幂等键或金额，不保存任何记录。")]
     Invalid,
-    /// An error, before the charge or after it.
+    /// An error, either before or after the charge.
     #[word("failed" = "500 error", "500 出错", "处理出错，可能在扣款前，也可能在扣款后。")]
     Failed,
     /// Nothing is committed under this key so far.
@@ -87,16 +87,16 @@ pub enum Reply {
     Closed,
 }
 
-/// Money that was taken from a customer.
+/// The record of a charge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Receipt {
-    /// That of the request that made it out.
+    /// The number of the request that was charged.
     pub number: u32,
     pub customer: u8,
     pub amount: u32,
 }
 
-/// A step that an instance asks of somebody else; by it the answer finds the handler that waits.
+/// A remote call by an instance. The response echoes it, which identifies the waiting handler.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[named_by(step)]
 pub struct Call {
@@ -113,10 +113,10 @@ impl About for Call {
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
-    /// The client waits no longer for this answer.
-    #[word("timeout" = "time-out", "请求超时", "客户端不再等这次请求的答复。")]
+    /// The client stops waiting for a response.
+    #[word("timeout", "请求超时", "客户端不再等这次请求的响应。")]
     Timeout,
-    /// The client has waited before it tries again.
-    #[word("back-off", "退避", "客户端退避结束，再试一次。")]
+    /// The backoff ends and the client retries.
+    #[word("back-off" = "backoff", "退避", "客户端退避结束，再试一次。")]
     BackOff,
 }

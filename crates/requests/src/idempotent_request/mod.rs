@@ -1,22 +1,21 @@
 //! # An idempotent request
 //!
-//! **The problem.** A client that gets no answer cannot know whether it has paid. It must be able to ask again.
+//! **The problem.** A client that times out cannot know whether it was charged. It must be able to retry safely.
 //!
-//! **The idea.** The client gives its intent a *key*, the same in every attempt. The service keeps one row for each
-//! key, under a unique index, with the reply. Row and charge are one local transaction. Where they cannot be, the row
-//! is *claimed* first, for a lease, and the charge is either fenced by the claim's number or made under a key of its
-//! own.
+//! **The idea.** The client sends the same *idempotency key* with every attempt. The service stores one record per
+//! key, with the response, under a unique index, in the same local transaction as the charge. If that is impossible,
+//! it first *claims* the key with a lease, and then either fences the charge with the claim's version or passes a key
+//! downstream.
 //!
 //! The usual Redis design claims the key with `SET NX PX`, charges, and overwrites the claim with the response. It
 //! handles lost responses and concurrent retries. But the key can expire, be evicted or be lost in a failover while the
 //! charge stays, so the system that charges must still deduplicate.
 //!
-//! **What can go wrong.** Wherever row and charge are two steps, a crash or a second request fits between them: the
-//! customer pays twice, is told “paid” for nothing, or is locked out. And a client that *queries* instead of repeating
-//! learns from “not found” only that nothing is committed yet: its request may still arrive, unless it closes the key.
+//! **What can go wrong.** If the record and the charge are not atomic, a crash or a concurrent request between them
+//! causes a double charge, a confirmation without a charge, or a lockout. A status query that returns “not found”
+//! shows only that nothing has committed yet: the request may still arrive, unless the client closes the payment.
 //!
-//! **Where to read.** [`way`] has the strategies, a line each; [`instance`] carries them out; [`tables`] is what is
-//! durable.
+//! **Where to read.** [`way`] has the strategies, [`instance`] executes them, and [`tables`] is the schema.
 //!
 //! **Sources.** IETF draft, *The Idempotency-Key HTTP Header Field*. · Stripe, *Idempotent requests*. · B. Leach,
 //! rocket-rides-atomic. · AWS Powertools and the Idempo gem, for Redis.
@@ -54,7 +53,7 @@ use tables::Store;
 
 type Redis = redis::Server<Message>;
 
-/// The protocol of this folder.
+/// The idempotent request protocol.
 pub struct IdempotentRequest;
 
 faultline_protocol::scenarios!(IdempotentRequest, "idempotent_request");
@@ -116,7 +115,7 @@ impl Definition for IdempotentRequest {
         ));
         if settings.uses_redis() {
             for (name, number, master) in [("r1", 6, None), ("r2", 7, Some(settings.redis()))] {
-                let clients = (0..settings.instances).map(|place| settings.instance(place)).collect();
+                let clients = (0..settings.instances).map(|index| settings.instance(index)).collect();
                 let setup = redis::Setup { persistence: Persistence::None, master, clients, restart_delay: Span::ZERO };
                 nodes.push(node::<Redis>(
                     name,

@@ -1,4 +1,4 @@
-//! What the run lets one see: what is remembered of each key, beside the money that was taken.
+//! The panel of idempotency records and charges.
 
 use super::Redis;
 use super::instance::Instance;

@@ -1,4 +1,4 @@
-//! What is judged. Charges are counted for each customer's order, whatever its keys, on our books and the provider's.
+//! Properties. Charges are counted per order, across keys, in both the database and the provider's ledger.
 
 use super::client::{Belief, Client};
 use super::message::{Message, Receipt, Reply, Request};
@@ -13,42 +13,42 @@ pub mod claim {
     pub const ONCE: Claim = always("charged-once", "An order is charged at most once", "一笔订单最多扣款一次")
         .so_far("No double charge so far", "目前没有重复扣款")
         .broken("The customer was charged twice", "用户被重复扣款")
-        .held("Nobody was charged twice", "没有重复扣款")
+        .held("No order was charged twice", "没有重复扣款")
         .source("RFC 9110, §9.2.2: several identical requests have the effect of one");
     pub const PAID_IS_TRUE: Claim =
-        eventually("paid-means-charged", "Who is told “paid” is charged", "答复成功就一定扣了款")
-            .so_far("Told “paid”, not charged yet", "已答复成功，还没扣款")
-            .broken("Told “paid”, and not charged", "答复了成功，却没扣款")
-            .held("Every “paid” has its charge", "答复成功的都已扣款")
-            .source("goods are shipped on that word");
+        eventually("paid-means-charged", "Every confirmed payment is charged", "返回成功就一定已扣款")
+            .so_far("Confirmed, not charged yet", "已返回成功，尚未扣款")
+            .broken("A confirmed payment was not charged", "返回了成功，却没扣款")
+            .held("Every confirmed payment was charged", "返回成功的都已扣款")
+            .source("goods ship once a payment is confirmed");
     pub const NOT_LOCKED_OUT: Claim =
-        eventually("not-locked-out", "No unpaid order is refused for ever", "未支付的订单不会一直被拒")
-            .so_far("Refused, and not charged yet", "重试被拒，还没扣款")
-            .broken("Unpaid, and refused as a duplicate", "没付成，重试却被当成重复")
-            .held("Nobody is refused in error", "没有人被误判为重复提交")
-            .source("a retry is there to finish what the first attempt did not");
-    pub const SAME_ANSWER: Claim = always("same-answer", "A retry gets the first one's receipt", "重试得到同一张回执")
-        .so_far("No two results for a key so far", "目前同一个键的结果一致")
+        eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会一直被拒")
+            .so_far("Rejected, not charged yet", "重试被拒，还没扣款")
+            .broken("An unpaid order was locked out", "没付成，重试却被当成重复")
+            .held("No order was locked out", "没有人被误判为重复提交")
+            .source("a retry must be able to complete a failed attempt");
+    pub const SAME_ANSWER: Claim = always("same-answer", "A retry gets the original receipt", "重试得到同一张回执")
+        .so_far("One result per key so far", "目前同一个键的结果一致")
         .broken("One key got two different results", "同一个键得到两种结果")
         .held("No key got two different results", "同一个键的结果始终一致")
         .source("IETF Idempotency-Key draft: a retry gets the result of the completed operation");
     pub const RIGHT_AMOUNT: Claim =
-        always("right-amount", "“Paid” is for the amount asked", "答复成功的金额与请求一致")
+        always("right-amount", "The confirmed amount matches the request", "确认的金额与请求一致")
             .so_far("No wrong amount so far", "目前没有金额不符")
-            .broken("“Paid” was for another amount", "答复成功，金额却不符")
+            .broken("The wrong amount was confirmed", "返回成功，金额却不符")
             .held("No wrong amount was confirmed", "没有出现金额不符")
-            .source("IETF Idempotency-Key draft: a key with another payload is answered 422");
+            .source("IETF Idempotency-Key draft: a key with another payload gets 422");
     pub const OWN_RECEIPT: Claim = always("own-receipt", "Customers get their own receipts", "用户只拿到自己的回执")
-        .so_far("No receipt has gone astray so far", "目前没有发错回执")
+        .so_far("No misdirected receipt so far", "目前没有发错回执")
         .broken("A customer got another's receipt", "用户拿到了别人的回执")
-        .held("No receipt went astray", "没有发错回执")
+        .held("No receipt was misdirected", "没有发错回执")
         .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
     pub const UNPAID_IS_TRUE: Claim =
-        always("unpaid-means-uncharged", "Who is shown “not paid” is never charged", "显示未支付就不会扣款")
+        always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付就不会扣款")
             .so_far("No false “not paid” so far", "目前没有误报未支付")
-            .broken("Shown “not paid”, and charged", "显示未支付，却扣了款")
+            .broken("An order shown as unpaid was charged", "显示未支付，却扣了款")
             .held("No false “not paid” was shown", "没有误报未支付")
-            .source("on that word the customer pays another way, or leaves");
+            .source("a customer who sees “not paid” pays again or leaves");
 }
 
 pub static PROPERTIES: &[Property] = &[
@@ -61,7 +61,7 @@ pub static PROPERTIES: &[Property] = &[
     claim::UNPAID_IS_TRUE.watched(|| watching((), unpaid_is_true)),
 ];
 
-/// The durable charges on a node's books.
+/// The durable charges on a node.
 pub fn charges_at<'a>(view: &View<'a>, node: NodeId) -> impl Iterator<Item = Receipt> + use<'a> {
     let ours = view.node::<Store>(node).into_iter().flat_map(|(_, log)| tables::charges(log));
     let theirs = view.node::<Provider>(node).into_iter().flat_map(|(_, books)| &books.0);
@@ -72,13 +72,13 @@ pub fn times_charged(view: &View, customer: u8) -> usize {
     view.nodes().flat_map(|node| charges_at(view, node)).filter(|charge| charge.customer == customer).count()
 }
 
-/// The customers who are shown this.
+/// The customers whose client shows this status.
 fn shown(view: &View, belief: Belief) -> impl Iterator<Item = u8> {
     let clients = view.all::<Client>().filter_map(|(_, client)| client);
     clients.filter(move |client| client.belief() == belief).map(Client::customer)
 }
 
-/// The reply that leaves in this step.
+/// The response sent in this step.
 fn replied(view: &View) -> Option<(Request, Reply)> {
     let Message::Reply { request, reply } = view.sent()?.payload.get()? else { return None };
     Some((*request, *reply))
@@ -95,14 +95,14 @@ fn once(_: &mut (), view: &View) -> Judgement {
     }
 }
 
-fn paid_is_true((told, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> Judgement {
+fn paid_is_true((confirmed, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> Judgement {
     for customer in shown(view, Belief::Paid) {
-        told.insert(customer);
+        confirmed.insert(customer);
     }
-    told.retain(|customer| times_charged(view, *customer) == 0);
-    outstanding.judge(told.first().copied(), |customer| {
+    confirmed.retain(|customer| times_charged(view, *customer) == 0);
+    outstanding.judge(confirmed.first().copied(), |customer| {
         say!(
-            "customer {customer} was told “paid”, and no money is taken",
+            "customer {customer} received “paid” but was not charged",
             "用户 {customer} 收到“支付成功”，账上却没有扣款"
         )
     })
@@ -112,7 +112,7 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
     outstanding.judge(unpaid, |customer| {
         say!(
-            "customer {customer} is refused for an earlier request that took no money",
+            "customer {customer} is rejected as a duplicate of a request that charged nothing",
             "用户 {customer} 的重试被拒，而之前的请求并没有扣款"
         )
     })
@@ -135,7 +135,7 @@ fn right_amount(_: &mut (), view: &View) -> Judgement {
     match replied(view) {
         Some((Request { amount: asked, .. }, Reply::Paid(Receipt { amount, .. }))) if asked != amount => {
             Judgement::Broken(say!(
-                "a request for {asked} is told “paid” with a receipt for {amount}",
+                "a request for {asked} gets “paid” with a receipt for {amount}",
                 "请求支付 {asked}，得到的却是 {amount} 那笔的“支付成功”"
             ))
         }
@@ -158,7 +158,7 @@ fn own_receipt(_: &mut (), view: &View) -> Judgement {
 fn unpaid_is_true(_: &mut (), view: &View) -> Judgement {
     match shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0) {
         Some(customer) => Judgement::Broken(say!(
-            "customer {customer} is shown “not paid”, and the money is taken",
+            "customer {customer} is shown “not paid” but is charged",
             "用户 {customer} 看到“未支付”，钱却被扣了"
         )),
         None => Judgement::Unchanged,

@@ -1,4 +1,4 @@
-//! The payment provider: books of its own, which no transaction of the service reaches.
+//! The payment provider. Its ledger is outside the service's transactions.
 
 use super::message::{Message, Receipt};
 use super::settings::Settings;
@@ -6,9 +6,9 @@ use super::tables;
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
-/// A charge on the provider's books, with its key.
+/// A charge in the provider's ledger, with its key.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
-#[word("booking", "渠道流水", "支付渠道账上的一笔扣款及其幂等键。")]
+#[word("booking" = "ledger entry", "渠道流水", "支付渠道账上的一笔扣款及其幂等键。")]
 pub struct Booking {
     key: u32,
     pub receipt: Receipt,
@@ -18,7 +18,7 @@ pub struct Booking {
 pub struct Provider {
     #[serde(skip)]
     honours_keys: bool,
-    /// With those that are not durable yet.
+    /// Includes entries that are not durable yet.
     bookings: Vec<Booking>,
 }
 

@@ -1,4 +1,4 @@
-//! The protocol's parameters, who is which node, and which values do not go together.
+//! Parameters, node layout and parameter validation.
 
 use super::properties::claim;
 use super::way::Way;
@@ -8,31 +8,31 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         way: Way = choice("way")
-            .named("Way", "幂等方案")
-            .help("How the service recognises a payment that it has seen.", "服务怎样认出处理过的支付。"),
+            .named("Strategy", "幂等方案")
+            .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
-            .named("The customer", "用户行为")
-            .help("What is sent before anything fails.", "没有故障时，用户发出哪些请求。"),
+            .named("Customer behaviour", "用户行为")
+            .help("The requests sent when there are no faults.", "没有故障时，用户发出哪些请求。"),
         on_timeout: OnTimeout = choice("on-timeout")
-            .named("After a time-out", "超时之后")
+            .named("On timeout", "超时之后")
             .help(
                 "Whether the client queries first, and what it does on “not found”.",
                 "客户端是否先查单，查不到又怎么办。",
             ),
         instances: u8 = number("instances", 1..=3, 2)
             .named("Instances", "实例数量")
-            .help("After a time-out the client turns to the next.", "请求超时后，客户端换下一个实例。"),
+            .help("After a timeout, the client tries the next instance.", "请求超时后，客户端换下一个实例。"),
         attempts: u8 = number("attempts", 1..=10, 3)
             .named("Attempts", "尝试次数")
-            .help("After so many time-outs or errors the client gives up.", "超时或出错达到这个次数，客户端就放弃。"),
+            .help("The client gives up after this many timeouts or errors.", "超时或出错达到这个次数，客户端就放弃。"),
         timeout: Span = time("timeout", Span::millis(200)..=Span::seconds(600), Span::seconds(1))
-            .named("Time-out", "请求超时")
+            .named("Request timeout", "请求超时")
             .help(
-                "How long the client waits for an answer. After a 409 or 500 it backs off twice as long, doubling.",
-                "客户端等答复的时长。收到 409 或 500 后先退避两倍时长，之后每次翻倍。",
+                "How long the client waits for a response. After a 409 or 500, backoff starts at twice this.",
+                "客户端等待响应的时长。收到 409 或 500 后指数退避，从两倍时长开始。",
             ),
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(2))
-            .named("Lease of a claim", "占位租约")
+            .named("Claim lease", "占位租约")
             .help(
                 "After this time another request may take over the claim. In Redis it is the TTL of the in-progress \
                  key (SET NX PX).",
@@ -51,7 +51,7 @@ settings! {
             )
             .source("Stripe keeps keys for at least 24 hours", "Stripe 至少保留 24 小时"),
         errors: Errors = choice("errors")
-            .named("After an error", "出错之后")
+            .named("On error", "出错之后")
             .help(
                 "With a claim: what a retry gets after an exception. The Redis strategies delete the key unless they \
                  store the error, so the retry starts over.",
@@ -62,9 +62,9 @@ settings! {
             word("honours-keys", "honours keys", "支持幂等键"),
             word("ignores-keys", "ignores keys", "不支持幂等键"),
         ] })
-            .named("The provider", "支付渠道")
+            .named("Provider", "支付渠道")
             .help(
-                "Where a provider is called: whether it charges once for each key.",
+                "Whether the payment provider deduplicates charges by key.",
                 "调用支付渠道时，同一个键是否只扣一次。",
             )
             .cited("Stripe"),
@@ -72,9 +72,9 @@ settings! {
             word("database", "the strategy's own store", "方案自带的存储"),
             word("redis", "Redis (SET NX)", "Redis（SET NX）"),
         ] })
-            .named("Keys are kept in", "幂等键存放在")
+            .named("Key store", "幂等键存放在")
             .help(
-                "Moves the key of “unique row, then charge” from the database to Redis. The two Redis strategies \
+                "Moves the key of “insert, then charge” from the database to Redis. The two Redis strategies \
                  always use Redis.",
                 "把“先插唯一记录，后扣款”的键从数据库改存到 Redis。两种 Redis 方案始终使用 Redis。",
             ),
@@ -90,7 +90,7 @@ pub enum Plan {
     /// clicks once
     #[word("one-click", "点一次")]
     OneClick,
-    /// clicks twice at once
+    /// double-clicks
     #[word("double-click", "连点两次")]
     DoubleClick,
     /// pays 100, then 200 under the same key
@@ -115,10 +115,10 @@ pub enum OnTimeout {
     /// query; retry if not found
     #[word("query-retry", "查单，查不到就重试")]
     QueryAndRetry,
-    /// query; close the key if not found
+    /// query; close if not found
     #[word("query-close", "查单，查不到就关单")]
     QueryAndClose,
-    /// query; take “not found” for “failed”
+    /// query; treat “not found” as failed
     #[word("query-give-up", "查单，查不到就当失败")]
     QueryAndGiveUp,
 }
@@ -150,13 +150,13 @@ pub enum Mistake {
     /// payloads are not compared
     #[mistake("no-fingerprint", "不比对请求参数", claim::RIGHT_AMOUNT)]
     NoFingerprint,
-    /// all customers share one set of keys
+    /// keys are not scoped by customer
     #[mistake("shared-keys", "幂等键不区分用户", claim::OWN_RECEIPT)]
     SharedKeys,
-    /// a retry is only told “duplicate”
+    /// a retry only gets “duplicate”
     #[mistake("no-reply", "对重试只回“重复提交”", claim::SAME_ANSWER)]
     NoReply,
-    /// releases a key whoever owns it
+    /// releases a claim without an owner check
     #[mistake("release-any", "释放占位时不校验持有者", claim::ONCE)]
     ReleaseAny,
 }
@@ -167,8 +167,8 @@ impl Settings {
         if self.plan == Plan::TwoCustomers { 2 } else { 1 }
     }
 
-    pub fn instance(&self, place: u8) -> NodeId {
-        NodeId(self.customers() + place)
+    pub fn instance(&self, index: u8) -> NodeId {
+        NodeId(self.customers() + index)
     }
 
     pub fn store(&self) -> NodeId {
@@ -203,7 +203,7 @@ impl Settings {
         }
         let has_no_rows = self.uses_redis() || self.way == Way::Memory || self.way.has_tokens();
         (has_no_rows && self.on_timeout != OnTimeout::Retry).then_some(Text::new(
-            "a query needs a way that keeps a row for each key in the database",
+            "a status query needs a strategy that stores idempotency records in the database",
             "查单需要在数据库里保存幂等记录的方案",
         ))
     }

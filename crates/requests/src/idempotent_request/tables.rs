@@ -1,4 +1,4 @@
-//! What the service keeps in its database.
+//! The service's database schema.
 
 use super::message::{Call, Message, Receipt, Reply, Request};
 use super::settings::Settings;
@@ -15,13 +15,13 @@ pub enum Row {
     Token {
         customer: u8,
     },
-    /// The effect.
+    /// The side effect that must happen at most once.
     Charge(Receipt),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Key {
-    /// An idempotency key, among those of its customer.
+    /// An idempotency key, scoped by customer.
     Payment {
         customer: Option<u8>,
         key: u32,
@@ -41,13 +41,13 @@ impl fmt::Display for Key {
     }
 }
 
-/// The row of one idempotency key.
+/// An idempotency record.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Payment {
     pub key: Key,
-    /// The request that began it: its amount is the fingerprint, its number the key for the provider.
+    /// The first request: its amount is the fingerprint, its number the key for the provider.
     pub first: Request,
-    /// Grows with every write, and so tells the owner of a claim from those before.
+    /// Incremented by every write; the claim's fencing token.
     pub version: u32,
     pub state: State,
 }
@@ -57,13 +57,13 @@ pub enum State {
     Claimed {
         until: WallTime,
     },
-    /// Unfinished, and nobody's.
+    /// Unfinished and unowned.
     Released,
     Done(Reply),
 }
 
 impl Payment {
-    /// Whether somebody else may take it over.
+    /// Whether another request may take it over.
     pub fn is_abandoned(&self, now: WallTime) -> bool {
         match self.state {
             State::Claimed { until } => until <= now,
@@ -107,7 +107,7 @@ pub fn charges(log: &Log<Row>) -> impl Iterator<Item = Receipt> {
     unread(log, &mut 0).filter_map(|row| if let Row::Charge(receipt) = row { Some(*receipt) } else { None })
 }
 
-/// The face of whoever has so many charges on the books.
+/// The status of a node that has recorded this many charges.
 pub fn face(charges: usize) -> Face {
     match charges {
         0 => Face::new("Idle", "空闲", Mood::Idle),

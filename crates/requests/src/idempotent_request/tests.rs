@@ -1,4 +1,4 @@
-//! What the sound ways withstand, by searching; and what a retry is answered, held to `tests/vectors/data`.
+//! Fault searches over the safe strategies, and conformance of responses to `tests/vectors/data`.
 
 use super::message::{Message, Receipt, Reply};
 use super::properties::claim::{NOT_LOCKED_OUT, ONCE, PAID_IS_TRUE, SAME_ANSWER, UNPAID_IS_TRUE};
@@ -12,12 +12,12 @@ use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_testkit::{holds, table};
 
-const SOUND_WAYS: [&str; 3] = ["transaction", "fenced", "provider-key"];
+const SAFE_STRATEGIES: [&str; 3] = ["transaction", "fenced", "provider-key"];
 
 /// Crashes and pauses, for the ten strategies without Redis, are the chapter's table and tested with it.
 #[test]
-fn the_sound_ways_stand_power_losses_and_a_bad_network() {
-    for way in SOUND_WAYS {
+fn safe_strategies_tolerate_power_loss_and_network_faults() {
+    for way in SAFE_STRATEGIES {
         for claim in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
             for faults in ["power=1,restart=1", "drop=1,twice=1", "do.throw=1,drop=1"] {
                 assert_eq!(can_break(&format!("1/idempotent-request?way={way}"), claim, faults), None, "{claim}");
@@ -28,18 +28,18 @@ fn the_sound_ways_stand_power_losses_and_a_bad_network() {
 
 #[test]
 fn only_a_closed_key_makes_not_found_final() {
-    for way in SOUND_WAYS {
+    for way in SAFE_STRATEGIES {
         let link = |then| format!("1/idempotent-request?way={way}&on-timeout=query-{then}");
         assert!(can_break(&link("give-up"), UNPAID_IS_TRUE, "pause=1").is_some(), "{way}");
         assert_eq!(can_break(&link("close"), UNPAID_IS_TRUE, "crash=1,pause=1"), None);
     }
 }
 
-/// What one request came to.
+/// The outcome of one request.
 #[derive(Debug)]
 struct Handled {
     reply: Reply,
-    /// Since the reply before.
+    /// Charges since the previous response.
     charges: u32,
     row: Option<State>,
 }
@@ -69,7 +69,7 @@ fn handled(link: &str) -> Vec<Handled> {
 }
 
 #[test]
-fn a_retry_is_answered_as_the_products_document() {
+fn responses_to_retries_match_product_documentation() {
     const FAILS_BEFORE: &str = "do=s1@2ms:throw";
     const FAILS_AFTER: &str = "do=s1@4ms:throw";
     for line in table(include_str!("../../../../tests/vectors/data/idempotency_responses.csv")) {
@@ -79,8 +79,8 @@ fn a_retry_is_answered_as_the_products_document() {
             "Stripe API v2" => "resumed",
             _ => "forgotten",
         };
-        // How the key comes to be so, and which reply of that run is meant.
-        let (history, place) = match (key_is, request) {
+        // The faults that put the key in this state, and the index of the response to check.
+        let (history, index) = match (key_is, request) {
             ("missing", _) => ("customer=no-key", 0),
             ("absent", "valid") => ("", 0),
             ("absent", _) => ("customer=no-amount", 0),
@@ -92,21 +92,21 @@ fn a_retry_is_answered_as_the_products_document() {
             _ => (FAILS_AFTER, 1),
         };
         let all = handled(&format!("1/idempotent-request?way=provider-key&errors={errors}&{history}"));
-        let (first, this) = (&all[0], &all[place]);
-        let is_answered_so = match reply {
+        let (first, this) = (&all[0], &all[index]);
+        let response_matches = match reply {
             "400" | "the error" => this.reply == Reply::Invalid,
             "422" | "error" => this.reply == Reply::Mismatch,
             "409" | "conflict; not stored" => this.reply == Reply::InProgress,
             "the stored 500" => this.reply == Reply::Failed,
             _ => matches!(this.reply, Reply::Paid(_)) && (effects != "0" || this.reply == first.reply),
         };
-        let is_left_so = match this.row {
+        let record_matches = match this.row {
             None => ["", "absent"].contains(&afterwards),
             Some(State::Done(_)) => afterwards.starts_with("done"),
             Some(_) => afterwards == "in progress",
         };
         let charges = if effects == "only what was missing" { 1 - first.charges } else { effects.parse().unwrap() };
-        assert!(is_answered_so && is_left_so && this.charges == charges, "{line:?}: {all:?}");
+        assert!(response_matches && record_matches && this.charges == charges, "{line:?}: {all:?}");
     }
 }
 
@@ -168,7 +168,7 @@ fn the_provider_deduplicates_when_redis_loses_the_key() {
 }
 
 #[test]
-fn the_refusal_of_redis_names_exactly_the_strategies_that_accept_it() {
+fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
     let read = |way: &str| Link::read(&format!("1/idempotent-request?way={way}&keys-in=redis"), FAMILY);
     let refusal = read("transaction").unwrap_err().sentence();
     for way in super::way::Way::ALL {

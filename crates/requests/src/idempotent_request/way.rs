@@ -1,22 +1,22 @@
-//! The strategies for handling a payment, each as the steps that an instance takes. A fault fits between any two.
+//! Idempotency strategies, each a sequence of atomic steps. A fault can occur between any two.
 
 use faultline_protocol::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
-    /// row and charge in one transaction
+    /// insert and charge in one transaction
     #[word("transaction", "记录和扣款同一事务")]
     Transaction,
-    /// a map in the instance's memory
+    /// in-memory map per instance
     #[word("memory", "单机内存 Map")]
     Memory,
-    /// look first, no unique key
+    /// check, then charge (no unique index)
     #[word("look-first", "先查再扣，无唯一键")]
     LookFirst,
-    /// charge, then unique row
+    /// charge, then insert
     #[word("charge-first", "先扣款，后插唯一记录")]
     ChargeFirst,
-    /// unique row, then charge
+    /// insert, then charge
     #[word("row-first", "先插唯一记录，后扣款")]
     RowFirst,
     /// delete the token, then charge
@@ -74,55 +74,55 @@ impl Way {
     }
 }
 
-/// One atomic thing that an instance does; most are a local transaction of the database.
+/// An atomic step of a handler; most are one local database transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Step {
-    /// Looks for the key in the instance's own memory.
+    /// Looks up the key in the instance's memory.
     #[kind("recall")]
     Recall,
-    /// Keeps the reply there.
+    /// Stores the response in memory.
     #[kind("remember")]
     Remember,
-    /// Reads the key's row.
-    #[request("look", "查记录", "按幂等键查询记录。")]
+    /// Reads the idempotency record.
+    #[request("look" = "lookup", "查记录", "按幂等键查询记录。")]
     Look,
-    /// Takes the money, in a transaction of its own.
+    /// Charges in a separate transaction.
     #[request("charge", "扣款", "在单独的事务里扣款。")]
     Charge,
-    /// Writes the key's row with the reply, whatever is there.
+    /// Writes the idempotency record and response unconditionally.
     #[request("record", "写记录", "写入幂等记录和结果，不做任何检查。")]
     Record,
-    /// Inserts the key's row with the reply; the unique key lets one succeed.
+    /// Inserts the idempotency record and response; the unique index admits only one.
     #[request("insert", "插记录", "插入幂等记录和结果；唯一键保证只有一次成功。")]
     Insert,
-    /// Inserts the key's row and takes the money: both, or neither.
+    /// Inserts the idempotency record and charges, atomically.
     #[request("insert-and-charge" = "insert + charge", "插记录并扣款", "插入幂等记录并扣款：要么都成功，要么都回滚。")]
     InsertAndCharge,
-    /// Looks whether the form's one-time token is still there.
+    /// Checks that the form's one-time token is unused.
     #[request("check-token" = "check token", "查 Token", "检查表单的一次性 Token 是否还在。")]
     CheckToken,
-    /// Deletes the one-time token; one request succeeds in that.
+    /// Deletes the one-time token; only one request succeeds.
     #[request("delete-token" = "delete token", "删 Token", "删除一次性 Token；只有一个请求能删成功。")]
     DeleteToken,
-    /// Inserts the key's row as “in progress”, for a lease.
+    /// Inserts an “in progress” idempotency record with a lease.
     #[request("claim", "占位", "插入一条“处理中”的幂等记录，带租约。")]
     Claim,
-    /// Takes a claim that has expired or was released, under the next version.
+    /// Takes over an expired or released claim and increments its version.
     #[request("take-over" = "take over", "接管", "接管已过期或已释放的占位，版本号加一。")]
     TakeOver,
-    /// Stores the reply, if the claim still has this owner's version.
+    /// Stores the response if the claim's version is unchanged.
     #[request("finish", "存结果", "版本号没变才保存结果。")]
     Finish,
-    /// Stores the reply and takes the money, if the claim still has this owner's version.
+    /// Stores the response and charges, atomically, if the claim's version is unchanged.
     #[request("finish-and-charge" = "finish + charge", "存结果并扣款", "版本号没变，才在同一事务里保存结果并扣款。")]
     FinishAndCharge,
-    /// Asks the provider for the money, under a key that comes from the row.
-    #[request("collect", "请求扣款", "请支付渠道扣款，带上由幂等记录生成的键。")]
+    /// Asks the provider to charge, with a key derived from the idempotency record.
+    #[request("collect" = "charge at provider", "请求扣款", "请支付渠道扣款，带上由幂等记录生成的键。")]
     CallProvider,
-    /// Gives the claim up after an error, so that a retry can go on.
+    /// Releases the claim after an error, so that a retry can take over.
     #[request("release", "释放占位", "出错后释放占位，让重试可以继续。")]
     Release,
-    /// Looks for payments that were begun and left.
+    /// Scans for abandoned payments.
     #[request("scan", "扫表", "查找做到一半、无人处理的支付。")]
     Scan,
     /// `SET key in-progress NX PX lease`: only one request succeeds until the key expires.

@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, the protocol's words, and what may be done to it.
+//! The protocol's summary, model scope, glossary and interventions.
 
 use super::instance::{SWEEP, THROW};
 use super::message::{Message, Reply, Timer, Verb};
@@ -10,15 +10,14 @@ use faultline_components::store::{Answer, Commit, PRUNE};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "A client that gets no answer must be able to ask again. It sends the same key with every attempt, and the \
-     service commits that key together with the charge: a retry finds it, and gets the first reply.",
-    "客户端没收到答复，就得能放心重试。每次重试都带同一个幂等键，服务把这个键和扣款一起提交：重试时查到这个键，\
-     直接返回第一次的结果。",
+    "A client that times out must be able to retry safely. It sends the same idempotency key with every attempt, and \
+     the service commits the key with the charge, so a retry gets the stored response.",
+    "客户端超时后必须能安全重试。每次重试都带同一个幂等键，服务把这个键和扣款一起提交，重试直接得到保存的响应。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "Twelve strategies for recognising a retry. A fault can follow any statement.",
+        "Twelve strategies for deduplicating retries. A fault can follow any statement.",
         "十二种识别重试的方案，任意两步之间都可能出故障。",
     ),
     Text::new(
@@ -26,7 +25,7 @@ pub const MODELLED: &[Text] = &[
         "唯一键、本地事务、带租约和版本号的占位。",
     ),
     Text::new(
-        "A provider with books of its own; Redis with an asynchronous replica.",
+        "A provider with its own ledger; Redis with an asynchronous replica.",
         "独立记账的支付渠道；异步复制的 Redis。",
     ),
     Text::new(
@@ -35,17 +34,20 @@ pub const MODELLED: &[Text] = &[
         "常见的 Redis 方案：用 SET NX PX 把键标记为处理中，完成后用响应覆盖，并设置更长的 TTL。Redis 宕机时，请求返回 500。",
     ),
     Text::new(
-        "Querying a payment, and closing it. The statuses 400, 409 and 422 are the IETF draft's.",
+        "Querying and closing a payment. Status codes 400, 409 and 422 follow the IETF draft.",
         "查单与关单。状态码 400、409、422 取自 IETF 草案。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Isolation levels: a transaction is one message, and they run one after the other.",
+        "Isolation levels: a transaction is one message, and transactions run serially.",
         "隔离级别：一个事务就是一条消息，事务逐个执行。",
     ),
-    Text::new("Schedules: pruning and the sweeper run when you say so.", "定时调度：清理和补偿任务由你手动触发。"),
+    Text::new(
+        "Scheduled jobs: pruning and the sweeper run only when you trigger them.",
+        "定时调度：清理和补偿任务由你手动触发。",
+    ),
     Text::new(
         "Redis persistence, WAIT, command timeouts, renewing the TTL, and an owner check before the response is \
          stored. Failover and key eviction happen only when you inject them.",
@@ -84,7 +86,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: THROW,
         name: Text::new("The next step throws", "下一步将抛出异常"),
         help: Text::new(
-            "The request ends in an error; what is committed stays.",
+            "The request fails; committed writes are not undone.",
             "请求以出错结束，已提交的内容不会撤销。",
         ),
         applies: is_instance,
@@ -93,7 +95,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: SWEEP,
         name: Text::new("The sweeper runs", "执行补偿任务"),
-        help: Text::new("It finishes payments whose claims have expired.", "把占位已过期的支付接着做完。"),
+        help: Text::new("Completes payments whose claims have expired.", "把占位已过期的支付接着做完。"),
         applies: is_instance,
         arguments: &[],
     },
@@ -101,7 +103,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: PRUNE,
         name: Text::new("Old keys are pruned", "清理过期的幂等记录"),
         help: Text::new(
-            "The rows of finished payments are deleted, as Stripe may after 24 hours.",
+            "Deletes the records of finished payments; Stripe keeps them for at least 24 hours.",
             "删除已完成支付的幂等记录；Stripe 至少保留 24 小时。",
         ),
         applies: |node, topology| topology.name(node) == "db",
@@ -110,7 +112,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "fail-over",
         name: Text::new("Fail over to the replica", "升为主库"),
-        help: Text::new("It becomes the master with the keys that it has.", "从库带着现有的键升为主库。"),
+        help: Text::new("The replica is promoted with only the keys it has received.", "从库带着现有的键升为主库。"),
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],
     },
@@ -118,10 +120,10 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: "evict",
         name: Text::new("Redis evicts a key", "内存不足，淘汰一个键"),
         help: Text::new(
-            "Memory is full, and the eviction policy lets this key go.",
+            "Memory is full, and the eviction policy selects this key.",
             "内存已满，淘汰策略选中了这个键。",
         ),
         applies: |node, topology| topology.name(node).starts_with('r'),
-        arguments: &[Argument::number("place", "place", "序号", 1..=2)],
+        arguments: &[Argument::number("place", "index", "序号", 1..=2)],
     },
 ];

@@ -49,9 +49,9 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         } else if let Some((router, _)) = view.node::<Router>(node) {
             let held = router.and_then(|router| listed(router.held().to_vec(), settings));
             let band = held.as_ref().map(|held| {
-                Band::new(BandKind::Held, say!("holds back {held}", "暂存：{}", held.zh), Text::new("holding", "暂存"))
+                Band::new(BandKind::Held, say!("buffers {held}", "暂存：{}", held.zh), Text::new("buffering", "暂存"))
             });
-            let card = Card::new(Icon::Balancer).optional(Text::new("held back", "暂存"), held).band(band);
+            let card = Card::new(Icon::Balancer).optional(Text::new("buffered", "暂存"), held).band(band);
             // The last write of a crashed instance may still become durable.
             with_lost(card, &mut router.filter(|_| !is_committing).into_iter().flat_map(|router| &router.orphaned))
         } else if let Some((broker, disk)) = view.node::<Broker>(node) {

@@ -1,4 +1,4 @@
-//! The client: it takes each order through its three steps, and repeats a step until it is accepted.
+//! The client, which issues each order's three steps and resends each until it is acknowledged.
 
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step};
 use super::settings::{FRONT, Mistake, Settings, Way};
@@ -14,9 +14,9 @@ const RESEND_AFTER: Span = Span::seconds(1);
 pub struct Client {
     #[serde(skip)]
     settings: Settings,
-    /// What is decided and not accepted, oldest first.
+    /// Unacknowledged requests, oldest first.
     open: Vec<Request>,
-    /// How many steps it has decided, in all and for each partition.
+    /// How many steps it has issued, in total and per partition.
     pub(super) decided: u32,
     sequences: SortedMap<Partition, u32>,
     partitions: u32,
@@ -44,34 +44,34 @@ impl Client {
         self.open.iter().map(|request| request.step)
     }
 
-    fn decide(&mut self, step: Step, turn: &mut Turn<Client>) {
+    fn issue(&mut self, step: Step, turn: &mut Turn<Client>) {
         let partition = self.partition(step);
         let next = self.sequences.entry(partition).or_default();
         self.decided += 1;
         self.open.push(Request { number: self.decided, step, partition, sequence: *next, state: State::Due });
         *next += 1;
         if !self.settings.client_waits {
-            self.plan_next(step, turn);
+            self.schedule_next(step, turn);
         }
     }
 
-    fn plan_next(&self, step: Step, turn: &mut Turn<Client>) {
+    fn schedule_next(&self, step: Step, turn: &mut Turn<Client>) {
         if let Some(action) = step.action.next() {
             turn.set(ClientTimer::Next(Step { action, ..step }), self.settings.gap);
         }
     }
 
     fn partition(&self, step: Step) -> Partition {
-        // RocketMQ's selector takes Java's hash code, which of a number is the number.
+        // RocketMQ's selector uses Java's `hashCode`, which is the identity for integers.
         if self.settings.way != Way::Partitions {
             return step.key % self.partitions;
         }
-        let is_foreign = self.settings.mistake == Mistake::TwoPartitioners && step.action == Action::Update;
-        let partitioner = if is_foreign { Partitioner::Crc32 } else { Partitioner::Murmur2 };
+        let uses_librdkafka = self.settings.mistake == Mistake::TwoPartitioners && step.action == Action::Update;
+        let partitioner = if uses_librdkafka { Partitioner::Crc32 } else { Partitioner::Murmur2 };
         partitioner.partition(step.key_text().as_bytes(), self.partitions)
     }
 
-    fn send_what_is_due(&mut self, turn: &mut Turn<Client>) {
+    fn send_pending(&mut self, turn: &mut Turn<Client>) {
         let is_idempotent = self.settings.way == Way::Partitions && self.settings.idempotent_producer;
         let mut oldest = SortedMap::new();
         for request in &mut self.open {
@@ -97,7 +97,7 @@ impl Client {
         let Some(place) = self.open.iter().position(|request| request.step == step) else { return };
         turn.cancel(ClientTimer::Resend { request: self.open.remove(place).number });
         if self.settings.client_waits {
-            self.plan_next(step, turn);
+            self.schedule_next(step, turn);
         }
     }
 
@@ -122,13 +122,13 @@ impl Role for Client {
             sequences: SortedMap::new(),
             partitions: settings.partitions,
         };
-        // One that starts again has forgotten its orders.
+        // A restarted client has lost its orders.
         if turn.now() == LocalTime::default() {
             for order in 1..=settings.orders {
-                client.decide(Step { order, action: Action::Insert, key: settings.key(order) }, turn);
+                client.issue(Step { order, action: Action::Insert, key: settings.key(order) }, turn);
             }
         }
-        client.send_what_is_due(turn);
+        client.send_pending(turn);
         client
     }
 
@@ -143,17 +143,17 @@ impl Role for Client {
             }
             _ => {}
         }
-        self.send_what_is_due(turn);
+        self.send_pending(turn);
     }
 
     fn fire(&mut self, timer: &ClientTimer, turn: &mut Turn<Client>) {
         match *timer {
-            ClientTimer::Next(step) => self.decide(step, turn),
+            ClientTimer::Next(step) => self.issue(step, turn),
             ClientTimer::Resend { request } => {
                 self.open.iter_mut().filter(|open| open.number == request).for_each(|open| open.state = State::Due);
             }
         }
-        self.send_what_is_due(turn);
+        self.send_pending(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {

@@ -46,9 +46,9 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
         }
         Message::Store(store::Message::Answer { call, answer: Answer::RolledBack(found) }) => {
             let long = match found {
-                Some(Row::Fence { .. }) => Text::new("rejected: old generation", "拒绝：generation 过期"),
+                Some(Row::Fence { .. }) => Text::new("stale generation", "拒绝：generation 过期"),
                 _ if is_early(call.step, *found) => Text::new("rejected: too early", "拒绝：前一步未到"),
-                _ => Text::new("rejected: outdated", "拒绝：已过时"),
+                _ => Text::new("rejected: stale", "拒绝：已过时"),
             };
             MessageLabel::new(long, Text::new("rejected", "拒绝"))
         }

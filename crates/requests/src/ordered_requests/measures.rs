@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every way.
+//! Cost measures, computed from the trace in the same way for every strategy.
 
 use super::message::{Message, Step};
 use super::tables::is_early;
@@ -11,7 +11,7 @@ use faultline_sim::trace::{Ending, Trace};
 #[derive(Default)]
 struct Counts {
     accepted: SortedMap<Step, Instant>,
-    /// When the database first took a step, or refused it as late.
+    /// When the database first applied a step, or rejected it as stale.
     settled: SortedMap<Step, Instant>,
     applied: SortedSet<Step>,
     repeated: u64,
@@ -51,9 +51,9 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
     vec![
         line("throughput", "Steps per second", "每秒处理的步骤数", Unit::Count, throughput),
-        line("longest-wait", "Longest wait of a finished step", "已完成步骤的最长等待", Unit::Micros, waits.max()),
-        line("unfinished", "Steps left unfinished", "没处理完的步骤数", Unit::Count, Some(left)),
-        line("repeated", "Steps applied again", "重复执行的步骤数", Unit::Count, Some(repeated)),
-        line("refused", "Writes refused", "被拒绝的写入数", Unit::Count, Some(refused)),
+        line("longest-wait", "Max latency of finished steps", "已完成步骤的最大延迟", Unit::Micros, waits.max()),
+        line("unfinished", "Unfinished steps", "没处理完的步骤数", Unit::Count, Some(left)),
+        line("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Some(repeated)),
+        line("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Some(refused)),
     ]
 }

@@ -1,4 +1,4 @@
-//! What travels, and what is waited for. A step bears its own name on every arrow, and is about its order.
+//! Messages and timers. A step keeps its name on every hop, and its subject is its order.
 
 use super::tables::Row;
 use faultline_components::broker::{Body, partitioned};
@@ -11,13 +11,13 @@ pub type BrokerMessage = partitioned::message::Message<Step>;
 pub enum Message {
     #[inner]
     Do(Step),
-    /// The router has the step; it is carried out later.
+    /// The router has accepted the step for asynchronous processing.
     #[word("accepted", "已受理", "接入服务已收下请求，稍后异步处理。")]
     Accepted(Step),
     /// The instance has finished this step.
     #[word("done", "处理完毕", "实例已处理完这一步。")]
     Done(Step),
-    /// The instance asks the router for work.
+    /// The instance registers with the router.
     #[request("register", "注册", "实例向接入服务注册。")]
     Register,
     #[inner]
@@ -35,7 +35,7 @@ carries!(Message {
 });
 
 impl Message {
-    /// The step of which it tells the client that it will be carried out.
+    /// The step that this message acknowledges to the client.
     pub fn accepts(&self) -> Option<Step> {
         match self {
             Message::Accepted(step) | Message::Broker(BrokerMessage::Stored { body: step }) => Some(*step),
@@ -49,20 +49,20 @@ impl Message {
 pub struct Step {
     pub order: u32,
     pub action: Action,
-    /// What it is routed by.
+    /// The routing key.
     pub key: u32,
 }
 
 impl Step {
-    /// Its key, as it is hashed.
+    /// The routing key as it is hashed.
     pub fn key_text(self) -> String {
         format!("order-{}", self.key)
     }
 
-    /// “update 2”: that of order 2.
+    /// A noun phrase for use in sentences: “the update of order 2”.
     pub fn name(self) -> Text {
         let (action, order) = (self.action.name(), self.order);
-        say!("{action} {order}", "“{} {order}”", action.zh)
+        say!("the {action} of order {order}", "订单 {order} 的{action:#}")
     }
 }
 
@@ -86,7 +86,7 @@ pub enum Action {
     /// Step 2: sets it to “updated”.
     #[request("update", "修改", "第 2 步：状态设为“已修改”。")]
     Update,
-    /// Step 3: sets it to “deleted”; the row stays.
+    /// Step 3: sets it to “deleted”; the row remains as a tombstone.
     #[request("delete", "删除", "第 3 步：状态设为“已删除”，记录保留。")]
     Delete,
 }
@@ -118,7 +118,7 @@ impl Action {
     }
 }
 
-/// A step on its way to the database, with the number of the instance's job that waits for the answer.
+/// A database call, with the number of the job that awaits the response.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[named_by(step)]
 pub struct Call {
@@ -134,7 +134,7 @@ impl About for Call {
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum ClientTimer {
-    /// The client decides the order's next step.
+    /// The client issues the order's next step.
     #[word("next-step" = "next step", "下一步", "客户端发起订单的下一步。")]
     Next(Step),
     /// A request was not acknowledged.
@@ -144,13 +144,13 @@ pub enum ClientTimer {
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
-    /// A thread has done the work that comes before the write.
+    /// A thread finishes the business logic that precedes the write.
     #[word("work", "业务处理", "线程做完了写库之前的业务处理。")]
     Work { job: u32, step: Step },
-    /// A step that could not go on is tried again.
+    /// A blocked or failed step is retried.
     #[word("retry", "重试", "没能继续的步骤再试一次。")]
     Retry { job: u32 },
-    /// Time to report to the router or the broker.
-    #[word("report", "定时上报", "该向接入服务或消息队列上报了。")]
+    /// The instance re-registers, sends a heartbeat or renews its queue locks.
+    #[word("report", "定时上报", "实例重新注册、发送心跳或为队列锁续期。")]
     Report,
 }

@@ -1,17 +1,16 @@
 //! # Ordered requests
 //!
-//! **The problem.** A client inserts an order, updates it and deletes it. Each request is accepted at once and carried
-//! out later, by one of several threads of several instances: the database may see update, delete, insert.
+//! **The problem.** A client inserts an order, updates it and deletes it. Each request is acknowledged immediately and
+//! processed later, by any thread of any instance, so the database may see update, delete, insert.
 //!
-//! **The ideas.** Give each order one path on which nothing overtakes: hash it to one instance and there to one
-//! thread's queue, or to one partition of a log that one consumer reads. Or number the steps and let the database
-//! judge: it takes only the next number, or only a higher one. A lock does neither: it says one at a time, not who is
-//! first.
+//! **The ideas.** Route each order through one FIFO queue: one thread's queue on one instance, or one partition with a
+//! single consumer. Or let the database accept only the next sequence number, or only a higher version. A lock does
+//! neither: it gives mutual exclusion, not ordering.
 //!
-//! **What can go wrong.** The path changes: an instance joins, partitions are added, a consumer is replaced while it
-//! only pauses. A retry comes after its successor. Queues in memory die with their instance. And one path is one
-//! thread: a hot key, or a step that always fails, holds up all that is behind it. Numbers can jam a partition too: an
-//! early step waits uncommitted, and the one that it waits for lies further on than the consumer may read.
+//! **What can go wrong.** Routing changes when an instance joins, partitions are added or a paused consumer is
+//! replaced. A retry can arrive after its successor. A crash loses in-memory queues. A hot key or a poison message
+//! causes head-of-line blocking. A sequence check can deadlock a partition: an early step stays uncommitted while its
+//! predecessor is beyond the prefetch window.
 //!
 //! **Where to read.** [`client`], [`router`] and [`instance`]; the broker is
 //! [`partitioned`](faultline_components::broker::partitioned); [`tables`] has the database's conditions.
@@ -51,7 +50,7 @@ use tables::Store;
 
 type Broker = broker::Server<Message, Step>;
 
-/// The protocol of this folder.
+/// The ordered requests protocol.
 pub struct OrderedRequests;
 
 faultline_protocol::scenarios!(OrderedRequests, "ordered_requests");
@@ -75,7 +74,7 @@ impl Definition for OrderedRequests {
         settings.conflict()
     }
 
-    /// Where the database checks numbers threads may race, and versions skip steps on purpose.
+    /// Races are harmless under a sequence or version check, and a version check skips steps on purpose.
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == claim::ONE_AT_A_TIME.id => matches!(settings.guard, Guard::None | Guard::Generation),

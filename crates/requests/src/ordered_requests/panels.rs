@@ -1,4 +1,4 @@
-//! What the run lets one see: where each step waits, and in which order the database took them.
+//! The panel of pending steps and the order in which the database applied them.
 
 use super::Broker;
 use super::instance::Instance;
@@ -17,7 +17,7 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
         boxes.push(Mailbox { node, name: Text::new("In memory", "内存中"), letters });
     }
     boxes.extend(orders(view, settings.store()));
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Where each step is", "每一步在哪里"), boxes })]
+    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Pending and applied steps", "步骤处理进度"), boxes })]
 }
 
 fn letter(step: &Step) -> Letter {
@@ -28,7 +28,7 @@ fn front(view: &View) -> Vec<Mailbox> {
     let mailbox = |name, steps: &[Step]| Mailbox { node: FRONT, name, letters: steps.iter().map(letter).collect() };
     let Some((broker, disk)) = view.node::<Broker>(FRONT) else {
         let held = view.node::<Router>(FRONT).and_then(|(router, _)| router).map_or(&[][..], Router::held);
-        return vec![mailbox(Text::new("Held back", "暂存"), held)];
+        return vec![mailbox(Text::new("Buffered", "暂存"), held)];
     };
     let log = broker.map_or(disk, Broker::log);
     let uncommitted = log.used().map(|(partition, steps)| (partition, &steps[log.committed(partition) as usize..]));
@@ -38,9 +38,9 @@ fn front(view: &View) -> Vec<Mailbox> {
 fn job(job: &Job) -> Letter {
     let (en, zh, mood) = match job.phase {
         Phase::Queued => ("queued", "排队", Mood::Idle),
-        Phase::Locking => ("waits for the lock", "等锁", Mood::Waiting),
-        Phase::Working | Phase::Writing | Phase::Ended => ("at work", "处理中", Mood::Busy),
-        Phase::Suspended | Phase::SetAside => ("to be retried", "等待重试", Mood::Waiting),
+        Phase::Locking => ("awaiting lock", "等锁", Mood::Waiting),
+        Phase::Working | Phase::Writing | Phase::Ended => ("running", "处理中", Mood::Busy),
+        Phase::Suspended | Phase::SetAside => ("awaiting retry", "等待重试", Mood::Waiting),
     };
     let action = job.step.action.name();
     Letter { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood, ..letter(&job.step) }

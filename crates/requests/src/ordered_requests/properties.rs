@@ -1,4 +1,4 @@
-//! What is judged: the database's log, against what the client was told is accepted.
+//! Properties, which compare the database's log with the steps acknowledged to the client.
 
 use super::message::{Action, Message, Step, Timer};
 use super::settings::FAILING_ORDER;
@@ -16,26 +16,26 @@ pub mod claim {
         .held("Nothing was applied out of order", "没有出现乱序")
         .source("Terry and others, Session Guarantees, 1994: monotonic writes");
     pub const ONE_AT_A_TIME: Claim =
-        always("one-at-a-time", "One thread at a time changes an order", "同一订单不被并发修改")
+        always("one-at-a-time", "No concurrent writes to an order", "同一订单不被并发修改")
             .so_far("No race on an order so far", "目前没有并发修改")
             .broken("Two threads raced on one order", "两个线程并发修改同一订单")
             .held("No two threads raced on an order", "没有出现并发修改")
-            .source("what a thread has read of an order must still be so when it writes");
+            .source("a read-modify-write must not interleave with another write");
     pub const ALL_APPLIED: Claim = eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
-        .so_far("An accepted step is still to be applied", "还有已受理的步骤没执行")
+        .so_far("An accepted step is still pending", "还有已受理的步骤没执行")
         .broken("An accepted step was not applied", "有已受理的步骤没有执行")
         .held("Every accepted step is applied", "已受理的步骤都已执行")
-        .source("a client does not repeat what was accepted");
+        .source("a client does not retry an accepted request");
     pub const ENDS_RIGHT: Claim =
-        eventually("ends-right", "Each order ends as its last step says", "订单最终停在最后一步")
-            .so_far("An order is behind its last step", "有订单还没到最后一步")
-            .broken("An order is left in an old state", "有订单停在了旧状态")
+        eventually("ends-right", "Each order reaches its final state", "订单最终停在最后一步")
+            .so_far("An order is not final yet", "有订单还没到最后一步")
+            .broken("An order was left in a stale state", "有订单停在了旧状态")
             .held("Every order is up to date", "订单都是最新状态")
-            .source("each step sets the whole state, so the last one decides");
+            .source("each step sets the full state, so the last one decides");
     pub const OTHERS_GO_ON: Claim =
-        eventually("others-go-on", "A failing order stops no other", "一笔订单失败不拖住其他订单")
+        eventually("others-go-on", "A failing order blocks no other", "一笔订单失败不阻塞其他订单")
             .so_far("Other orders are unfinished", "其他订单还没处理完")
-            .broken("Other orders are stuck too", "其他订单也卡住了")
+            .broken("Other orders were blocked too", "其他订单也被阻塞")
             .held("The other orders are up to date", "其他订单都已处理完")
             .source("steps of different orders do not depend on each other");
 }
@@ -48,52 +48,44 @@ pub static PROPERTIES: &[Property] = &[
     claim::OTHERS_GO_ON.watched(|| watching(Progress::default(), others_go_on)),
 ];
 
-fn described(step: Step) -> Text {
-    let (order, action) = (step.order, step.action.name());
-    say!("the {action} of order {order}", "订单 {order} 的{}", action.zh)
-}
-
-/// What has become durable in the database since a monitor last looked.
+/// The steps that became durable since the monitor last read the log.
 fn newly_applied<'a>(view: &View<'a>, position: &mut u32) -> impl Iterator<Item = Step> + use<'a> {
     view.node::<Store>(view.step.node).map(|(_, log)| tables::applied(log, position)).into_iter().flatten()
 }
 
-/// The same step again is a repetition, and no disorder.
+/// Applying the same step twice is a duplicate, not a reordering.
 fn in_order((position, states): &mut (u32, SortedMap<u32, Action>), view: &View) -> Judgement {
     for step in newly_applied(view, position) {
         if let Some(later) = states.insert(step.order, step.action).filter(|before| *before > step.action) {
             let (order, step, later) = (step.order, step.action.name(), later.state());
             return Judgement::Broken(say!(
                 "the {step} is applied after order {order} was already {later}",
-                "订单 {order} {}，之后才执行{}",
-                later.zh,
-                step.zh
+                "订单 {order} {later:#}，之后才执行{step:#}"
             ));
         }
     }
     Judgement::Unchanged
 }
 
-/// Remembers of each job at work its order, and whether another has written that since. A thread that sleeps harms
-/// nobody, so it is judged when its own write is taken.
-fn one_at_a_time(at_work: &mut SortedMap<(NodeId, u32), (u32, bool)>, view: &View) -> Judgement {
+/// Tracks each running job's order and whether another job has written it since. A paused thread is harmless
+/// until it writes, so the check runs when its write commits.
+fn one_at_a_time(running: &mut SortedMap<(NodeId, u32), (u32, bool)>, view: &View) -> Judgement {
     if let StepKind::Set(timer) = view.step.kind
         && let Some(Timer::Work { job, step }) = view.trace.local(timer).payload.get()
     {
-        at_work.insert((view.step.node, *job), (step.order, false));
+        running.insert((view.step.node, *job), (step.order, false));
     }
     let Some((node, call)) = view.wrote().and_then(|record| record.get::<Commit<Row>>()?.origin) else {
         return Judgement::Unchanged;
     };
-    if let Some((_, true)) = at_work.remove(&(node, call.job)) {
-        let step = described(call.step);
+    if let Some((_, true)) = running.remove(&(node, call.job)) {
+        let step = call.step.name();
         return Judgement::Broken(say!(
             "another thread changed the order during {step}",
-            "{}处理期间，另一个线程改了这笔订单",
-            step.zh
+            "{step:#}处理期间，另一个线程改了这笔订单"
         ));
     }
-    for (_, (order, is_overtaken)) in at_work.iter_mut() {
+    for (_, (order, is_overtaken)) in running.iter_mut() {
         *is_overtaken |= *order == call.step.order;
     }
     Judgement::Unchanged
@@ -112,17 +104,17 @@ impl Progress {
     /// Waits while any accepted step is open.
     fn judge(&mut self, view: &View, is_open: fn(&Progress, &Step) -> bool, why: fn(Text) -> Text) -> Judgement {
         let accepted = view.delivered().and_then(|message| message.payload.get::<Message>()?.accepts());
-        let mut is_news = accepted.is_some_and(|step| self.accepted.insert(step));
+        let mut has_changed = accepted.is_some_and(|step| self.accepted.insert(step));
         for step in newly_applied(view, &mut self.position) {
             self.applied.insert(step);
             self.states.insert(step.order, step.action);
-            is_news = true;
+            has_changed = true;
         }
-        if !is_news && self.outstanding.has_begun() {
+        if !has_changed && self.outstanding.has_begun() {
             return Judgement::Unchanged;
         }
         let open = self.accepted.iter().copied().find(|step| is_open(self, step));
-        self.outstanding.judge(open, |step| why(described(step)))
+        self.outstanding.judge(open, |step| why(step.name()))
     }
 
     fn is_behind(&self, step: &Step) -> bool {
@@ -131,7 +123,7 @@ impl Progress {
 }
 
 fn all_applied(progress: &mut Progress, view: &View) -> Judgement {
-    let why = |step: Text| say!("{step} was accepted but has not been applied", "{}已受理，但没有执行", step.zh);
+    let why = |step: Text| say!("{step} was accepted but has not been applied", "{step:#}已受理，但没有执行");
     progress.judge(view, |progress, step| !progress.applied.contains(step), why)
 }
 
@@ -144,5 +136,5 @@ fn others_go_on(progress: &mut Progress, view: &View) -> Judgement {
 }
 
 fn behind(step: Text) -> Text {
-    say!("{step} was accepted, but the order is in an earlier state", "{}已受理，订单却还是之前的状态", step.zh)
+    say!("{step} was accepted, but the order is in an earlier state", "{step:#}已受理，订单却还是之前的状态")
 }

@@ -1,4 +1,4 @@
-//! The router: it accepts a step at once, and passes it to an instance, in turns or by a hash ring. It has no disk.
+//! The stateless router, which acknowledges a step and forwards it by round robin or consistent hashing.
 
 use super::message::{Message, Step};
 use super::settings::{INSTANCE_NAMES, Settings, Way, instance, place};
@@ -12,11 +12,11 @@ pub struct Router {
     drains: bool,
     fleet: Fleet,
     picker: Picker,
-    /// What is accepted and not passed on, oldest first.
+    /// Accepted steps not yet forwarded, oldest first.
     held: Vec<Step>,
-    /// Where keys are drained: what instances have not finished.
+    /// With draining: the steps that instances have not finished.
     unfinished: Vec<(NodeId, Step)>,
-    /// For the card: the steps that were passed on, and those whose instance has disconnected since.
+    /// For the card: the steps that were forwarded, and those whose instance has disconnected since.
     #[serde(skip)]
     passed: Vec<(NodeId, Step)>,
     #[serde(skip)]
@@ -28,7 +28,7 @@ impl Router {
         &self.held
     }
 
-    fn pass_on(&mut self, turn: &mut Turn<Router>) {
+    fn forward(&mut self, turn: &mut Turn<Router>) {
         for step in std::mem::take(&mut self.held) {
             let Some(owner) = self.owner(step) else {
                 self.held.push(step);
@@ -42,7 +42,7 @@ impl Router {
         }
     }
 
-    /// None while there is no instance, or another one is still at work on the key.
+    /// None while there is no instance, or another one is still processing the key.
     fn owner(&mut self, step: Step) -> Option<NodeId> {
         let picked = self.picker.pick(&Request { key: step.key_text().as_bytes(), draw: &|_| 0 }, &self.fleet)?;
         let owner = instance(picked as u8);
@@ -87,20 +87,20 @@ impl Role for Router {
             Message::Register => self.fleet.set_available(place(from).into(), true),
             _ => {}
         }
-        self.pass_on(turn);
+        self.forward(turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Router>) {
         self.fleet.set_available(place(peer).into(), false);
         self.orphaned.extend(self.passed.extract_if(.., |(at, _)| *at == peer).map(|(_, step)| step));
         self.unfinished.retain(|(at, _)| *at != peer);
-        self.pass_on(turn);
+        self.forward(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
         match self.held.len() {
             0 => Face::new("Routing", "转发", Mood::Idle),
-            _ => Face::new("Holding", "暂存中", Mood::Waiting),
+            _ => Face::new("Buffering", "暂存中", Mood::Waiting),
         }
     }
 }

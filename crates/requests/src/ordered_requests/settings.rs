@@ -1,4 +1,4 @@
-//! The protocol's parameters, who is which node, and which values do not go together.
+//! Parameters, node layout and parameter validation.
 
 use super::message::Action;
 use super::properties::claim;
@@ -7,7 +7,7 @@ use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
 pub const CLIENT: NodeId = NodeId(0);
-/// The router or the broker. Behind it come the instances, the database and, for locks, Redis.
+/// The router or the broker. It is followed by the instances, the database and, for locks, Redis.
 pub const FRONT: NodeId = NodeId(1);
 pub const INSTANCE_NAMES: [&str; 5] = ["s1", "s2", "s3", "s4", "s5"];
 pub const PARTITIONS_MAX: u32 = 16;
@@ -25,60 +25,60 @@ pub fn place(instance: NodeId) -> u8 {
 settings! {
     pub struct Settings {
         way: Way = choice("way")
-            .named("Way", "分发方式")
-            .help("How a step comes to a thread.", "每一步怎样交到线程手里。"),
+            .named("Strategy", "分发方式")
+            .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")
-            .named("The database takes", "写库条件")
+            .named("Write condition", "写库条件")
             .help(
-                "The condition of each write. A step that is early is tried again; one that is late is dropped.",
-                "每次写入附带的条件。来早了的稍后重试，来晚了的直接丢弃。",
+                "The database's check on each write. An early step is retried; a stale one is dropped.",
+                "数据库对每次写入的校验。提前到达的稍后重试，过期的直接丢弃。",
             ),
         orders: u32 = number("orders", 1..=48, 1)
             .named("Orders", "订单数量")
             .help(
-                "All begin at once; each is inserted, updated and deleted.",
+                "All start together; each is inserted, updated and deleted.",
                 "所有订单同时开始，每笔依次插入、修改、删除。",
             ),
         by_seller: bool = either("key", const { &[
-            word("order", "the order", "订单"),
-            word("seller", "the seller", "卖家"),
+            word("order", "order ID", "订单"),
+            word("seller", "seller ID", "卖家"),
         ] })
-            .named("Routed by", "路由键")
+            .named("Routing key", "路由键")
             .help(
-                "Every other order is for one big seller; the rest have a seller each.",
+                "Half the orders belong to one large seller; the rest have a seller each.",
                 "一半订单属于同一个大卖家，其余各属不同的卖家。",
             ),
         instances: u8 = number("instances", 1..=4, 2)
             .named("Instances", "实例数量")
-            .help("How many there are from the start.", "开始时有多少个实例。"),
+            .help("The number of instances at the start.", "开始时有多少个实例。"),
         standby: u8 = number("standby", 0..=1, 0)
-            .named("May join later", "可后续加入")
-            .help("How many more may join during the run.", "运行过程中还可以加入多少个实例。"),
+            .named("Standby instances", "备用实例数")
+            .help("Instances that can join during the run.", "运行过程中还可以加入多少个实例。"),
         threads: u32 = number("threads", 1..=64, 4)
             .named("Threads", "线程数")
-            .help("How many steps an instance works on at once.", "每个实例能同时处理多少步。"),
+            .help("How many steps an instance processes concurrently.", "每个实例能同时处理多少步。"),
         work: Span = time("work", Span::millis(1)..=Span::seconds(60), Span::millis(10))
-            .named("Work", "处理耗时")
+            .named("Processing time", "处理耗时")
             .help(
                 "How long an update takes; an insert takes three times as long, a delete half.",
                 "修改的耗时；插入是它的三倍，删除是一半。",
             ),
         gap: Span = time("gap", Span::millis(1)..=Span::seconds(60), Span::millis(5))
-            .named("Between steps", "步骤间隔")
-            .help("How long the client takes to decide an order's next step.", "客户端隔多久发起订单的下一步。"),
+            .named("Step interval", "步骤间隔")
+            .help("How long the client waits before issuing an order's next step.", "客户端隔多久发起订单的下一步。"),
         client_waits: bool = unless("client", const { &[
             word("waits", "waits for each acknowledgement", "收到确认再发下一步"),
             word("pipelines", "sends without waiting", "不等确认，连续发送"),
         ] })
-            .named("The client", "发送方式")
-            .help("What is not acknowledged within a second is sent again.", "一秒内没有得到确认的请求会重发。"),
+            .named("Send mode", "发送方式")
+            .help("A request that is not acknowledged within 1 s is resent.", "一秒内没有得到确认的请求会重发。"),
         drains: bool = either("handover", const { &[
-            word("at-once", "at once", "立即切换"),
-            word("drained", "when drained", "排空后切换"),
+            word("at-once", "immediate", "立即切换"),
+            word("drained", "after draining", "排空后切换"),
         ] })
-            .named("Keys move", "键的交接")
+            .named("Key handover", "键的交接")
             .help(
-                "Whether the router holds a key's steps back while another instance has unfinished ones.",
+                "Whether the router buffers a key's steps while another instance still has unfinished ones.",
                 "别的实例还没处理完某个键时，接入服务是否先暂存这个键的新请求。",
             ),
         partitions: u32 = number("partitions", 1..=PARTITIONS_MAX, 6)
@@ -90,7 +90,7 @@ settings! {
         prefetch: u32 = number("prefetch", 1..=10_000, 10)
             .named("Prefetch", "预取条数")
             .help(
-                "How many uncommitted messages of a partition a consumer may have.",
+                "How many uncommitted messages a consumer can hold per partition.",
                 "消费者在每个分区上最多持有多少条未提交的消息。",
             ),
         fans_out: bool = off("fan-out")
@@ -102,7 +102,7 @@ settings! {
         idempotent_producer: bool = on("idempotence")
             .named("Idempotent producer", "幂等生产者")
             .help(
-                "With Kafka: the broker refuses gaps and drops duplicates, by sequence numbers.",
+                "With Kafka: the broker uses sequence numbers to reject gaps and drop duplicates.",
                 "使用 Kafka 时，Broker 按序号拒绝跳号、去掉重复。",
             )
             .source(
@@ -110,27 +110,28 @@ settings! {
                 "Apache Kafka：enable.idempotence，Java 客户端默认开启；librdkafka 默认关闭",
             ),
         session: Span = time("session", Span::seconds(6)..=Span::seconds(1_800), Span::seconds(45))
-            .named("Session time-out", "会话超时")
+            .named("Session timeout", "会话超时")
             .help(
-                "With Kafka: after so much silence a consumer loses its partitions.",
+                "With Kafka: a consumer loses its partitions after this long without a heartbeat.",
                 "使用 Kafka 时，消费者这么久没有心跳就失去分区。",
             )
             .cited("Apache Kafka: session.timeout.ms"),
         heartbeat: Span = time("heartbeat", Span::millis(500)..=Span::seconds(600), Span::seconds(3))
-            .named("Heartbeat", "心跳间隔")
+            .named("Heartbeat interval", "心跳间隔")
             .help(
-                "With Kafka: how often a consumer reports, and may learn of a rebalance.",
+                "With Kafka: how often a consumer sends a heartbeat, which is also how it learns of a rebalance.",
                 "使用 Kafka 时，消费者多久发一次心跳；重平衡也由此得知。",
             )
             .cited("Apache Kafka: heartbeat.interval.ms"),
         failing: Failing = choice("fails")
             .named("The first order's update fails", "第一笔订单的修改失败")
-            .help("An exception in the work, before anything is written.", "业务处理抛出异常，此时还没写库。"),
+            .help("The business logic throws before the write.", "业务处理抛出异常，此时还没写库。"),
         on_failure: OnFailure = choice("on-failure")
-            .named("After a failure", "失败之后")
-            .help("A failed step is tried again after a second.", "失败的步骤一秒后重试。")
+            .named("On failure", "失败之后")
+            .help("A failed step is retried after 1 s.", "失败的步骤一秒后重试。")
             .source(
-                "RocketMQ: the classic client retries in place forever; rocketmq-clients (5.x, gRPC) gives up after 16 retries",
+                "RocketMQ: the classic client retries in place forever; rocketmq-clients (5.x, gRPC) gives up after \
+                 16 retries",
                 "RocketMQ：经典客户端原地重试，不限次数；rocketmq-clients（5.x，gRPC）重试 16 次后放弃",
             ),
         latency_model: LatencyModel = LATENCY_MODEL,
@@ -142,38 +143,38 @@ settings! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
-    /// hash, and a queue for each thread
+    /// consistent hashing + per-thread queues
     #[word("hash-queue", "一致性哈希 + 内存队列")]
     HashQueue,
     /// any instance, any thread
     #[word("any", "任意实例，任意线程")]
     Any,
-    /// hash to one instance, any thread
+    /// consistent hashing, any thread
     #[word("hash", "一致性哈希，任意线程")]
     Hash,
-    /// any instance, under a lock in Redis
+    /// any instance + Redis lock
     #[word("lock", "任意实例 + Redis 分布式锁")]
     Lock,
     /// partitions (Kafka)
     #[word("partitions", "分区（Kafka）")]
     Partitions,
-    /// locked queues (RocketMQ)
+    /// queue locks (RocketMQ)
     #[word("locked-queue", "队列锁（RocketMQ）")]
     LockedQueue,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Guard {
-    /// every write
+    /// none
     #[word("none", "不校验")]
     None,
-    /// only the next number
+    /// next sequence number only
     #[word("sequence", "只接受下一个序号")]
     Sequence,
-    /// only a higher version
+    /// higher version only
     #[word("version", "只接受更高的版本")]
     Version,
-    /// no older generation (Kafka)
+    /// no stale generation (Kafka)
     #[word("generation", "拒绝旧的 generation（Kafka）")]
     Generation,
 }
@@ -183,7 +184,7 @@ pub enum Failing {
     /// never
     #[word("never", "不失败")]
     Never,
-    /// once for each delivery
+    /// once per delivery
     #[word("once", "每次投递失败一次")]
     Once,
     /// always
@@ -193,13 +194,13 @@ pub enum Failing {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum OnFailure {
-    /// its queue waits
-    #[word("wait", "队列原地等待")]
+    /// retry in place, blocking the queue
+    #[word("wait", "原地重试，阻塞队列")]
     Wait,
-    /// it is skipped after three tries
+    /// skip after three attempts
     #[word("skip", "试三次后跳过")]
     Skip,
-    /// it is requeued, and others go on
+    /// requeue and continue
     #[word("requeue", "重新入队，其余照常处理")]
     Requeue,
 }

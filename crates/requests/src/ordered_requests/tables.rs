@@ -1,4 +1,4 @@
-//! What the database keeps, and on which condition it takes a step.
+//! The database schema and its conditional writes.
 
 use super::message::{Action, Call, Message, Step};
 use super::settings::Guard;
@@ -35,12 +35,12 @@ pub fn writes(guard: Guard, step: Step, generation: u32) -> Vec<Write<Row>> {
     }
 }
 
-/// Whether a step that was refused by this row came before its predecessor. Otherwise it came too late.
+/// Whether a step rejected because of this row arrived before its predecessor. Otherwise it is stale.
 pub fn is_early(step: Step, found: Option<Row>) -> bool {
     found.is_none_or(|row| matches!(row, Row::Order(latest) if latest.action < step.action))
 }
 
-/// The steps that were applied from a position of the log on, in their order.
+/// The steps applied since a log position, in order.
 pub fn applied<'a>(log: &'a Log<Row>, position: &mut u32) -> impl Iterator<Item = Step> + use<'a> {
     unread(log, position).filter_map(|row| if let Row::Order(step) = row { Some(*step) } else { None })
 }

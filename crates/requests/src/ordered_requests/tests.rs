@@ -1,4 +1,4 @@
-//! The broker held to Kafka's tables (`tests/vectors/data`), what each way withstands, and what order costs.
+//! Conformance of the broker to Kafka's test vectors (`tests/vectors/data`), fault tolerance and throughput.
 
 use super::message::{Action, BrokerMessage, Message, Step};
 use super::properties::claim::{ALL_APPLIED, IN_ORDER};
@@ -19,7 +19,7 @@ use faultline_scenario::window::long_enough;
 use faultline_testkit::{holds, table};
 
 #[test]
-fn keys_have_the_partitions_that_both_clients_give_them() {
+fn partitioners_match_the_java_client_and_librdkafka() {
     for [key, _, hash, expected @ .., _] in
         table::<11>(include_str!("../../../../tests/vectors/data/kafka_murmur2.csv"))
     {
@@ -34,7 +34,7 @@ fn keys_have_the_partitions_that_both_clients_give_them() {
 }
 
 #[test]
-fn batches_are_admitted_as_by_kafka() {
+fn batch_admission_matches_kafka() {
     let batch = |epoch: &str, (first, last): (&str, &str)| Batch {
         epoch: epoch.parse().unwrap(),
         first: first.parse().unwrap(),
@@ -87,9 +87,9 @@ fn a_generation_fences_offsets_and_only_a_database_that_checks_it() {
     }
 }
 
-/// Every node but the client is struck at instants from before the first assignment to after the last step.
+/// Injects faults into every node but the client, from before the first assignment to after the last step.
 #[test]
-fn a_log_loses_nothing_whoever_restarts_pauses_or_is_cut_off() {
+fn a_broker_loses_nothing_under_restarts_pauses_and_partitions() {
     for way in [Way::Partitions, Way::LockedQueue].map(Way::key) {
         for (seed, at) in (1..).zip([1, 2, 3, 4, 10, 35, 37, 50, 60]) {
             for node in ["mq", "s1", "s2", "db"] {
@@ -112,7 +112,7 @@ fn a_log_loses_nothing_whoever_restarts_pauses_or_is_cut_off() {
 }
 
 #[test]
-fn a_hot_key_goes_at_the_pace_of_one_thread() {
+fn a_hot_key_is_limited_to_single_thread_throughput() {
     let throughput = |more: &str| {
         let measures = Run::of(scenario(&format!("1/ordered-requests?orders=48&{more}"))).measures();
         measures.iter().find(|measure| measure.id == "throughput").and_then(|measure| measure.value).unwrap()
@@ -122,7 +122,7 @@ fn a_hot_key_goes_at_the_pace_of_one_thread() {
     assert!(throughput("instances=4") > 3 * 114);
 }
 
-/// The run to which a scenario's suggestion of this value leads, watched as long as the page watches it.
+/// The run that results from applying a scenario's suggestion, for as long as the page runs it.
 fn suggested(id: &str, key: &str, value: &str) -> Run {
     let id = format!("ordered-requests-{id}");
     let mut offered = ENTRIES.iter().filter(|entry| entry.id == id).flat_map(|entry| entry.suggestions);
@@ -131,12 +131,12 @@ fn suggested(id: &str, key: &str, value: &str) -> Run {
 }
 
 #[test]
-fn the_suggested_lock_does_not_cure_disorder() {
+fn the_suggested_lock_does_not_prevent_reordering() {
     assert!(!holds(&suggested("any-instance", "way", "lock"), IN_ORDER));
 }
 
 #[test]
-fn a_suggested_broker_gives_the_dead_consumers_step_to_the_other() {
+fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
     for way in [Way::Partitions, Way::LockedQueue].map(Way::key) {
         let run = suggested("instance-dies", "way", way);
         let given_to = run.trace.steps.iter().filter_map(|step| {
@@ -150,7 +150,7 @@ fn a_suggested_broker_gives_the_dead_consumers_step_to_the_other() {
 }
 
 #[test]
-fn a_suggested_broker_is_watched_until_all_is_applied() {
+fn a_suggested_broker_runs_until_every_step_is_applied() {
     for (id, way) in [
         ("instance-joins", Way::Partitions),
         ("consumer-dies", Way::LockedQueue),
@@ -161,7 +161,7 @@ fn a_suggested_broker_is_watched_until_all_is_applied() {
 }
 
 #[test]
-fn numbers_jam_a_partition_if_the_missing_step_is_out_of_reach() {
+fn a_sequence_check_blocks_a_partition_if_the_missing_step_is_beyond_the_prefetch() {
     for run in [suggested("sequence", "prefetch", "1"), Run::of(scenario("1/ordered-requests-sequence-stuck"))] {
         let much_later = Run::of(Scenario { until: Span::seconds(600), ..run.scenario });
         assert!(!holds(&much_later, ALL_APPLIED));
@@ -175,7 +175,7 @@ mod full {
     use super::*;
 
     #[test]
-    fn numbers_keep_the_order_whatever_becomes_of_a_message() {
+    fn sequence_and_version_checks_prevent_reordering_under_faults() {
         for guard in ["sequence", "version"] {
             let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");
             for fault in ["drop=2", "twice=1", "pause=1"] {

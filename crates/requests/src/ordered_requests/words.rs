@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, the protocol's words, and what may be done to it.
+//! The protocol's summary, model scope, glossary and interventions.
 
 use super::instance::JOIN;
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step, Timer};
@@ -10,16 +10,15 @@ use faultline_components::store::{Answer, Commit};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Insert, update, delete: on several instances and threads the steps of one order overtake each other. Either give \
-     each order one path, a queue or a partition, or number its steps and let the database refuse those that are out \
-     of turn.",
+    "Insert, update, delete: with several instances and threads, an order's steps can be reordered. Either route each \
+     order to one queue or partition, or add sequence numbers and let the database reject out-of-order writes.",
     "插入、修改、删除：多实例、多线程处理时，同一订单的步骤会乱序。要么让每笔订单只走一条路（一个队列或分区），\
      要么给步骤编号，由数据库拒绝顺序不对的写入。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "A router with a hash ring, threads, queues in memory, and a polled lock in Redis.",
+        "A router with a hash ring, threads, in-memory queues, and a polled lock in Redis.",
         "带哈希环的接入服务、线程、内存队列，以及轮询抢占的 Redis 锁。",
     ),
     Text::new(
@@ -27,24 +26,26 @@ pub const MODELLED: &[Text] = &[
         "Kafka 的分区器、生产者序号、generation 和全量（eager）重平衡。",
     ),
     Text::new(
-        "The queue locks of RocketMQ's classic client (the 4.x API): 60 s at the broker, trusted for 30 s, renewed every 20 s.",
+        "The queue locks of RocketMQ's classic client (the 4.x API): 60 s at the broker, trusted for 30 s, \
+         renewed every 20 s.",
         "RocketMQ 经典客户端（4.x API）的队列锁：Broker 保留 60 秒，客户端只信 30 秒，每 20 秒续期。",
     ),
     Text::new(
-        "Each step writes the order's whole state; a deleted order keeps its row and version.",
+        "Each step writes the order's full state; a delete leaves a versioned tombstone.",
         "每一步都写入订单的完整状态；删除是软删除，记录和版本号保留。",
     ),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Pulling: here the broker assigns and pushes, even to a paused consumer. A real one pulls, and wakes with \
-         only what it had asked for.",
-        "拉取：这里由 Broker 分配并推送，消费者停顿时也照推。真实的消费者主动拉取，醒来时手里只有停顿前拉取的消息。",
+        "Pulling: here the broker assigns and pushes, even to a paused consumer. A real one pulls, and resumes with \
+         only what it had already fetched.",
+        "拉取：这里由 Broker 分配并推送，消费者停顿时也照推。真实的消费者主动拉取，恢复时手里只有停顿前拉取的消息。",
     ),
     Text::new(
-        "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer that \
-         is new to a partition, so the second batch can overtake a failed first one. Here the first is sent alone.",
+        "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer \
+         that is new to a partition, so the second batch can overtake a failed first one. Here the first is sent \
+         alone.",
         "幂等生产者首批消息的乱序。Kafka 3.8 的分区对没见过的生产者接受任意序号，首批发送失败时，第二批可能先写入。\
          这里首批单独发送，确认后才发后面的。",
     ),
@@ -59,11 +60,11 @@ pub const NOT_MODELLED: &[Text] = &[
         "Broker 副本、增量重平衡、max.poll.interval.ms 和死信队列。",
     ),
     Text::new(
-        "RabbitMQ itself: only what prefetching and requeueing do to the order.",
+        "RabbitMQ itself: only the effect of prefetch and requeueing on ordering.",
         "RabbitMQ 本身：只模拟预取和重新入队对顺序的影响。",
     ),
     Text::new(
-        "Health checks: the router notices a broken connection, and no pause.",
+        "Health checks: the router detects a broken connection, but not a pause.",
         "健康检查：接入服务只能发现连接断开，发现不了停顿。",
     ),
 ];
@@ -86,7 +87,10 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: JOIN,
         name: Text::new("The instance joins", "加入"),
-        help: Text::new("A stand-by instance asks for its share of the work.", "备用实例上线，开始分担请求。"),
+        help: Text::new(
+            "A standby instance comes online and takes a share of the load.",
+            "备用实例上线，开始分担请求。",
+        ),
         applies: |node, topology| topology.name(node).starts_with('s'),
         arguments: &[],
     },
@@ -94,7 +98,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: GROW,
         name: Text::new("Partitions are added", "增加分区"),
         help: Text::new(
-            "Messages stay where they are; new ones are spread over all partitions.",
+            "Existing messages stay in their partitions; new ones are spread over all partitions.",
             "已有消息留在原分区，新消息按新的分区数分配。",
         ),
         applies: |node, topology| topology.name(node) == "mq",

@@ -72,7 +72,7 @@ impl Instance {
         self.call(self.redis_master, message, Handler { redis_step: Some(step), ..handler }, turn);
     }
 
-    pub(super) fn redis_answered(
+    pub(super) fn on_redis_response(
         &mut self,
         from: NodeId,
         handler: Handler,
@@ -82,16 +82,16 @@ impl Instance {
         use redis::Reply::{Failed, Integer, Nil, Ok, Text};
         match (handler.redis_step, reply) {
             (Some(Step::Insert | Step::ClaimInRedis | Step::StoreInRedis), Ok)
-            | (Some(Step::ReleaseInRedis), Integer(_)) => self.go_on(handler, turn),
-            (Some(Step::Insert), Nil) => handler.answer(Reply::Duplicate, turn),
-            (Some(Step::ClaimInRedis), Nil) => self.take(Step::ReadFromRedis, handler, turn),
+            | (Some(Step::ReleaseInRedis), Integer(_)) => self.advance(handler, turn),
+            (Some(Step::Insert), Nil) => handler.respond(Reply::Duplicate, turn),
+            (Some(Step::ClaimInRedis), Nil) => self.execute(Step::ReadFromRedis, handler, turn),
             // The key expired or was deleted between the two commands.
-            (Some(Step::ReadFromRedis), Nil) => self.take(Step::ClaimInRedis, handler, turn),
+            (Some(Step::ReadFromRedis), Nil) => self.execute(Step::ClaimInRedis, handler, turn),
             (Some(Step::ReadFromRedis), Text(text)) => {
                 let replay = |value: RedisValue| self.replay(handler.request, value.amount(), value.response());
-                handler.answer(RedisValue::decode(text).map_or(Reply::Failed, replay), turn);
+                handler.respond(RedisValue::decode(text).map_or(Reply::Failed, replay), turn);
             }
-            (_, Failed(_)) => handler.answer(Reply::Failed, turn),
+            (_, Failed(_)) => handler.respond(Reply::Failed, turn),
             // A duplicate of the response to an earlier command: keep waiting.
             _ => {
                 self.waiting.insert(handler.number, (from, handler));

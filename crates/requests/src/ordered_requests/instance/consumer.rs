@@ -1,7 +1,7 @@
-//! An instance as a consumer: which partitions it takes for its own, and which offsets it commits.
+//! The consumer: partition ownership and offset commits.
 //!
-//! A partition is given up in one way, whatever the reason: steps that have begun are finished and committed, the
-//! others are left to the next reader. Only then does a Kafka consumer join again, and a RocketMQ consumer unlock.
+//! A partition is always released the same way: running steps are finished and committed, and the
+//! rest are left to the next owner. Only then does a Kafka consumer rejoin, or a RocketMQ consumer unlock.
 
 use super::super::message::{BrokerMessage, Message, Step, Timer};
 use super::super::settings::{FRONT, Mistake, Settings, Way};
@@ -27,7 +27,7 @@ pub struct Consumer {
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
 enum Membership {
     Disconnected,
-    /// It joins once it has given up all its partitions.
+    /// It rejoins after releasing all its partitions.
     Rejoining,
     Joining,
     Member,
@@ -35,15 +35,15 @@ enum Membership {
 
 #[derive(Clone, Default, Serialize)]
 struct Reading {
-    /// The offsets that were delivered and are not finished, and the one behind all that were delivered.
+    /// The delivered but unfinished offsets, and the next offset to deliver.
     unfinished: SortedSet<u32>,
     next: u32,
-    /// With locks: until when this one is trusted.
+    /// With queue locks: the local expiry of this lock.
     trusted_until: Option<LocalTime>,
     is_given_up: bool,
 }
 
-fn tell(message: BrokerMessage, turn: &mut Turn<Instance>) {
+fn send_to_broker(message: BrokerMessage, turn: &mut Turn<Instance>) {
     turn.send_connected(FRONT, Message::Broker(message));
 }
 
@@ -68,7 +68,7 @@ impl Consumer {
             Membership::Disconnected => self.membership = Membership::Rejoining,
             Membership::Joining => {}
             _ if self.has_locks() => self.lock(turn),
-            _ => tell(BrokerMessage::Heartbeat { generation: self.generation }, turn),
+            _ => send_to_broker(BrokerMessage::Heartbeat { generation: self.generation }, turn),
         }
         turn.set(Timer::Report, if self.has_locks() { locks::RENEWED } else { self.settings.heartbeat });
     }
@@ -104,7 +104,7 @@ impl Consumer {
     fn lock(&mut self, turn: &mut Turn<Instance>) {
         if !std::mem::replace(&mut self.is_locking, true) {
             let acquire = self.assigned.clone().filter(|queue| !self.reading.contains_key(queue)).collect();
-            tell(BrokerMessage::Lock { acquire, renew: self.reading.keys().copied().collect() }, turn);
+            send_to_broker(BrokerMessage::Lock { acquire, renew: self.reading.keys().copied().collect() }, turn);
         }
     }
 
@@ -126,7 +126,7 @@ impl Consumer {
         workers.enqueue(step, Some(Origin { partition, offset, generation: self.generation }));
     }
 
-    /// An offset stands for all before it, so the lowest unfinished one is the most that may be committed.
+    /// A committed offset covers all earlier ones, so it must not pass the lowest unfinished offset.
     pub fn finished(&mut self, job: &Job, turn: &mut Turn<Instance>) {
         let Some(Origin { partition, offset: finished, .. }) = job.origin else { return };
         let Some(reading) = self.reading.get_mut(&partition) else { return };
@@ -136,7 +136,7 @@ impl Consumer {
             _ => reading.unfinished.first().copied().unwrap_or(reading.next),
         };
         if offset > finished {
-            tell(
+            send_to_broker(
                 BrokerMessage::Commit { partition, offset, generation: (!self.has_locks()).then_some(self.generation) },
                 turn,
             );
@@ -155,11 +155,11 @@ impl Consumer {
         }
         self.reading.retain(|partition, _| !queues.contains(partition));
         if self.has_locks() && !queues.is_empty() {
-            tell(BrokerMessage::Unlock { queues }, turn);
+            send_to_broker(BrokerMessage::Unlock { queues }, turn);
         }
         if self.membership == Membership::Rejoining && self.reading.is_empty() {
             self.membership = Membership::Joining;
-            tell(BrokerMessage::Join, turn);
+            send_to_broker(BrokerMessage::Join, turn);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! An instance of the service: steps come from the router or from the broker, and its threads write them to the
+//! A service instance, whose threads take steps from the router or the broker and write them to the
 //! database.
 
 mod consumer;
@@ -12,7 +12,7 @@ use faultline_components::store;
 use faultline_protocol::prelude::*;
 use workers::{Job, Workers};
 
-/// The intervention that puts a stand-by instance to work.
+/// The intervention that brings a standby instance online.
 pub const JOIN: &str = "join";
 
 const RECONNECT_AFTER: Span = Span::seconds(1);
@@ -25,7 +25,7 @@ pub struct Instance {
     workers: Workers,
 }
 
-/// Where its steps come from.
+/// The source of an instance's steps.
 #[derive(Clone, Serialize)]
 enum Source {
     /// It has not joined.
@@ -54,8 +54,8 @@ impl Instance {
         }
     }
 
-    /// After every event: acknowledges what has ended, gives up what is no longer its own, and begins what may begin.
-    fn go_on(&mut self, turn: &mut Turn<Instance>) {
+    /// Runs after every event: acknowledges finished jobs, releases revoked partitions and dispatches queued jobs.
+    fn advance(&mut self, turn: &mut Turn<Instance>) {
         for job in self.workers.take_ended() {
             match &mut self.source {
                 Source::Broker(consumer) => consumer.finished(&job, turn),
@@ -80,7 +80,7 @@ impl Role for Instance {
         let mut instance = Instance { settings: *settings, source: Source::None, workers: Workers::new(*settings) };
         if place(turn.me()) < settings.instances {
             instance.join(turn);
-            instance.go_on(turn);
+            instance.advance(turn);
         }
         instance
     }
@@ -95,7 +95,7 @@ impl Role for Instance {
             (Message::Redis(Redis::Answer { number, reply }), _) => self.workers.lock_answered(*number, reply, turn),
             _ => {}
         }
-        self.go_on(turn);
+        self.advance(turn);
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Instance>) {
@@ -104,7 +104,7 @@ impl Role for Instance {
             Timer::Retry { job } => self.workers.retry(job, turn),
             Timer::Report => self.report(turn),
         }
-        self.go_on(turn);
+        self.advance(turn);
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Instance>) {
@@ -114,14 +114,14 @@ impl Role for Instance {
             Source::Router => turn.set(Timer::Report, RECONNECT_AFTER),
             Source::None => {}
         }
-        self.go_on(turn);
+        self.advance(turn);
     }
 
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Instance>) -> bool {
         let joins = key == JOIN && matches!(self.source, Source::None);
         if joins {
             self.join(turn);
-            self.go_on(turn);
+            self.advance(turn);
         }
         joins
     }

@@ -1,4 +1,4 @@
-//! An instance's threads and its queues in memory. A step is locked if the way has locks, worked on, and written.
+//! An instance's thread pool and in-memory queues. A job takes the lock (if any), processes its step and writes it.
 
 use super::super::message::{Action, Call, Message, Step, Timer};
 use super::super::settings::{FAILING_ORDER, Failing, OnFailure, Settings, Way};
@@ -11,33 +11,33 @@ use faultline_components::redis::{Command, Reply, message::Message as Redis, scr
 use faultline_components::store::{self, Answer, Query};
 use faultline_protocol::prelude::*;
 
-/// After so many failures [`OnFailure::Skip`] gives a step up.
+/// The number of failures after which [`OnFailure::Skip`] skips a step.
 const FAILURES_MAX: u8 = 3;
-/// The lease of a lock in Redis, as Redisson's.
+/// The Redis lock's TTL, Redisson's default.
 const LOCK_LEASE_MS: i64 = 30_000;
-/// How long Redis may take to answer, as in Jedis.
+/// The Redis command timeout, Jedis's default.
 const REDIS_TIMEOUT: Span = Span::seconds(2);
-/// The longest first wait for a lock or a predecessor, and how often it doubles.
-const BACK_OFF: Span = Span::millis(20);
+/// The initial backoff cap when waiting for a lock or a predecessor, and how often it doubles.
+const BACKOFF: Span = Span::millis(20);
 const DOUBLINGS_MAX: u8 = 9;
 
 #[derive(Clone, Serialize)]
 pub struct Workers {
     #[serde(skip)]
     settings: Settings,
-    /// Those of all queues, oldest first.
+    /// The jobs of all queues, oldest first.
     jobs: Vec<Job>,
-    /// How many there have been.
+    /// The number of jobs enqueued so far.
     enqueued: u32,
 }
 
-/// A step in an instance's hands.
+/// A step that an instance has received and not finished.
 #[derive(Clone, Copy, Serialize)]
 pub struct Job {
     pub number: u32,
     pub step: Step,
     pub origin: Option<Origin>,
-    /// The jobs of one queue run one after the other. Without one, any free thread takes it.
+    /// The jobs of one queue run serially. Without one, any free thread takes it.
     queue: Option<u32>,
     pub phase: Phase,
     /// Whether only the write is left to do.
@@ -46,7 +46,7 @@ pub struct Job {
     back_offs: u8,
 }
 
-/// Where a step stands in the broker, and in which generation it was delivered.
+/// A step's position in the broker's log, and the generation it was delivered in.
 #[derive(Clone, Copy, Serialize)]
 pub struct Origin {
     pub partition: Partition,
@@ -60,9 +60,9 @@ pub enum Phase {
     Locking,
     Working,
     Writing,
-    /// It will be tried again, and its queue waits for that.
+    /// Awaiting a retry, and blocking its queue.
     Suspended,
-    /// It will be tried again, and its queue goes on.
+    /// Awaiting a retry, without blocking its queue.
     SetAside,
     Ended,
 }
@@ -85,7 +85,7 @@ impl Job {
         self.failures == FAILURES_MAX
     }
 
-    fn holds_up(&self, other: &Job) -> bool {
+    fn blocks(&self, other: &Job) -> bool {
         self.queue.is_some() && self.queue == other.queue && (self.has_thread() || self.phase == Phase::Suspended)
     }
 
@@ -140,7 +140,7 @@ impl Job {
     }
 
     fn back_off(&mut self, turn: &mut Turn<Instance>) {
-        let longest = BACK_OFF.times(1 << self.back_offs);
+        let longest = BACKOFF.times(1 << self.back_offs);
         let name = [self.step.order, self.step.action.number(), self.back_offs.into()].map(u64::from);
         let jittered = Distribution::Uniform { from: Span::micros(longest.as_micros() / 2), to: longest };
         self.retry_after(jittered.sample(turn.draw("back-off", &name)), turn);
@@ -166,7 +166,7 @@ impl Workers {
     }
 
     pub fn enqueue(&mut self, step: Step, origin: Option<Origin>) {
-        // Another hash than the ring's or the partitioner's, or an instance's keys would crowd on few threads.
+        // A different hash from the ring's or the partitioner's, or an instance's keys would share a few threads.
         let by_key = Some(step.key % self.settings.threads);
         let queue = match self.settings.way {
             Way::Any | Way::Hash | Way::Lock => None,
@@ -187,12 +187,11 @@ impl Workers {
         });
     }
 
-    /// Free threads take the oldest jobs that nothing holds up.
+    /// Free threads take the oldest jobs that are not blocked.
     pub fn dispatch(&mut self, turn: &mut Turn<Instance>) {
         let busy = self.jobs.iter().filter(|job| job.has_thread()).count() as u32;
         for _ in busy..self.settings.threads {
-            let may_begin =
-                |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.holds_up(job));
+            let may_begin = |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.blocks(job));
             let Some(place) = self.jobs.iter().position(may_begin) else { return };
             match self.settings.way {
                 Way::Lock => self.jobs[place].lock(&self.settings, turn),
@@ -215,9 +214,9 @@ impl Workers {
 
     pub fn worked(&mut self, number: u32, turn: &mut Turn<Instance>) {
         let Some(job) = find(&mut self.jobs, number, Phase::Working) else { return };
-        let is_bad = (job.step.order, job.step.action) == (FAILING_ORDER, Action::Update);
+        let is_poison = (job.step.order, job.step.action) == (FAILING_ORDER, Action::Update);
         match (self.settings.failing, job.failures) {
-            (Failing::Once, 0) | (Failing::Always, _) if is_bad => job.fail(&self.settings, turn),
+            (Failing::Once, 0) | (Failing::Always, _) if is_poison => job.fail(&self.settings, turn),
             _ => job.write(&self.settings, turn),
         }
     }
@@ -253,10 +252,10 @@ impl Workers {
         self.jobs.extract_if(.., |job| job.phase == Phase::Ended).collect()
     }
 
-    /// Forgets the jobs of a partition that have no thread, and says whether none is left.
+    /// Drops a partition's jobs that have no thread, and returns whether none is left.
     pub fn abandon(&mut self, partition: Partition) -> bool {
-        let is_of_it = |job: &Job| job.origin.is_some_and(|origin| origin.partition == partition);
-        self.jobs.retain(|job| job.has_thread() || !is_of_it(job));
-        !self.jobs.iter().any(is_of_it)
+        let in_partition = |job: &Job| job.origin.is_some_and(|origin| origin.partition == partition);
+        self.jobs.retain(|job| job.has_thread() || !in_partition(job));
+        !self.jobs.iter().any(in_partition)
     }
 }
