@@ -1,5 +1,5 @@
-//! Specifications as others published them, written by hand as [`Model`]s: the exhaustive search must count their states
-//! as TLC and Stateright do. Adding one is a file and a line of [`CATALOGUE`].
+//! Published specifications, ported by hand to [`Model`]s. The model checker must reproduce the state counts of TLC and
+//! Stateright. To add one, add a file and a line in [`CATALOGUE`].
 
 mod atomic_commitment;
 mod multi_paxos;
@@ -41,14 +41,14 @@ pub static CATALOGUE: &[&ReferenceModel] = &[
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Constant {
     pub key: &'static str,
-    /// What it counts: "resource managers".
+    /// Its description: "resource managers".
     pub meaning: &'static str,
     pub default: u32,
     pub minimum: u32,
     pub maximum: u32,
 }
 
-/// What a search found; an error is a sentence.
+/// A search's report, or an error message.
 pub type Searched = Result<Report<()>, String>;
 
 /// Searches a specification with values for its constants.
@@ -58,17 +58,16 @@ pub type SearchWith = fn(&[u32], Options, &mut Watch) -> Searched;
 pub struct ReferenceModel {
     /// Lower case, words joined by hyphens; the command line uses it.
     pub id: &'static str,
-    /// What else it is called, the module's own name first.
+    /// Aliases, starting with the TLA+ module's name.
     pub names: &'static [&'static str],
-    /// What it describes, in a few words.
+    /// A short description.
     pub title: &'static str,
-    /// Where it was published.
+    /// The source.
     pub source: &'static str,
     pub constants: &'static [Constant],
     /// Searches it with these values, one for each constant. An error says which size does not fit.
     pub search: SearchWith,
-    /// The same, where some of its parts are told apart by nothing, with one state for all that become each other when
-    /// those change places.
+    /// The search with symmetry reduction, if the model has a symmetry.
     pub by_symmetry: Option<SearchWith>,
 }
 
@@ -95,13 +94,13 @@ impl ReferenceModel {
     }
 }
 
-/// The same with one state for all that stand for each other. An error says why not.
+/// Searches with symmetry reduction, or says why it cannot.
 fn searched_by_symmetry<M: Symmetric>(model: M, options: Options, watch: &mut Watch) -> Searched {
-    let reduced = Reduced::of(model).ok_or_else(|| "a property of it looks at more than states".to_owned())?;
+    let reduced = Reduced::of(model).ok_or_else(|| "one of its properties is not a state property".to_owned())?;
     Ok(searched(&reduced, options, watch))
 }
 
-/// Searches a model to its end, or until the watcher has seen enough.
+/// Searches a model exhaustively, unless the watcher stops it.
 fn searched<M: Model>(model: &M, options: Options, watch: &mut Watch) -> Report<()> {
     Search::new(model, options).run_watched(watch).without_states()
 }

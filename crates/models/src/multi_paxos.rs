@@ -1,6 +1,6 @@
-//! `MultiPaxos`: a log of commands on a single key, with a leader that prepares all slots at once. Messages are a set that only
-//! grows; a leader hears its own messages at once. The notice that a slot is committed names no ballot, so a follower takes
-//! whatever it holds there for committed: the published invariant about clients' answers does not notice.
+//! `MultiPaxos`: a command log for a single key, whose leader prepares all slots at once. Messages are a grow-only set,
+//! and a leader receives its own immediately. A commit notice carries no ballot, so a follower commits whatever it
+//! holds in that slot; the published linearizability invariant does not detect this.
 //!
 //! Guanzhou Hu; tlaplus/Examples, MultiPaxos-SMR/MultiPaxos.tla, with the sizes of MultiPaxos_MC_small.cfg.
 
@@ -36,7 +36,7 @@ struct MultiPaxos {
     ballots: u8,
 }
 
-/// 0 is nobody, no ballot, no command and no value. Writes come before reads, and are the values that they write.
+/// 0 means no replica, ballot, command or value. Writes precede reads, and a write's ID is its value.
 type Number = u8;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -91,7 +91,7 @@ enum Event {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 struct State {
-    /// Each with what it has said, which only it can have said.
+    /// Each replica, with the messages that it has sent.
     replicas: [Replica; REPLICAS_MAX],
     /// Who leads each ballot, and the command that it proposes for each slot, plus 1.
     leaders: [Number; BALLOTS_MAX],
@@ -229,7 +229,7 @@ impl Replica {
         self.accepted[slot] |= 1 << ballot;
     }
 
-    /// Carries out the next command. Gives it with the value from before, and its slot.
+    /// Applies the next command, and returns it with the previous value and its slot.
     fn commit(&mut self, writes: Number) -> (Number, Number, usize) {
         let slot = usize::from(self.committed);
         let (command, value) = (self.slots[slot].command, self.value);
@@ -251,7 +251,7 @@ impl State {
         }
     }
 
-    /// Whether some order explains what clients were told: `value` is that after the commands in `placed`, as bits.
+    /// Whether the history is linearizable. `value` is the value after the commands in the bit set `placed`.
     fn is_linear(&self, model: &MultiPaxos, placed: u32, value: Number) -> bool {
         let at = |event: Event| self.observed.iter().position(|other| *other == event);
         let answer = |command| self.observed.iter().position(|event| event.answered() == Some(command));
@@ -339,7 +339,7 @@ impl Model for MultiPaxos {
         vec![
             StateProperty::always(
                 "linearizability",
-                "Some order explains all answers",
+                "The client history is linearizable",
                 |model: &MultiPaxos, state: &State| !model.is_terminated(state) || state.is_linear(model, 0, 0),
             ),
             StateProperty::always(
@@ -372,7 +372,7 @@ impl Model for MultiPaxos {
 }
 
 impl Symmetric for MultiPaxos {
-    /// The least of all states that it becomes when replicas change places.
+    /// The minimum over all permutations of replicas.
     fn representative(&self, state: &State) -> State {
         const ORDERS: [[usize; 3]; 6] = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
         let all = |order: &&[usize; 3]| (usize::from(self.replicas)..3).all(|place| order[place] == place);

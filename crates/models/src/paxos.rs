@@ -1,6 +1,6 @@
-//! `Paxos`: consensus by ballots, one value, as Lamport specifies it. Messages are a set that only grows. The leader of a
-//! ballot asks acceptors to promise (1a, 1b), proposes what the highest vote of a quorum of promises says (2a), and
-//! acceptors vote for it (2b) unless they have promised more; what a quorum votes for in one ballot is chosen.
+//! `Paxos`: Lamport's single-decree specification. Messages are a grow-only set. A ballot's leader collects promises
+//! (1a, 1b) and proposes the highest vote reported by a quorum (2a). Acceptors vote for it (2b) unless they have
+//! promised a higher ballot. A value is chosen when a quorum votes for it in one ballot.
 //!
 //! Lamport, "The Paxos algorithm, or how to win a Turing Award" (2019); tlaplus/Examples,
 //! PaxosHowToWinATuringAward/Paxos.tla, with the sizes of MCPaxosTiny.cfg. Quorums are the smallest majorities.

@@ -1,5 +1,5 @@
-//! `ReplicatedLog`: nodes carry out one log of transactions, each at its own pace, and only one that has caught up may add to
-//! it. A step may also drop what all have carried out, so that a log that grows for ever has few states.
+//! `ReplicatedLog`: nodes execute a shared transaction log at their own pace, and only an up-to-date node may append. A
+//! step may also garbage-collect the prefix that all have executed, which keeps the state space finite.
 //!
 //! tlaplus/Examples, FiniteMonotonic/MCReplicatedLog.tla, with the sizes of its configuration. Its liveness is not checked.
 
@@ -13,12 +13,12 @@ const LENGTH_MAX: usize = 6;
 pub static MODEL: ReferenceModel = ReferenceModel {
     id: "replicated-log",
     names: &["ReplicatedLog", "MCReplicatedLog"],
-    title: "A log that nodes carry out at their own pace",
+    title: "A log that nodes execute at their own pace",
     source: "tlaplus/Examples, FiniteMonotonic/MCReplicatedLog.tla",
     constants: &[
         Constant { key: "nodes", meaning: "nodes", default: 3, minimum: 1, maximum: NODES_MAX as u32 },
         Constant { key: "transactions", meaning: "transactions", default: 2, minimum: 1, maximum: 4 },
-        Constant { key: "length", meaning: "entries at most", default: 4, minimum: 1, maximum: LENGTH_MAX as u32 },
+        Constant { key: "length", meaning: "maximum log length", default: 4, minimum: 1, maximum: LENGTH_MAX as u32 },
     ],
     search: |values, options, watch| {
         let model = ReplicatedLog { nodes: values[0] as usize, transactions: values[1] as u8, length: values[2] as u8 };
@@ -46,12 +46,12 @@ impl State {
     }
 }
 
-/// A node carries out its next entry, which it may write first.
+/// A node executes its next entry, which it may append first.
 #[derive(Clone, Copy, Debug)]
 struct Action {
     node: usize,
     writes: Option<u8>,
-    /// Whether what all have carried out is dropped then.
+    /// Whether the executed prefix is then garbage-collected.
     reduces: bool,
 }
 
@@ -92,7 +92,7 @@ impl Model for ReplicatedLog {
     }
 
     fn properties(&self) -> Vec<StateProperty<ReplicatedLog>> {
-        vec![StateProperty::always("safety", "No node carries out more than the log has", |_, state: &State| {
+        vec![StateProperty::always("safety", "No node executes past the end of the log", |_, state: &State| {
             state.executed.iter().all(|executed| *executed <= state.length())
         })]
     }

@@ -1,6 +1,6 @@
-//! `rmState` of the transaction-commit specifications: what each resource manager believes, two bits each.
+//! `rmState` of the transaction commit specifications, two bits per resource manager.
 
-/// What a resource manager believes.
+/// A resource manager's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Belief {
     Working = 0,
@@ -18,22 +18,22 @@ fn those(states: u64, belief: Belief) -> u64 {
     !(differing | differing >> 1) & LOW
 }
 
-/// Whether resource manager `rm` believes so.
+/// Whether resource manager `rm` is in this state.
 pub(super) fn is(states: u64, rm: u32, belief: Belief) -> bool {
     states >> (2 * rm) & 3 == belief as u64
 }
 
-/// With resource manager `rm` believing so.
+/// Sets the state of resource manager `rm`.
 pub(super) fn set(states: u64, rm: u32, belief: Belief) -> u64 {
     states & !(3 << (2 * rm)) | (belief as u64) << (2 * rm)
 }
 
-/// How many believe so; not for `Working`.
+/// The number of resource managers in this state, which must not be `Working`.
 pub(super) fn count(states: u64, belief: Belief) -> u32 {
     those(states, belief).count_ones()
 }
 
-/// `TCConsistent`: nobody has aborted while another has committed.
+/// `TCConsistent`: no resource manager has aborted while another has committed.
 pub(super) fn consistent(states: u64) -> bool {
     count(states, Belief::Aborted) == 0 || count(states, Belief::Committed) == 0
 }

@@ -1,6 +1,6 @@
-//! `Sailfish`: in each round every node adds a vertex to a graph, with edges to a quorum of the round before. A leader's vertex
-//! is committed, with all that it reaches, once a quorum of the next round has edges to it. One node of three is Byzantine: it
-//! cannot say two things, but it may add a vertex to any round at any time.
+//! `Sailfish`: DAG-based consensus. In each round every node adds a vertex with edges to a quorum of the previous
+//! round. A leader's vertex is committed, with its causal history, once a quorum of the next round links to it. One
+//! node of three is Byzantine: it cannot equivocate, but may add a vertex to any round at any time.
 //!
 //! tlaplus/Examples, dag-consensus/Sailfish.tla, with the nodes, quorums and leaders of TLCSailfish1.tla.
 
@@ -27,7 +27,7 @@ const ALL_CORRECT: Nodes = 0b110;
 pub static MODEL: ReferenceModel = ReferenceModel {
     id: "sailfish",
     names: &["Sailfish", "TLCSailfish1"],
-    title: "Consensus on a graph of blocks, with one Byzantine node of three",
+    title: "DAG-based consensus, with one Byzantine node of three",
     source: "tlaplus/Examples, dag-consensus/TLCSailfish1.tla",
     constants: &[Constant { key: "rounds", meaning: "rounds", default: 5, minimum: 1, maximum: ROUNDS_MAX as u32 }],
     search: |values, options, watch| Ok(searched(&Sailfish { rounds: values[0] as usize }, options, watch)),
@@ -40,8 +40,8 @@ struct Sailfish {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct State {
-    /// By round and node, to whose vertices of the round before a vertex has edges; nobody's where there is no vertex. Round 0
-    /// stands for the genesis, as a vertex of every node.
+    /// Each vertex's edges to the previous round, by round and node; empty if there is no vertex. Round 0 is the
+    /// genesis, a vertex of every node.
     edges: [[Nodes; NODES]; ROUNDS_MAX + 1],
     /// Of correct nodes.
     round: [u8; NODES],
@@ -66,12 +66,12 @@ fn vertex(round: usize, node: usize) -> Vertices {
 }
 
 impl State {
-    /// Who has a vertex in that round.
+    /// The nodes with a vertex in that round.
     fn present(&self, round: usize) -> Nodes {
         those(|node| self.edges[round][node] != 0)
     }
 
-    /// Whose vertices of that round have an edge to the leader's of the round before.
+    /// The nodes whose vertex in that round links to the previous leader's.
     fn votes(&self, round: usize) -> Nodes {
         those(|node| self.edges[round][node] != 0 && (round == 1 || has(self.edges[round][node], leader(round - 1))))
     }
@@ -112,7 +112,7 @@ impl State {
         anchors
     }
 
-    /// One log begins with the other if it is put in order by all of the other's anchors.
+    /// One log is a prefix of another if its anchors are among the other's.
     fn logs_agree(&self) -> bool {
         let [one, other] = CORRECT.map(|node| self.anchors(node));
         [one, other].contains(&(one & other))
@@ -181,7 +181,7 @@ impl Model for Sailfish {
 
     fn properties(&self) -> Vec<StateProperty<Sailfish>> {
         vec![
-            StateProperty::always("agreement", "Of two logs one begins with the other", |_, state: &State| {
+            StateProperty::always("agreement", "Of any two logs, one is a prefix of the other", |_, state: &State| {
                 state.logs_agree()
             }),
             StateProperty::always("liveness", "A correct leader is committed two rounds later", |_, state: &State| {

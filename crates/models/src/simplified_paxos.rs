@@ -33,8 +33,8 @@ struct SimplifiedPaxos {
     quorums: Vec<u32>,
 }
 
-/// In which ballots a replica has promised and accepted, as bits. What it remembers and what it reported follows from that: it
-/// accepts nothing below a promise, and a ballot has one value.
+/// The ballots that a replica promised and accepted, as bits. They determine its state and its reports, because it
+/// accepts nothing below a promise and a ballot has one value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Replica {
     promised: u8,
@@ -173,7 +173,7 @@ impl Model for SimplifiedPaxos {
     fn fingerprint(&self, state: &State) -> u64 {
         let replicas = state.replicas.iter().flat_map(|replica| [replica.promised, replica.accepted]);
         let parts = replicas.chain(state.proposed).chain([state.prepared, state.decision]);
-        // Sixteen parts of four bits.
+        // Sixteen 4-bit fields.
         mix(parts.fold(0, |packed, part| packed << 4 | u64::from(part)))
     }
 

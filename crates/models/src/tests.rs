@@ -38,7 +38,7 @@ fn atomic_commitment_counts_as_published() {
 }
 
 #[test]
-fn who_decides_before_forwarding_breaks_agreement() {
+fn deciding_before_forwarding_breaks_agreement() {
     let report = search("acp-nb-wrong", &[2]);
     let agreement = &report.findings[0];
     let Outcome::Violated { path, .. } = &agreement.outcome else { panic!("{:?}", agreement.outcome) };
@@ -114,7 +114,7 @@ fn registers_count_as_in_stateright() {
 
 /// The counterexamples of Stateright's tests, which are shortest.
 #[test]
-fn copies_that_do_not_talk_are_not_linearizable() {
+fn unreplicated_registers_are_not_linearizable() {
     let report = search("stateright-single-copy", &[2, 2]);
     let Outcome::Violated { path, .. } = &report.findings[0].outcome else { panic!() };
     let names: Vec<&str> = path.steps.iter().map(|(name, ())| name.as_str()).collect();
@@ -125,7 +125,7 @@ fn copies_that_do_not_talk_are_not_linearizable() {
 
 /// Numbers of node states and messages depend on which thread came first; nothing that is reported does.
 #[test]
-fn any_number_of_threads_finds_the_same() {
+fn results_do_not_depend_on_thread_count() {
     for (name, values) in [("stateright-paxos", &[3, 2][..]), ("stateright-single-copy", &[2, 3]), ("ACP_NB", &[2])] {
         let model = ReferenceModel::of(name).unwrap();
         let alone = search(name, values);
@@ -151,7 +151,7 @@ fn exact_identity_finds_the_same() {
 }
 
 #[test]
-fn what_does_not_fit_is_refused() {
+fn oversized_constants_are_rejected() {
     let paxos = ReferenceModel::of("Paxos").unwrap();
     let error = (paxos.search)(&[5, 4, 8], Options::default(), &mut |_| None).unwrap_err();
     assert!(error.contains("at most 128 fit"), "{error}");

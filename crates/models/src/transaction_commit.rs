@@ -1,5 +1,5 @@
-//! `TCommit`: what any commit protocol must do, without saying how. Each resource manager prepares, then decides; it may
-//! commit once all have prepared, and abort while nobody has committed.
+//! `TCommit`: the abstract specification of atomic commit. Each resource manager prepares, then decides. It may commit
+//! once all have prepared, and abort while none has committed.
 //!
 //! Gray and Lamport, "Consensus on Transaction Commit" (2004); tlaplus/Examples, transaction_commit/TCommit.tla.
 
@@ -25,7 +25,7 @@ pub(super) struct TransactionCommit {
     pub rms: u32,
 }
 
-/// What a resource manager does.
+/// A resource manager's action.
 pub(super) struct Decide {
     rm: u32,
     to: Belief,
@@ -91,9 +91,9 @@ impl Model for TransactionCommit {
     }
 }
 
-/// No action and no property tells resource managers apart.
+/// Resource managers are symmetric.
 impl Symmetric for TransactionCommit {
-    /// What the resource managers believe, in order.
+    /// The resource managers' states, sorted.
     fn representative(&self, state: &u64) -> u64 {
         let with =
             |sorted: u64, belief| (0..count(*state, belief)).fold(sorted, |sorted, _| sorted << 2 | belief as u64);

@@ -1,6 +1,6 @@
-//! `TwoPhase`: two-phase commit as Gray and Lamport specify it. Messages are a set that only grows, so loss and
-//! repetition need no actions of their own; a resource manager prepares or aborts of its own accord; the transaction
-//! manager commits once it has heard from all, or aborts at any time before.
+//! `TwoPhase`: Gray and Lamport's two-phase commit. Messages are a grow-only set, so loss and duplication need no
+//! actions. A resource manager prepares or aborts spontaneously. The transaction manager commits once all have
+//! prepared, or aborts at any time before.
 //!
 //! Gray and Lamport, "Consensus on Transaction Commit" (2004); tlaplus/Examples, transaction_commit/TwoPhase.tla. A state
 //! is one number of 4n + 4 bits for n resource managers.
@@ -29,7 +29,7 @@ pub struct TwoPhase {
     pub rms: u32,
 }
 
-/// What can happen; where it happens to a resource manager, to which.
+/// An action, with its resource manager if it has one.
 #[derive(Clone, Copy, Debug)]
 enum Name {
     TMCommit,
@@ -41,7 +41,7 @@ enum Name {
     RMRcvAbortMsg(u8),
 }
 
-/// What can happen, and the state after it: what is found out about a state to know that it can is all that it takes.
+/// The enabled actions with their successor states, computed together.
 #[derive(Clone, Copy, Debug)]
 pub struct Action {
     name: Name,
@@ -164,9 +164,9 @@ impl Model for TwoPhase {
     }
 }
 
-/// No action and no property tells resource managers apart.
+/// Resource managers are symmetric.
 impl Symmetric for TwoPhase {
-    /// All that is known of each resource manager, in order.
+    /// Each resource manager's share of the state, sorted.
     fn representative(&self, state: &u64) -> u64 {
         let mut known = [0u64; RMS_MAX as usize];
         let known = &mut known[..self.rms as usize];

@@ -1,5 +1,5 @@
-//! `Voting`: why Paxos is right, without messages. An acceptor votes for a value in a ballot only if some quorum shows that no
-//! other value was or will be chosen below; what a quorum votes for in one ballot is chosen.
+//! `Voting`: the abstraction of Paxos without messages. An acceptor votes for a value only if a quorum shows that it is
+//! safe: no other value can be chosen in a lower ballot. A value is chosen when a quorum votes for it in one ballot.
 //!
 //! Lamport; tlaplus/Examples, Paxos/Voting.tla, with the sizes of MCVoting.cfg. Quorums are the smallest majorities.
 
@@ -65,8 +65,7 @@ impl Voting {
         state.iter().enumerate().filter(move |(place, _)| quorum >> place & 1 == 1).map(|(_, acceptor)| acceptor)
     }
 
-    /// In how many ways `ShowsSafeAt` holds: by which quorum, and by whose vote in the last ballot below in which it voted, or by
-    /// none.
+    /// The number of witnesses of `ShowsSafeAt`: a quorum, and its highest vote in a lower ballot, if any.
     fn ways(&self, state: &State, ballot: u32, value: u32) -> usize {
         let shows = |quorum: u32| {
             let members = self.members(state, quorum);
@@ -160,7 +159,7 @@ impl Model for Voting {
 }
 
 impl Symmetric for Voting {
-    /// The least of what it becomes when acceptors and values change places.
+    /// The minimum over all permutations of acceptors and values.
     fn representative(&self, state: &State) -> State {
         let swapped = state.map(|acceptor| {
             let votes = acceptor.votes.map(|vote| if vote == 0 { 0 } else { 3 - vote });

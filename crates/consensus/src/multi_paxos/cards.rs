@@ -2,7 +2,7 @@
 
 use super::log::{Command, Disk, Proposal};
 use super::message::Message;
-use super::server::{Server, Standing};
+use super::server::{Server, ServerState};
 use super::settings::{SERVERS_MAX, Settings};
 use faultline_components::consensus::cards::{
     COUNTER, Clients, configuration_text, heartbeat_label, request_label, response_label, server_numbers, snapshot_cell,
@@ -51,7 +51,7 @@ fn fields(server: Option<&Server>, disk: &Disk, settings: &Settings) -> Card {
         .optional(Text::new("voters", "投票成员"), server.map(|server| literal(voters(server))))
 }
 
-/// Who decides the next slot, and during a change who follows: "1–3 → 3–5".
+/// The next slot's voters and, during a membership change, their successors: "1–3 → 3–5".
 fn voters(server: &Server) -> String {
     match server.voters().groups {
         [now, 0] => server_numbers(now),
@@ -68,16 +68,16 @@ fn with_band(card: Card, server: &Server, servers: &[&Server], lease: Option<Lea
         }
     };
     match &server.standing {
-        Standing::Leader(own) => {
+        ServerState::Leader(own) => {
             let is_stale = servers.iter().filter_map(|other| other.leadership()).any(|it| it.number > own.number);
             with_leader_band(card, &ballot(own.number), &own.number.to_string(), is_stale, lease)
         }
-        Standing::Candidate(candidacy) => {
+        ServerState::Candidate(candidacy) => {
             let ballot = ballot(candidacy.number);
             let label = say!("Candidate, {ballot}", "Candidate，{}", ballot.zh);
             card.band(Some(Band::new(BandKind::Waiting, label, Text::same("Candidate"))))
         }
-        Standing::Follower => card,
+        ServerState::Follower => card,
     }
 }
 

@@ -1,4 +1,4 @@
-//! The log of slots, what of it survives, and what a new leader takes over. None of this knows a server.
+//! The log, its durable state and leader recovery.
 
 use super::groups::Groups;
 use faultline_components::consensus::{Counter, Number, Request};
@@ -6,57 +6,57 @@ use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 use faultline_sim::sorted::SortedMap;
 
-/// What can be chosen in a slot.
+/// A state machine command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
-    /// It closes a hole: what stands behind one can't be carried out.
+    /// A no-op, which fills a gap so that later slots can be applied.
     Nothing,
     Add(Request),
-    /// A read that takes its place in the order.
+    /// A read ordered through the log.
     Read(Request),
-    /// A change of members: a while later these decide.
+    /// A membership change, effective α slots later.
     Members(NodeSet),
 }
 
-/// A command under a number. In one slot a number never has two commands.
+/// A proposal number and its command. In one slot a number never has two commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Proposal {
     pub number: Number,
     pub command: Command,
 }
 
-/// What the first slots have led to: they need not be kept.
+/// The state machine after a prefix of the log, which can then be compacted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Snapshot {
-    /// How many they are.
+    /// The length of that prefix.
     pub slots: u32,
     pub counter: Counter,
     pub groups: Groups,
 }
 
-/// What of a server survives. A number of its own that it has used is among its promises, so it uses none twice.
+/// A server's durable state. It promises its own numbers too, so it never reuses one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Disk {
-    /// It accepts nothing below this number, in any slot.
+    /// The highest number promised, for all slots.
     pub promised: Option<Number>,
     pub snapshot: Snapshot,
-    /// In each slot behind the snapshot the proposal that it accepted last.
+    /// The last accepted proposal of each slot after the snapshot.
     pub accepted: SortedMap<u32, Proposal>,
-    /// How many records it has.
+    /// The number of records written.
     pub records: u32,
 }
 
-/// What is written to a disk.
+/// A log record.
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record {
-    /// The server's disk has its promise, which is one for all slots.
+    /// The server persists its promise, which covers all slots.
     #[word("promised", "承诺记录（promised）", "服务器把承诺落盘：一个承诺对所有槽位有效。")]
     #[about]
     Promised { number: Number },
-    /// The server's disk has the proposal that it accepted in this slot.
+    /// The server persists the proposal that it accepted in this slot.
     #[word("proposal", "提案记录（proposal）", "服务器把该槽位接受的提案落盘。")]
     Proposal { slot: u32, proposal: Proposal },
-    /// The state so far: the slots that led to it need not be kept.
+    /// A snapshot of the state machine, which replaces the earlier slots.
     #[word("state", "快照（state）", "当前状态的快照，此前的槽位不必再保留。")]
     #[about]
     State(Snapshot),
@@ -82,7 +82,7 @@ impl Durable for Disk {
     }
 }
 
-/// What those who promised have accepted so far: of each slot the proposal with the highest number.
+/// The highest-numbered proposal that the promises report for each slot.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Reports(SortedMap<u32, Proposal>);
 
@@ -93,14 +93,14 @@ impl Reports {
         }
     }
 
-    /// What a new leader must propose in that slot: what was reported, because it may be chosen already, and nothing where
-    /// only later slots were reported. None behind all that: there new commands belong.
+    /// The command that a new leader must propose: the reported one, which may be chosen, or a no-op in a gap. `None`
+    /// after the last reported slot.
     pub fn command(&self, slot: u32) -> Option<Command> {
         let reported = self.0.get(&slot).map(|proposal| proposal.command);
         reported.or((slot < self.end()).then_some(Command::Nothing))
     }
 
-    /// The first slot behind all that was reported.
+    /// The slot after the last reported one.
     pub fn end(&self) -> u32 {
         self.0.last().map_or(0, |(slot, _)| slot + 1)
     }

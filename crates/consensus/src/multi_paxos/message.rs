@@ -1,60 +1,60 @@
-//! What servers and clients say to each other, and what they wait for.
+//! Multi-Paxos messages and timers.
 
 use super::log::{Command, Proposal, Snapshot};
 use faultline_components::consensus::Number;
 use faultline_components::consensus::client::{Answer, Asks};
 use faultline_protocol::prelude::*;
 
-/// A datagram: it can be lost, doubled and overtaken.
+/// A datagram, which can be dropped, duplicated or reordered.
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// Phase 1, once for all slots from this one on: will you promise to accept nothing below this number?
-    #[request("prepare", "准备（prepare）", "第一阶段，一次覆盖此后所有槽位：能否承诺不再接受编号更小的提案？")]
+    /// Phase 1a, for all slots from this one on: asks for a promise to reject lower-numbered proposals.
+    #[request("prepare" = "Prepare", "Prepare", "阶段一，覆盖此后所有槽位：请求承诺不再接受编号更小的提案。")]
     #[about]
     Prepare { number: Number, first: u32 },
-    /// A promise, with all that the server has accepted in those slots, and a snapshot if it has cleaned some of them away.
+    /// Phase 1b: the promise, with the proposals accepted in those slots, and a snapshot if some are compacted.
     #[word(
-        "promise",
-        "承诺（promise）",
+        "promise" = "Promise",
+        "Promise",
         "承诺不再接受编号更小的提案，并附上自己在这些槽位接受过的提案；已清理的部分附上快照。"
     )]
     #[about]
     Promise { number: Number, snapshot: Option<Snapshot>, accepted: Vec<(u32, Proposal)> },
-    /// The server has promised a higher number to somebody else.
-    #[word("refuse", "拒绝（refuse）", "服务器已经承诺了更大的编号。")]
+    /// The server has already promised a higher proposal number.
+    #[word("refuse" = "Reject", "Reject", "服务器已经承诺了更大的编号。")]
     #[about]
     Refuse { promised: Number },
-    /// Phase 2: accept this command in this slot.
-    #[request("accept", "接受（accept）", "第二阶段：请在这个槽位接受这个命令。")]
+    /// Phase 2a: asks servers to accept this command in this slot.
+    #[request("accept" = "Accept", "Accept", "阶段二：请求在这个槽位接受这条命令。")]
     #[about(slot)]
     Accept { number: Number, slot: u32, command: Command, chosen: u32 },
-    /// The server has the command on its disk.
-    #[word("accepted", "已接受（accepted）", "服务器已把这个命令落盘。")]
+    /// Phase 2b: the server has persisted the command.
+    #[word("accepted" = "Accepted", "Accepted", "服务器已把这个命令落盘。")]
     #[about(slot)]
     Accepted { number: Number, slot: u32 },
-    /// I still lead: all slots up to there are chosen. What do you lack?
-    #[request("heartbeat", "心跳（heartbeat）", "我还是领导者，到此为止的槽位都已选定。你缺哪些？")]
+    /// The leader's heartbeat, which announces the chosen prefix of the log.
+    #[request("heartbeat" = "Heartbeat", "Heartbeat", "Leader 的心跳，附带已选定到哪个槽位。")]
     #[about]
     Heartbeat { number: Number, chosen: u32, below: u32, round: u32 },
-    /// I still follow, and lack only these slots.
-    #[word("following", "跟随（following）", "我仍在跟随，只缺这些槽位。")]
+    /// The heartbeat response, which lists the follower's missing slots.
+    #[word("following" = "HeartbeatAck", "HeartbeatAck", "心跳响应，列出 Follower 缺少的槽位。")]
     #[about]
     Following { number: Number, below: u32, lacks: Vec<u32>, round: u32 },
-    /// Take this state: the slots that led to it are gone.
-    #[request("snapshot", "快照（snapshot）", "直接采用这个状态，之前的槽位已经清理掉了。")]
+    /// A snapshot of the state machine, sent in place of compacted slots.
+    #[request("snapshot" = "Snapshot", "Snapshot", "状态机快照，用来代替已压缩的槽位。")]
     #[about]
     Snapshot { number: Number, snapshot: Snapshot },
-    /// Add one to the counter.
+    /// Increments the counter.
     #[request("add", "加一（add）", "给计数器加一。")]
     Add { number: u32 },
-    /// What does the counter show?
-    #[request("read", "读取（read）", "计数器现在是多少？")]
+    /// Reads the counter.
+    #[request("read", "读取（read）", "读取计数器。")]
     Read { number: u32 },
-    /// What the counter shows.
+    /// The counter's value.
     #[word("value", "结果（value）", "计数器的值。")]
     Value { number: u32, value: u32 },
-    /// Ask the leader, if I know one.
-    #[word("elsewhere", "请找领导者（elsewhere）", "我不是领导者；知道是谁就告诉你。")]
+    /// The server is not the leader, and names the leader if it knows it.
+    #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果知道 Leader 是谁，就一并返回。")]
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
@@ -76,20 +76,20 @@ impl Asks for Message {
     }
 }
 
-/// What a node waits for.
+/// The timers of servers and clients.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Timer {
-    /// No leader was heard for so long that this server asks to lead.
-    #[word("election" = "election timeout", "选举超时", "太久没有领导者的消息，该参选了。")]
+    /// The server has not heard from a leader, and starts an election.
+    #[word("election" = "election timeout", "选举超时", "太久没收到 Leader 的消息，发起选举。")]
     Election,
-    /// The leader shows that it is there.
-    #[word("beat" = "heartbeat due", "心跳到期", "领导者该发心跳了。")]
+    /// The leader sends its next heartbeat.
+    #[word("beat" = "heartbeat due", "心跳到期", "Leader 发送下一次心跳。")]
     Beat,
-    /// The client has something new to ask.
+    /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]
     Next,
-    /// The client has waited long enough for an answer.
-    #[word("patience" = "request timeout", "请求超时", "客户端等不到答复，去问另一台。")]
+    /// The request timed out, and the client retries at another server.
+    #[word("patience" = "request timeout", "请求超时", "客户端请求超时，换一台服务器重试。")]
     Patience,
 }

@@ -1,20 +1,17 @@
 //! # Multi-Paxos
 //!
-//! **The problem.** Single-decree Paxos settles one value. A service needs a whole log of them: several servers that carry out
-//! the same commands in the same order, whoever fails.
+//! **The problem.** Single-decree Paxos chooses one value. State machine replication needs a log of them, so that all
+//! servers apply the same commands in the same order despite failures.
 //!
-//! **The idea.** Each slot of the log is a decision of its own, and one *leader* makes them all. It asks a majority for promises
-//! once, for all slots that are still open (phase 1). From then on a command takes one round trip: the leader has it accepted in
-//! the next free slot (phase 2), and once a majority has it, it is *chosen*. A new leader hears with the promises what was
-//! accepted so far. It proposes that again, closes the holes between with commands that do nothing, and only then takes new ones.
+//! **The idea.** Each log slot is an instance of Paxos, and one *leader* proposes in all of them. It runs phase 1 once for
+//! all undecided slots. After that a command needs only phase 2, one round trip, and is *chosen* when a majority accepts
+//! it. A new leader re-proposes what the promises report, fills gaps with no-ops, and only then takes new commands.
 //!
-//! **What can go wrong.** Two leaders can get in each other's way, and then little is chosen; never two commands in one slot. A
-//! hole in the log holds up all that is chosen behind it. What clients see can be wrong if reads are answered without asking, or
-//! commands are repeated without sessions.
+//! **What can go wrong.** Competing leaders slow progress, but never get two commands chosen in one slot. A gap blocks
+//! every later slot. Local reads can be stale, and without client sessions a retry can be applied twice.
 //!
-//! **Where to read.** [`log`] has the slots and what a new leader takes over; [`groups`] says who decides in which slot;
-//! [`server`] has one function for each thing that can happen, with leading, following, reading and changes of members in files
-//! of their own; [`settings`] has what can be varied, and the mistakes.
+//! **Where to read.** [`log`] has the slots and recovery; [`groups`] has each slot's configuration; [`server`] has the
+//! event handlers, split into leader, follower, reads and membership; [`settings`] has the parameters and the mistakes.
 //!
 //! **Sources.** L. Lamport, *Paxos Made Simple*, 2001, §3. · R. van Renesse, D. Altinbuken, *Paxos Made Moderately Complex*,
 //! 2015. · T. Chandra, R. Griesemer, J. Redstone, *Paxos Made Live*, 2007 (leases).
@@ -47,19 +44,19 @@ use message::Message;
 use server::Server;
 use settings::Settings;
 
-/// The protocol of this folder.
+/// Multi-Paxos.
 pub struct MultiPaxos;
 
 faultline_protocol::scenarios!(MultiPaxos, "multi_paxos");
 
-/// The servers, which are the nodes from 1 on.
+/// Server IDs. Servers start at node 1.
 const SERVERS: [&str; settings::SERVERS_MAX as usize] = ["s1", "s2", "s3", "s4", "s5"];
 
-/// The clients that add. The first is the node before the servers, the others stand behind them, and then one that reads.
-const ADDERS: [&str; settings::CLIENTS_MAX as usize] = ["c1", "c2", "c3"];
+/// Writer IDs. The first writer is node 0; the others follow the servers, and the reader is last.
+const WRITERS: [&str; settings::CLIENTS_MAX as usize] = ["c1", "c2", "c3"];
 const READER: &str = "r1";
 
-/// A server's name.
+/// A server's ID, as in links.
 fn name(server: NodeId) -> &'static str {
     server.index().checked_sub(1).and_then(|place| SERVERS.get(place)).copied().unwrap_or("?")
 }
@@ -68,10 +65,10 @@ const MEMBERS: &[Argument] = &members::arguments(settings::SERVERS_MAX);
 
 const STAND: Intervention = Intervention {
     key: "stand",
-    name: Text::new("Ask to lead", "立即参选"),
+    name: Text::new("Start an election", "发起选举"),
     help: Text::new(
-        "The server waits for a leader no longer, and asks the others for promises.",
-        "服务器不再等待领导者，马上向其他服务器索取承诺。",
+        "The server starts phase 1 without waiting for its election timeout.",
+        "服务器不等选举超时，立即发起 Prepare。",
     ),
     applies: is_server,
     arguments: &[],
@@ -104,9 +101,9 @@ impl Definition for MultiPaxos {
         };
         let server =
             |number| server::<Server>(number, name, disk(settings.fsync, settings.slow_disk == number), settings);
-        let mut nodes = vec![client(ADDERS[0], Position::Initiator, false)];
+        let mut nodes = vec![client(WRITERS[0], Position::Initiator, false)];
         nodes.extend((1..=settings.servers).map(server));
-        let others = ADDERS.iter().take(settings.clients.into()).skip(1);
+        let others = WRITERS.iter().take(settings.clients.into()).skip(1);
         nodes.extend(others.map(|name| client(name, Position::Initiator, false)));
         if settings.queries > 0 {
             nodes.push(client(READER, Position::Store, true));
@@ -118,10 +115,10 @@ impl Definition for MultiPaxos {
         settings.conflict()
     }
 
-    /// A lease leans on clocks.
+    /// Lease reads assume bounded clock drift.
     fn holds_without_timing(settings: &Settings, property: &Property) -> bool {
-        let leans_on_clocks = property.id == properties::LINEARIZABLE.id && settings.reads == settings::Reads::Lease;
-        property.kind == PropertyKind::Always && !leans_on_clocks
+        let needs_clocks = property.id == properties::LINEARIZABLE.id && settings.reads == settings::Reads::Lease;
+        property.kind == PropertyKind::Always && !needs_clocks
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {

@@ -1,4 +1,4 @@
-//! What Multi-Paxos promises, judged by what servers have ever accepted and applied, not by what anybody believes.
+//! Multi-Paxos's properties, checked against everything that servers have ever accepted and applied.
 
 use super::groups::Groups;
 use super::log::{Command, Proposal, Record};
@@ -11,47 +11,51 @@ use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 use faultline_sim::sorted::SortedMap;
 
-pub const ONE_COMMAND: Claim = always("one-command", "No slot has two commands chosen", "一个槽位不会选定两个命令")
-    .so_far("Each slot has one command at most", "每个槽位最多选定一个命令")
-    .broken("One slot has two commands chosen", "同一槽位选定了两个命令")
-    .held("Each slot had one command at most", "每个槽位最多选定了一个命令")
-    .source("Lamport, Paxos Made Simple, 2001, §3");
-pub const SAME_ORDER: Claim =
-    always("same-order", "All servers carry out the same commands in order", "所有服务器按同样的顺序执行同样的命令")
-        .so_far("All servers have done the same so far", "目前各服务器执行的命令一致")
-        .broken("Two servers went different ways", "有服务器执行了不同的命令")
-        .held("All servers did the same", "各服务器执行的命令一致")
-        .source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
+pub const ONE_COMMAND: Claim =
+    always("one-command", "At most one command is chosen per slot", "每个槽位最多选定一条命令")
+        .so_far("At most one command per slot so far", "目前每个槽位最多一条命令")
+        .broken("Two commands are chosen in one slot", "同一槽位选定了两条命令")
+        .held("Each slot had at most one command", "每个槽位最多选定了一条命令")
+        .source("Lamport, Paxos Made Simple, 2001, §3");
+pub const SAME_ORDER: Claim = always(
+    "same-order",
+    "All servers apply the same commands in the same order",
+    "所有服务器按同样的顺序执行同样的命令",
+)
+.so_far("The replicas agree so far", "目前各副本一致")
+.broken("The replicas diverged", "副本状态出现分叉")
+.held("The replicas agreed", "各副本保持一致")
+.source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
 pub const ANSWERED: Claim =
-    client::ANSWERED.source("Lamport, Paxos Made Simple, 2001, §3: with one leader that a majority hears");
+    client::ANSWERED.source("Lamport, Paxos Made Simple, 2001, §3: with a single leader that can reach a majority");
 pub const CAUGHT_UP: Claim =
-    eventually("caught-up", "All servers that are up catch up", "所有在线的服务器最终都会跟上")
+    eventually("caught-up", "Every live server eventually catches up", "所有存活的服务器最终都会追上")
         .so_far("A server lags behind", "有服务器落后")
         .broken("A server lagged behind", "有服务器一直落后")
-        .held("All servers have caught up", "所有服务器都已跟上")
+        .held("All servers have caught up", "所有服务器都已追上")
         .source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
 
 pub static PROPERTIES: &[Property] = &[
-    ONE_COMMAND.watched(|| watching(Book::default(), one_command)),
+    ONE_COMMAND.watched(|| watching(Acceptances::default(), one_command)),
     SAME_ORDER.watched(|| watching(Applied::default(), same_order)),
     LINEARIZABLE.watched(|| watching(client::Answers::default(), client::linearizable::<Message>)),
     ANSWERED.watched(|| watching(Outstanding::default(), client::answered::<Message>)),
     CAUGHT_UP.watched(|| watching(Outstanding::default(), caught_up)),
 ];
 
-/// Who has ever accepted what. Nothing is struck out, not even what a disk has lost.
+/// Every acceptance in a run, including those that a disk later lost.
 #[derive(Clone, Default, Serialize)]
-struct Book {
+struct Acceptances {
     accepted: SortedMap<(u32, Number), (Command, NodeSet)>,
     chosen: SortedMap<u32, Proposal>,
-    /// Who decides, by the changes that are chosen.
+    /// The configurations, according to the chosen membership changes.
     groups: Groups,
-    /// What each server has written and may not have on its disk yet.
+    /// Each server's writes that may not be durable yet.
     written: SortedMap<NodeId, Vec<(u32, Proposal)>>,
 }
 
-impl Book {
-    /// What the server's disk has since this step. It counts from then on, whether anybody is told or not.
+impl Acceptances {
+    /// The proposals that became durable in this step. They count even if never acknowledged.
     fn read(&mut self, view: &View) -> Vec<(u32, Proposal)> {
         let written = self.written.entry(view.step.node).or_default();
         if let Some(Record::Proposal { slot, proposal }) = view.wrote().and_then(|record| record.get()) {
@@ -60,7 +64,7 @@ impl Book {
         let Some((_, disk)) = view.node::<Server>(view.step.node) else { return Vec::new() };
         let is_there = |(slot, proposal): &(u32, Proposal)| disk.accepted.get(slot) == Some(proposal);
         match view.step.kind {
-            // A crashed process may leave more on its disk than it had waited for, and the rest is lost.
+            // A crash may persist some unsynced writes, and loses the rest.
             StepKind::Start => std::mem::take(written).into_iter().filter(is_there).collect(),
             StepKind::Durable(_) => {
                 let (there, later) = written.iter().partition(|written| is_there(written));
@@ -72,32 +76,32 @@ impl Book {
     }
 }
 
-fn one_command(book: &mut Book, view: &View) -> Judgement {
+fn one_command(acceptances: &mut Acceptances, view: &View) -> Judgement {
     let Some((server, _)) = view.node::<Server>(view.step.node) else { return Judgement::Unchanged };
-    let accepted = book.read(view);
+    let accepted = acceptances.read(view);
     let Some(settings) = server.map(|server| &server.settings) else { return Judgement::Unchanged };
-    if book.groups.all() == 0 {
-        book.groups = Groups::of(settings.group());
+    if acceptances.groups.all() == 0 {
+        acceptances.groups = Groups::of(settings.group());
     }
     for (slot, Proposal { number, command }) in accepted {
-        let (known, servers) = book.accepted.entry((slot, number)).or_insert((command, 0));
-        // By mistake a number can have two commands: then the later one counts for itself.
+        let (known, servers) = acceptances.accepted.entry((slot, number)).or_insert((command, 0));
+        // A mistake can give one number two commands: the later one is counted separately.
         if *known != command {
             (*known, *servers) = (command, 0);
         }
         *servers |= set(view.step.node);
-        if Voters::of(book.groups.at(slot)).tally(*servers, 0) != Tally::Won {
+        if Voters::of(acceptances.groups.at(slot)).tally(*servers, 0) != Tally::Won {
             continue;
         }
         if let Command::Members(members) = command {
-            book.groups.change(slot + settings.window, members);
+            acceptances.groups.change(slot + settings.window, members);
         }
-        let before = *book.chosen.entry(slot).or_insert(Proposal { number, command });
+        let before = *acceptances.chosen.entry(slot).or_insert(Proposal { number, command });
         if before.command != command {
             let (one, other) = (settings.called(before.command), settings.called(command));
             let first = before.number;
             return Judgement::Broken(say!(
-                "In slot {slot}, command {one} was chosen with ballot {first}, and {other} with ballot {number}",
+                "In slot {slot}, command {one} was chosen in proposal {first}, and {other} in proposal {number}",
                 "槽位 {slot} 先以编号 {first} 选定了 {one}，又以编号 {number} 选定了 {other}"
             ));
         }
@@ -105,8 +109,7 @@ fn one_command(book: &mut Book, view: &View) -> Judgement {
     Judgement::Unchanged
 }
 
-/// What was carried out first in each slot and, where that is known, what the counter showed then; and how many slots each
-/// server has carried out.
+/// The first command applied in each slot, the counter after it where known, and each server's applied index.
 #[derive(Clone, Default, Serialize)]
 struct Applied {
     commands: SortedMap<u32, Command>,

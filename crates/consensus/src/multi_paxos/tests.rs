@@ -1,5 +1,4 @@
-//! What a new leader takes over, and what each mistake breaks, held to tables (`tests/vectors/consensus`); and Multi-Paxos
-//! under random faults.
+//! Tests of recovery and mistakes against tables (`tests/vectors/consensus`), and under random faults.
 
 use super::MultiPaxos;
 use super::log::{Command, Proposal, Reports};
@@ -28,7 +27,7 @@ fn command(text: &str) -> Command {
 }
 
 #[test]
-fn a_new_leader_takes_over_what_was_reported() {
+fn a_new_leader_recovers_reported_commands() {
     let mut count = 0;
     for row in rows(include_str!("../../../../tests/vectors/consensus/multipaxos_recovery.csv")) {
         let first = number(row[0]);
@@ -48,7 +47,7 @@ fn a_new_leader_takes_over_what_was_reported() {
     assert_eq!(count, 5);
 }
 
-/// The claim that a mistake breaks is what a search over two rounds came to.
+/// Each mistake violates the property that a search over two rounds found.
 #[test]
 fn mistakes_break_what_a_search_found() {
     let known = [
@@ -69,7 +68,7 @@ fn mistakes_break_what_a_search_found() {
     assert_eq!(count, known.len());
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in the first seconds, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     let server = || prop::sample::select(vec!["s1", "s2", "s3"]);
     let kind = prop::sample::select(vec!["accept.1", "accept.2", "accepted.1", "promise", "prepare", "heartbeat"]);
@@ -93,9 +92,9 @@ fn any_fault() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens, nothing wrong is chosen, carried out or answered; and once all are back, all is answered.
+    /// Safety holds under any faults, and every request completes after recovery.
     #[test]
-    fn faults_break_nothing(
+    fn random_faults_violate_no_property(
         faults in prop::collection::vec(any_fault(), 0..7),
         seed in 0u64..1_000,
         clients in 1u32..=3,

@@ -1,40 +1,35 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! The protocol's summary, scope and glossary.
 
 use super::{log, message};
 use faultline_components::consensus::members;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Several servers carry out the same commands in the same order. A leader asks a majority for promises once, for all slots of \
-     the log. Then each command takes one round trip: it is chosen when a majority has accepted it. A new leader first finishes \
-     what the old one began.",
-    "多台服务器按同样的顺序执行同样的命令。领导者只向多数派索取一次承诺，对日志的所有槽位都有效；之后每个命令只需一次往返，多数派接受即为选定。新领导者先完成前任未完成的槽位。",
+    "State machine replication with one Paxos instance per log slot. A leader runs phase 1 once for all slots. Each command then takes one round trip, and is chosen when a majority accepts it. A new leader first recovers the slots that its predecessor left undecided.",
+    "基于 Paxos 的状态机复制，日志的每个槽位是一个 Paxos 实例。Leader 对所有槽位只做一次 Prepare；之后每条命令只需一次往返，多数派接受即选定。新 Leader 先恢复前任未完成的槽位。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "One phase 1 for all open slots; reports, no-ops for holes, and promises and commands on disk before any answer.",
-        "一次准备覆盖所有未定槽位；承诺附带的报告、填补空槽的空操作；承诺和命令先落盘再答复。",
+        "One phase 1 for all undecided slots; recovery with no-ops for gaps; fsync before every response.",
+        "一次 Prepare 覆盖所有未定槽位；恢复日志并用 no-op 填补空洞；先落盘再响应。",
     ),
     Text::new(
-        "Heartbeats by which followers learn what is chosen and get what they lack; random waits after a refusal.",
-        "通过心跳告知已选定的槽位，并补发跟随者缺少的命令；被拒绝后随机等待。",
+        "Heartbeats that announce chosen slots and drive follower catch-up; randomized backoff after a rejection.",
+        "通过心跳告知已选定的槽位，并补发 Follower 缺少的命令；被拒绝后随机退避。",
+    ),
+    Text::new("Log compaction with snapshots, which include client sessions.", "用快照压缩日志；快照包含客户端会话。"),
+    Text::new(
+        "A window of α in-flight slots; membership changes that take effect α slots later.",
+        "最多 α 个未定槽位的窗口；成员变更在 α 个槽位后生效。",
     ),
     Text::new(
-        "Snapshots that let servers clean their logs; sessions are part of them.",
-        "用于清理日志的快照；会话表是快照的一部分。",
-    ),
-    Text::new(
-        "A limit on open slots; changes of members, which count so many slots after they are chosen.",
-        "未定槽位的上限；成员变更选定后，过这么多个槽位才生效。",
-    ),
-    Text::new(
-        "Reads by asking a majority, under a lease, through the log, or at once; clients with sessions.",
-        "读取：问过多数派、凭租约、写入日志，或直接读本地；客户端会话。",
+        "Majority-confirmed, lease, log and local reads; client sessions.",
+        "多数派确认读、租约读、日志读和本地读；客户端会话。",
     ),
 ];
 
-pub static NOT_MODELLED: &[Text] = &[Text::new("Sessions that end.", "会话过期。")];
+pub static NOT_MODELLED: &[Text] = &[Text::new("Session expiry.", "会话过期。")];
 
 pub static TERMS: &[Term] =
     terms![message::Message::TERMS, log::Record::TERMS, message::Timer::TERMS, &[members::TERM]];

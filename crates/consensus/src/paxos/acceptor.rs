@@ -1,7 +1,5 @@
-//! The acceptor: promises, accepts, and never forgets either. It is a learner, too.
-//!
-//! Whatever it says is on its disk before it says it. That one rule carries the whole protocol: two majorities have an acceptor
-//! in common, and it must remember what it told the first.
+//! The acceptor role, which is also a learner. It persists its state before it responds: safety relies on the acceptor
+//! in the intersection of two majorities remembering the first.
 
 use super::message::Message;
 use super::rules::{Kept, Number, Proposal, Value};
@@ -9,13 +7,13 @@ use super::settings::{Mistake, Settings};
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
-/// What an acceptor writes down: all that it keeps from then on, and the number that made it do so.
+/// A log record: the acceptor's new durable state, and the proposal number that caused it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
-    /// The acceptor's disk has its promise: it accepts nothing below this number.
+    /// The acceptor persists its promise to reject lower-numbered proposals.
     #[word("promised", "承诺记录（promised）", "接受者把承诺落盘：不再接受编号更小的提案。")]
     Promised { number: Number, kept: Kept },
-    /// The acceptor's disk has the proposal that it accepted.
+    /// The acceptor persists the proposal that it accepted.
     #[word("proposal", "提案记录（proposal）", "接受者把接受的提案落盘。")]
     Proposal { number: Number, kept: Kept },
 }
@@ -27,21 +25,21 @@ impl Durable for Kept {
         *self = *kept;
     }
 
-    /// `garble`: the value on the disk becomes another one.
+    /// `garble` corrupts the value on disk.
     fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
         let accepted = self.accepted.as_mut().filter(|_| key == "garble");
         accepted.is_some_and(|proposal| std::mem::replace(&mut proposal.value, Value::Garbled) != Value::Garbled)
     }
 }
 
-/// The acceptor's memory.
+/// The acceptor's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Acceptor {
     #[serde(skip)]
     settings: Settings,
-    /// What is on its disk, or on the way there.
+    /// The durable state, including writes that await fsync.
     kept: Kept,
-    /// The value that it was told is chosen. If it forgets, any new round finds the same.
+    /// The learned value. It can be volatile, because any new round finds it again.
     learned: Option<Value>,
 }
 
@@ -62,7 +60,7 @@ impl Acceptor {
         let accepted = self.kept.accepted;
         match self.kept.promise(number) {
             Ok(kept) => {
-                // Only by Mistake::PrepareWithValue is there a value.
+                // Only `Mistake::PrepareWithValue` sends a value.
                 let kept = Kept { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..kept };
                 self.keep(kept, Record::Promised { number, kept }, turn);
                 self.answer(from, Message::Promise { number, accepted }, turn);
@@ -94,7 +92,7 @@ impl Acceptor {
         }
     }
 
-    /// Answers once all that it has promised and accepted is on its disk.
+    /// Responds once all promises and acceptances are durable.
     fn answer(&self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
         let is_on_disk = *turn.disk() == self.kept;
         if !is_on_disk && !self.settings.answers_early {
@@ -130,7 +128,7 @@ impl Role for Acceptor {
         }
     }
 
-    /// `garble`: it reads its disk.
+    /// `garble` reloads the state from disk.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if key == "garble" {
             self.kept = *turn.disk();

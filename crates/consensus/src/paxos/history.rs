@@ -1,4 +1,4 @@
-//! What each proposer's client asked for and was told, judged as if there were one register that is written once.
+//! The client history, checked against a write-once register.
 
 use super::message::{Message, Timer};
 use super::rules::Value;
@@ -13,17 +13,17 @@ use std::marker::PhantomData;
 
 type Call = linearizable::Call<Value, Value>;
 
-/// What the register shows while it is empty.
+/// The empty register's value.
 const NOTHING: &str = "nil";
 
-/// The value that a proposer's client asks for in this step. Each round asks for it again.
-pub fn wanted_in(step: Step, trace: &Trace) -> Option<Value> {
+/// The value requested in this step. Every round repeats the request.
+pub fn requested_in(step: Step, trace: &Trace) -> Option<Value> {
     let StepKind::Fire(timer) = step.kind else { return None };
     (trace.local(timer).payload.get() == Some(&Timer::NewRound)).then(|| Value::wanted_of(step.node.0 + 1))
 }
 
-/// The value that a proposer announces in this step: that is its client's answer, too.
-pub fn told_in(step: Step, trace: &Trace) -> Option<Value> {
+/// The value announced in this step, which is also the response to the client.
+pub fn returned_in(step: Step, trace: &Trace) -> Option<Value> {
     let StepKind::Send(message) = step.kind else { return None };
     match trace.message(message).payload.get()? {
         Message::Chosen { value, .. } => Some(*value),
@@ -31,14 +31,14 @@ pub fn told_in(step: Step, trace: &Trace) -> Option<Value> {
     }
 }
 
-/// What clients have asked for within so many steps. One that had its answer asks anew when its proposer restarts.
+/// The requests within the first `steps` steps. A restarted proposer repeats a completed request.
 pub fn requests(trace: &Trace, steps: usize) -> Vec<Asked<Value, Value>> {
     let mut requests: Vec<Asked<Value, Value>> = Vec::new();
     for (index, step) in (0..).zip(&trace.steps[..steps]) {
         let open = requests.iter_mut().find(|asked| asked.client == step.node && asked.answer.is_none());
         if let Some(open) = open {
-            open.answer = told_in(*step, trace).map(|value| (index, value));
-        } else if let Some(call) = wanted_in(*step, trace) {
+            open.answer = returned_in(*step, trace).map(|value| (index, value));
+        } else if let Some(call) = requested_in(*step, trace) {
             requests.push(Asked { client: step.node, call, called: index, answer: None });
         }
     }
@@ -74,22 +74,21 @@ fn operation(call: &Call) -> Operation {
     }
 }
 
-/// Why an answer cannot be: somebody was told another value before, or nobody has asked for this one.
+/// Why a response is not linearizable: an earlier response differs, or the value was never proposed.
 fn contradiction(calls: &[Call], place: usize, moment: &Moment) -> Contradiction {
     let wrong = &calls[place];
-    let (me, told) = (moment.name(client(wrong)), wrong.answer.unwrap_or(wrong.call));
+    let (me, told) = (moment.display_name(client(wrong)), wrong.answer.unwrap_or(wrong.call));
     let before = (0..).zip(calls).filter(|(_, call)| call.returned < wrong.returned);
     let first = before.filter_map(|(place, call)| Some((call.returned, place, client(call), call.answer?))).min();
     let says = match first {
         Some((.., other, value)) => {
-            let who = moment.name(other);
-            let (it, again) = if who == me { ("it", String::new()) } else { (who, format!("{me} ")) };
+            let who = moment.display_name(other);
             say!(
-                "{me} was told {told} after {it} had been told {value}.",
-                "{who} 已经得到 {value}，{again}之后却得到 {told}。"
+                "{me} returned {told} after {who} had returned {value}.",
+                "{who:#}已经返回 {value}，{me:#}之后却返回 {told}。"
             )
         }
-        None => say!("{me} was told {told}, which nobody had proposed.", "{me} 得到 {told}，而没有人提议过它。"),
+        None => say!("{me} returned {told}, which no client proposed.", "{me:#}返回了 {told}，但没有客户端提议过它。"),
     };
     Contradiction {
         operation: place as u32,

@@ -1,24 +1,22 @@
 //! # Single-decree Paxos
 //!
-//! **The problem.** Several servers must settle on one value: who leads, what comes next in a log. Anybody may propose one,
-//! messages get lost and come late, servers die and return. Once a value is settled, nobody may ever find another.
+//! **The problem.** Servers must agree on a single value although they crash and messages are dropped or delayed. Once a
+//! value is chosen, no other may ever be.
 //!
-//! **The idea.** A value is *chosen* when a majority of the *acceptors* has accepted it under one number. Any two majorities have
-//! a server in common, so whoever asks a majority hears of every value that may be chosen. A *proposer* therefore asks twice. In
-//! *phase 1* it takes a number that nobody has used and asks for promises: "accept nothing below it, and tell me what you have
-//! accepted". In *phase 2* it has a value accepted under that number: the reported one with the highest number, and its own only
-//! where nobody has reported any.
+//! **The idea.** A value is *chosen* when a majority of *acceptors* accepts it under one *proposal number*. In *phase 1* a
+//! *proposer* picks an unused number and sends Prepare. Acceptors promise to reject lower numbers, and report the last
+//! proposal they accepted. In *phase 2* it sends Accept with the highest-numbered reported value, or its own if there is
+//! none. Any two majorities intersect, so phase 1 finds every value that may be chosen.
 //!
-//! **What can go wrong.** Two proposers can overtake each other again and again, and then nothing is chosen for as long as that
-//! lasts. Nothing makes two values chosen, as long as acceptors remember what they said: that is why all of it is on a disk
-//! before it is said, and why an acceptor that forgets is worse than one that is dead.
+//! **What can go wrong.** Duelling proposers can preempt each other indefinitely (livelock). Safety holds as long as
+//! acceptors persist their state before they respond, so an acceptor that loses its state is worse than one that is down.
 //!
-//! **Where to read.** [`rules`], three functions that are the whole idea; then [`acceptor`] and [`proposer`], each with one
-//! function for each thing that can happen; [`properties`] for what is promised.
+//! **Where to read.** [`rules`] has the algorithm as three pure functions; [`acceptor`] and [`proposer`] are the roles;
+//! [`properties`] has the invariants.
 //!
 //! **Sources.** L. Lamport, *Paxos Made Simple*, 2001. · L. Lamport, *The Part-Time Parliament*, 1998. · T. Chandra,
-//! R. Griesemer, J. Redstone, *Paxos Made Live*, 2007 (disks that lose what was written). · H. Howard, D. Malkhi, A. Spiegelman,
-//! *Flexible Paxos*, 2016 (quorums that are no majorities).
+//! R. Griesemer, J. Redstone, *Paxos Made Live*, 2007 (disk corruption). · H. Howard, D. Malkhi, A. Spiegelman,
+//! *Flexible Paxos*, 2016 (non-majority quorums).
 
 pub mod acceptor;
 mod cards;
@@ -46,17 +44,17 @@ use proposer::Proposer;
 use rules::Number;
 use settings::Settings;
 
-/// The protocol of this folder.
+/// Single-decree Paxos.
 pub struct Paxos;
 
 faultline_protocol::scenarios!(Paxos, "paxos");
 
 static INTERVENTIONS: &[Intervention] = &[Intervention {
     key: "garble",
-    name: Text::new("The disk damages the value", "磁盘损坏了已接受的值"),
+    name: Text::new("Corrupt the accepted value", "损坏已接受的值"),
     help: Text::new(
-        "The acceptor reads another value than it has written, and does not notice.",
-        "接受者读到的值与写入的不同，而自己毫无察觉。",
+        "The disk silently returns a different value from the one written.",
+        "磁盘静默损坏：读出的值与写入的不同。",
     ),
     applies: |node, topology| matches!(topology.nodes[node.index()].position, Position::Service(_)),
     arguments: &[],
@@ -102,7 +100,7 @@ impl Definition for Paxos {
 
     fn shown_by(property: &str) -> ShownBy {
         match property {
-            // No message tells when a value is chosen: only the acceptors' disks together do.
+            // No single message shows that a value is chosen: only the acceptors' disks do.
             _ if property == properties::claim::ONE_VALUE.id => ShownBy::Logs,
             _ if property == properties::claim::LINEARIZABLE.id => ShownBy::History,
             _ => ShownBy::Messages,

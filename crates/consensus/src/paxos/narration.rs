@@ -1,4 +1,4 @@
-//! What happened at an event and why it matters, in one sentence.
+//! Narration: one sentence per event.
 
 use super::acceptor::{Acceptor, Record};
 use super::message::{Message, Timer};
@@ -8,21 +8,23 @@ use super::rules::{Number, Proposal, Value};
 use super::settings::{Mistake, Retry};
 use faultline_protocol::prelude::*;
 
-/// None where the words for any protocol do.
+/// Returns `None` where the generic narration is enough.
 pub fn narrate(moment: &Moment) -> Option<Text> {
-    let event = Event { moment, here: moment.name(moment.step().node) };
+    let event = Event { moment, here: moment.display_name(moment.step().node) };
     match moment.step().kind {
         StepKind::Start => event.start(),
         StepKind::Deliver(message) => {
             let message = moment.trace.message(message);
-            event.deliver(moment.name(message.name.from), message.payload.get()?)
+            event.deliver(&moment.display_name(message.name.from), message.payload.get()?)
         }
         StepKind::Durable(record) => {
             let payload = &moment.trace.local(record).payload;
-            payload.get::<Record>().map_or_else(|| event.numbered(payload.get()?), |record| event.durable(*record))
+            payload
+                .get::<Record>()
+                .map_or_else(|| event.round_persisted(payload.get()?), |record| event.durable(*record))
         }
         StepKind::Lose(message, _) => match moment.trace.message(message).payload.get()? {
-            Message::Chosen { value, .. } => event.is_chosen(*value).then(|| event.never_told(*value)),
+            Message::Chosen { value, .. } => event.is_chosen(*value).then(|| event.missed_notification(*value)),
             _ => None,
         },
         StepKind::Fire(timer) => event.fire(*moment.trace.local(timer).payload.get()?),
@@ -30,32 +32,32 @@ pub fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// An event at its node.
+/// An event, with the display name of its node.
 struct Event<'a> {
     moment: &'a Moment<'a>,
-    here: &'static str,
+    here: Text,
 }
 
 impl Event<'_> {
     fn start(&self) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         if let Some((proposer, last)) = self.moment.runs::<Proposer>() {
             let (own, round) = (proposer.own(), last.0);
             return Some(match (round, proposer.settings().mistake) {
                 (0, _) if proposer.settings().proposers == 1 => {
-                    say!("The client of {here} wants {own}", "{here} 的客户端想要 {own}")
+                    say!("{here} has a client request to propose {own}", "{here:#}收到客户端请求，要提议 {own}")
                 }
                 (0, _) => say!(
-                    "The client of {here} wants {own}. Others want something else, and only one value can be chosen",
-                    "{here} 的客户端想要 {own}。别的客户端想要别的值，而最终只能选定一个"
+                    "{here} will propose {own}. Other proposers have other values, and only one can be chosen",
+                    "{here:#}要提议 {own}。其他提议者有不同的值，而最终只能选定一个"
                 ),
                 (_, Mistake::ReuseNumber) => say!(
-                    "{here} is back and begins with round 1 again, although it has used that number",
-                    "{here} 重启后又从第 1 轮开始，尽管这个编号已经用过"
+                    "{here} restarts from round 1, reusing a proposal number",
+                    "{here:#}重启后又从第 1 轮开始，重复使用提案编号"
                 ),
                 _ => say!(
-                    "{here} is back. Its disk says that it has used round {round}, so it takes a higher one",
-                    "{here} 重启。磁盘表明它用过第 {round} 轮，所以要取更大的编号"
+                    "{here} restarts. Its disk shows that it used round {round}, so it picks a higher one",
+                    "{here:#}重启。磁盘记录它用过第 {round} 轮，所以要取更大的编号"
                 ),
             });
         }
@@ -63,21 +65,21 @@ impl Event<'_> {
         let promised = disk.promised?;
         Some(match (acceptor.settings().mistake, disk.accepted) {
             (Mistake::Forget, _) => say!(
-                "{here} is back and has forgotten everything, also that it has promised {promised}",
-                "{here} 重启后忘记了一切，包括对 {promised} 的承诺"
+                "{here} restarts with no state, and forgets that it promised {promised}",
+                "{here:#}重启后状态丢失，忘了对 {promised} 的承诺"
             ),
             (_, Some(Proposal { number, value })) => say!(
-                "{here} is back and reads from its disk: it has accepted {value} under {number}",
-                "{here} 重启并读取磁盘：它以编号 {number} 接受过 {value}"
+                "{here} restarts and recovers its accepted proposal: {value} ({number})",
+                "{here:#}重启，从磁盘恢复已接受的提案 {value}（{number}）"
             ),
             (_, None) => say!(
-                "{here} is back and reads from its disk: it has promised {promised}",
-                "{here} 重启并读取磁盘：它承诺过 {promised}"
+                "{here} restarts and recovers its promise for {promised}",
+                "{here:#}重启，从磁盘恢复对 {promised} 的承诺"
             ),
         })
     }
 
-    fn deliver(&self, from: &str, message: &Message) -> Option<Text> {
+    fn deliver(&self, from: &Text, message: &Message) -> Option<Text> {
         match *message {
             Message::Prepare { number, .. } => self.prepare(from, number),
             Message::Accept { number, value } => self.accept(from, Proposal { number, value }),
@@ -90,68 +92,68 @@ impl Event<'_> {
 
     // -- At an acceptor ----------------------------------------------------------------------------------------------
 
-    fn prepare(&self, from: &str, number: Number) -> Option<Text> {
-        let here = self.here;
+    fn prepare(&self, from: &Text, number: Number) -> Option<Text> {
+        let here = &self.here;
         let kept = self.moment.ran::<Acceptor>()?.0.kept();
         Some(match (kept.promised, kept.accepted) {
             (Some(promised), _) if promised > number => say!(
-                "{here} has promised {promised}, which is higher: it refuses {number} and says why",
-                "{here} 已经承诺了更大的 {promised}：拒绝 {number}，并说明原因"
+                "{here} rejects Prepare {number}: it has already promised {promised}",
+                "{here:#}已承诺更大的编号 {promised}，拒绝 Prepare {number}"
             ),
             (Some(promised), _) if promised == number => say!(
-                "{here} has promised {number} already: {from} gets the same answer again",
-                "{here} 已经承诺过 {number}：再次给 {from} 同样的答复"
+                "{here} has already promised {number}, and resends its Promise to {from}",
+                "{here:#}已承诺过 {number}，向{from:#}重发 Promise"
             ),
             (_, Some(accepted)) => {
                 let Proposal { number: under, value } = accepted;
                 say!(
-                    "{here} will promise {number}, and report that it has accepted {value} under {under}",
-                    "{here} 将承诺 {number}，并报告自己以编号 {under} 接受过 {value}"
+                    "{here} will promise {number} and report its accepted proposal, {value} ({under})",
+                    "{here:#}将承诺 {number}，并返回已接受的提案 {value}（{under}）"
                 )
             }
             _ => say!(
-                "{here} has accepted nothing so far. It will promise to accept nothing below {number}",
-                "{here} 还没有接受过提案。它将承诺不再接受编号小于 {number} 的提案"
+                "{here} has accepted nothing yet. It will promise to reject proposals below {number}",
+                "{here:#}还没有接受过提案。它将承诺不再接受编号小于 {number} 的提案"
             ),
         })
     }
 
-    fn accept(&self, from: &str, proposal: Proposal) -> Option<Text> {
-        let (here, Proposal { number, value }) = (self.here, proposal);
+    fn accept(&self, from: &Text, proposal: Proposal) -> Option<Text> {
+        let (here, Proposal { number, value }) = (&self.here, proposal);
         let kept = self.moment.ran::<Acceptor>()?.0.kept();
         let accepts = self.moment.runs::<Acceptor>()?.0.kept().accepted == Some(proposal);
         Some(match kept.promised {
             Some(promised) if promised > number && accepts => say!(
-                "{here} accepts {value} under {number}, although it has promised {promised}",
-                "{here} 以编号 {number} 接受 {value}，尽管已经承诺了 {promised}"
+                "{here} accepts {value} ({number}), breaking its promise for {promised}",
+                "{here:#}接受 {value}（{number}），违背了对 {promised} 的承诺"
             ),
             Some(promised) if promised > number => say!(
-                "Too late: {here} has promised {promised} meanwhile and refuses {value} under {number}",
-                "来晚了：{here} 已经承诺 {promised}，拒绝编号为 {number} 的 {value}"
+                "{here} rejects {value} ({number}): it has since promised {promised}",
+                "{here:#}已承诺更大的编号 {promised}，拒绝 {value}（{number}）"
             ),
             _ if kept.accepted == Some(proposal) => say!(
-                "{here} has accepted {number} already, and says so again",
-                "{here} 已经接受过 {number}，再次答复 {from}"
+                "{here} has already accepted proposal {number}, and responds again",
+                "{here:#}已接受过提案 {number}，再次响应{from:#}"
             ),
             Some(promised) if promised == number => say!(
                 "{here} has promised nothing higher than {number}, so it accepts {value}",
-                "{here} 没有承诺过更大的编号，于是接受 {value}"
+                "{here:#}没有承诺过更大的编号，于是接受 {value}"
             ),
             _ => say!(
-                "{here} was never asked to promise {number}. It may accept {value} all the same, and that is a promise, too",
-                "{here} 没有收到过 {number} 的准备请求，照样可以接受 {value}，同时等于承诺了 {number}"
+                "{here} missed Prepare {number} but may still accept {value}, which also counts as a promise",
+                "{here:#}没收到 Prepare {number}，但仍可接受 {value}，这同时也是承诺"
             ),
         })
     }
 
-    /// What is on the disk now, and whether that makes a value chosen: nobody is told of it.
+    /// Narrates a completed fsync, which is when a value can become chosen.
     fn durable(&self, record: Record) -> Option<Text> {
-        let here = self.here;
+        let here = &self.here;
         let Proposal { number, value } = match record {
             Record::Promised { number, .. } => {
                 return Some(say!(
-                    "The promise is on the disk of {here}: now it may be given",
-                    "承诺已在 {here} 落盘：现在可以答复 {number} 了"
+                    "{here} has persisted its promise for {number}",
+                    "{here:#}已将对 {number} 的承诺落盘"
                 ));
             }
             Record::Proposal { kept, .. } => kept.accepted?,
@@ -165,29 +167,29 @@ impl Event<'_> {
         let before = book.chosen(needed).any(|proposal| proposal.value == value && proposal.number != number);
         Some(match (count.cmp(&needed), other) {
             (std::cmp::Ordering::Equal, Some(other)) => say!(
-                "{value} is chosen now, although {other} was chosen before: two values, where Paxos promises one",
-                "{value} 此刻被选定，而之前已经选定了 {other}：Paxos 保证只有一个，现在有了两个"
+                "{value} is chosen although {other} already was: safety is violated",
+                "{other} 已经选定，{value} 却又被选定：违反了安全性"
             ),
             (std::cmp::Ordering::Equal, None) if !before => say!(
-                "{value} is chosen at this moment: {count} of {all} have accepted it under {number}. Nobody knows it yet",
-                "{value} 在这一刻选定：{all} 个接受者中已有 {count} 个以编号 {number} 接受了它。此时还没有人知道"
+                "{value} is chosen at this moment: {count} of {all} acceptors have accepted proposal {number}. No node knows yet",
+                "{value} 在这一刻选定：{all} 个接受者中已有 {count} 个接受提案 {number}。此时还没有节点知道"
             ),
             (std::cmp::Ordering::Less, None) if !before => say!(
-                "{value} is on {count} of {all} disks under {number}. It is chosen once it is on {needed}",
+                "{value} ({number}) is accepted by {count} of {all} acceptors, and needs {needed} to be chosen",
                 "{all} 个接受者中有 {count} 个以编号 {number} 接受了 {value}。达到 {needed} 个才算选定"
             ),
             (_, Some(other)) => say!(
-                "{here} has {value} on its disk. That changes nothing: {other} is chosen",
-                "{value} 已在 {here} 落盘。这不影响结果：已选定的是 {other}"
+                "{here} persists {value}, which changes nothing: {other} is chosen",
+                "{here:#}将 {value} 落盘，但不影响结果：已选定的是 {other}"
             ),
             _ => say!(
-                "{here} has {value} on its disk, too. {value} was chosen before",
-                "{value} 也在 {here} 落盘了。它之前就已选定"
+                "{here} also persists {value}, which is already chosen",
+                "{here:#}也将 {value} 落盘，该值此前已选定"
             ),
         })
     }
 
-    /// By the acceptors' disks, whatever anybody believes.
+    /// Decided by the acceptors' disks, not by what any node has learned.
     fn is_chosen(&self, value: Value) -> bool {
         let view = self.moment.view();
         let acceptors = view.all::<Acceptor>().find_map(|(_, acceptor)| Some(acceptor?.settings()));
@@ -199,79 +201,77 @@ impl Event<'_> {
     }
 
     fn chosen(&self, value: Value) -> Text {
-        let here = self.here;
+        let here = &self.here;
         if !self.is_chosen(value) {
             return say!(
-                "{here} takes {value} for chosen. Under no single number is it on enough disks",
-                "{here} 以为 {value} 已选定，其实没有哪个编号在足够多的接受者上落盘"
+                "{here} believes that {value} is chosen, but no quorum has persisted it under one proposal number",
+                "{here:#}以为 {value} 已选定，其实没有多数派以同一编号将它落盘"
             );
         }
-        say!("{here} learns that {value} is chosen, and can act on it", "{here} 得知 {value} 已选定，可以据此行动")
+        say!("{here} learns that {value} is chosen", "{here:#}得知 {value} 已选定")
     }
 
-    fn never_told(&self, value: Value) -> Text {
-        let here = self.here;
+    fn missed_notification(&self, value: Value) -> Text {
+        let here = &self.here;
         say!(
-            "{here} does not hear that {value} is chosen. That stays so, and any further round will find it",
-            "{here} 没有收到 {value} 已选定的消息。结果不受影响，再运行一轮就能得知"
+            "{here} misses the notification that {value} is chosen. Any later round will find the same value",
+            "{here:#}没有收到 {value} 已选定的消息。结果不受影响，再运行一轮就能得知"
         )
     }
 
     // -- At a proposer -----------------------------------------------------------------------------------------------
 
     fn fire(&self, timer: Timer) -> Option<Text> {
-        let (here, (after, _)) = (self.here, self.moment.runs::<Proposer>()?);
+        let (here, (after, _)) = (&self.here, self.moment.runs::<Proposer>()?);
         let number = after.number()?;
         Some(match timer {
             Timer::NewRound if number.round == 1 => say!(
-                "{here} takes the number {number}: the round, then its own number, so that nobody else has the same",
-                "{here} 取编号 {number}：轮次加上自己的序号，不会与别人重复"
+                "{here} picks proposal number {number}: the round, then its own ID to make it unique",
+                "{here:#}选取提案编号 {number}：轮次加上自己的 ID，保证唯一"
             ),
             Timer::NewRound => say!(
-                "{here} begins a new round, with a number above all that it has heard of: {number}",
-                "{here} 开始新一轮，编号 {number} 比它见过的都大"
+                "{here} starts a new round with proposal number {number}, higher than any it has seen",
+                "{here:#}开始新一轮，编号 {number} 比它见过的都大"
             ),
             Timer::AskAgain => say!(
-                "Not enough answers: {here} asks again under the same number, {number}",
-                "答复不够：{here} 用同一个编号 {number} 再问一次"
+                "{here} has too few responses, and resends its request for proposal {number}",
+                "{here:#}收到的响应不够，重发提案 {number} 的请求"
             ),
         })
     }
 
-    fn numbered(&self, Round::Round { number }: &Round) -> Option<Text> {
-        let here = self.here;
+    fn round_persisted(&self, Round::Round { number }: &Round) -> Option<Text> {
+        let here = &self.here;
         Some(match self.moment.runs::<Proposer>()?.0.settings().mistake {
             Mistake::PrepareWithValue => say!(
-                "{here} asks for promises and sends its value along. Acceptors will keep it as if they had accepted it",
-                "{here} 请求承诺时把值也一并发出，接受者会把它当作已接受的值保存"
+                "{here} sends Prepare with its value, which acceptors will treat as accepted",
+                "{here:#}发出带值的 Prepare，接受者会把它当作已接受的值"
             ),
-            Mistake::ReuseNumber => say!(
-                "{here} asks for promises under {number}, and names no value yet",
-                "{here} 以编号 {number} 请求承诺，此时还不提出任何值"
-            ),
+            Mistake::ReuseNumber => {
+                say!("{here} sends Prepare {number}, with no value", "{here:#}发出 Prepare {number}，不带值")
+            }
             _ => say!(
-                "The number is on the disk of {here}, so it will never use it twice. It asks for promises, and names no \
-                 value yet",
-                "编号 {number} 已在 {here} 落盘，不会重复使用。它请求承诺，此时还不提出任何值"
+                "{here} has persisted {number} so that it never reuses it. It sends Prepare, with no value",
+                "{here:#}已将编号 {number} 落盘，避免重复使用。它发出 Prepare，不带值"
             ),
         })
     }
 
-    fn promise(&self, from: &str, number: Number, accepted: Option<Proposal>) -> Option<Text> {
-        let here = self.here;
+    fn promise(&self, from: &Text, number: Number, accepted: Option<Proposal>) -> Option<Text> {
+        let here = &self.here;
         let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
         let asked = match before.stage() {
             Stage::Prepares { number, .. } => number,
             Stage::Proposes { proposal, .. } if proposal.number == number => {
                 return Some(say!(
-                    "One promise more: {here} had enough already",
-                    "又收到 {from} 的承诺：{here} 已经有足够多了"
+                    "{here} already has a quorum of promises",
+                    "{here:#}已有足够的承诺，不再需要{from:#}的"
                 ));
             }
             _ => {
                 return Some(say!(
-                    "A promise for {number}, a round that {here} has left",
-                    "这是对 {number} 的承诺，而 {here} 已不在那一轮"
+                    "{here} ignores a Promise for {number}: that round is over",
+                    "{here:#}忽略对 {number} 的承诺：那一轮已结束"
                 ));
             }
         };
@@ -283,107 +283,107 @@ impl Event<'_> {
         let needed = after.settings().promises();
         Some(match number == *asked {
             true => say!(
-                "{counted} of the {needed} promises that {here} needs",
-                "{here} 需要 {needed} 个承诺，现在有 {counted} 个"
+                "{here} has {counted} of the {needed} promises it needs",
+                "{here:#}需要 {needed} 个承诺，现在有 {counted} 个"
             ),
             false => say!(
-                "This promise is for {number}, and {here} now asks about {asked}: it does not count",
-                "这是对 {number} 的承诺，而 {here} 现在问的是 {asked}：不算数"
+                "{here} ignores a stale Promise for {number}: it is now preparing {asked}",
+                "{here:#}忽略对 {number} 的过期承诺：当前编号是 {asked}"
             ),
         })
     }
 
-    /// Enough promises: which value, and why.
+    /// Explains the choice of value at the end of phase 1.
     fn proposes(&self, before: &Proposer, value: Value, last: Option<Proposal>) -> Text {
-        let (here, own) = (self.here, before.own());
+        let (here, own) = (&self.here, before.own());
         let Stage::Prepares { promises, .. } = before.stage() else { return self.chosen(value) };
         let (count, all) = (promises.len() + 1, before.settings().acceptors);
         let reported = promises.values().copied().chain([last]).flatten().max_by_key(|proposal| proposal.number);
         match reported {
             None => say!(
-                "{count} of {all} have promised, and none of them has accepted anything: {here} is free to propose its own {own}",
-                "{all} 个接受者中已有 {count} 个承诺，而且都没有接受过提案：{here} 可以提议自己的 {own}"
+                "{count} of {all} acceptors have promised and none reports a value, so {here} proposes its own, {own}",
+                "{all} 个接受者中已有 {count} 个承诺，而且都没有接受过提案：{here:#}可以提议自己的 {own}"
             ),
             Some(highest) if highest.value != value => {
                 let Proposal { number, value: right } = highest;
                 say!(
-                    "{here} proposes {value}, although {right} was reported under {number}, the highest number",
-                    "{here} 提议 {value}，尽管编号最大的 {number} 报告的是 {right}"
+                    "{here} proposes {value}, although the highest-numbered reported proposal is {right} ({number})",
+                    "{here:#}提议 {value}，而返回的提案中编号最大的是 {right}（{number}）"
                 )
             }
             Some(highest) if value == own => {
                 let Proposal { number, .. } = highest;
                 say!(
-                    "{value} was accepted under {number}: {here} proposes it again, under its new number",
-                    "{value} 曾以编号 {number} 被接受：{here} 用新编号再次提议它"
+                    "{value} was accepted in proposal {number}, so {here} proposes it again with its new number",
+                    "{value} 曾以编号 {number} 被接受：{here:#}用新编号再次提议它"
                 )
             }
             Some(highest) => {
                 let Proposal { number, .. } = highest;
                 say!(
-                    "{value} was accepted under {number} and may be chosen already. So {here} must propose {value}, not {own}",
-                    "{value} 曾以编号 {number} 被接受，可能已经选定。所以 {here} 必须提议 {value}，而不是自己的 {own}"
+                    "{value} was accepted in proposal {number} and may be chosen, so {here} must propose {value}, not {own}",
+                    "{value} 曾以编号 {number} 被接受，可能已经选定。所以{here:#}必须提议 {value}，而不是自己的 {own}"
                 )
             }
         }
     }
 
-    fn accepted(&self, from: &str, answered: Proposal) -> Option<Text> {
-        let (here, value) = (self.here, answered.value);
+    fn accepted(&self, from: &Text, answered: Proposal) -> Option<Text> {
+        let (here, value) = (&self.here, answered.value);
         let after = self.moment.runs::<Proposer>()?.0;
         let was = self.moment.ran::<Proposer>()?.0.stage();
         Some(match (was, after.stage()) {
             (Stage::Proposes { .. }, Stage::Knows { value }) if !self.is_chosen(*value) => self.chosen(*value),
             (Stage::Proposes { .. }, Stage::Knows { value }) if *value == after.own() => say!(
-                "Enough have accepted {value}: {here} is the first to know that it is chosen, and tells the others",
-                "接受 {value} 的已经足够多：{here} 第一个得知它已选定，并通知大家"
+                "A quorum has accepted {value}: {here} learns that it is chosen and notifies the learners",
+                "足够多的接受者已接受 {value}：{here:#}得知它已选定，通知各学习者"
             ),
             (Stage::Proposes { .. }, Stage::Knows { value }) => {
                 let own = after.own();
                 say!(
-                    "{here} knows now that {value} is chosen. Its client asked for {own}, and is told {value}",
-                    "{here} 得知选定的是 {value}。它的客户端想要 {own}，得到的答复是 {value}"
+                    "{here} learns that {value} is chosen. Its client asked for {own} and gets {value}",
+                    "{here:#}得知选定的是 {value}。它的客户端请求的是 {own}，得到的是 {value}"
                 )
             }
             (Stage::Proposes { .. }, Stage::Proposes { accepted, .. }) => {
                 let (count, needed) = (accepted.len(), after.settings().acceptances());
                 say!(
-                    "{count} of the {needed} acceptances that {here} needs",
-                    "{here} 需要 {needed} 个接受者接受，现在有 {count} 个"
+                    "{here} has {count} of the {needed} acceptances it needs",
+                    "{here:#}需要 {needed} 个接受者接受，现在有 {count} 个"
                 )
             }
             (_, Stage::Knows { .. }) => say!(
-                "{from} has accepted {value}, too: {here} has nothing more to do",
-                "{from} 也接受了 {value}：{here} 无须再做什么"
+                "{from} has also accepted {value}, but {here} already knows the outcome",
+                "{from:#}也接受了 {value}，而{here:#}已经知道结果"
             ),
             _ => say!(
-                "{from} has accepted {value}, in a round that {here} has left",
-                "{from} 接受了 {value}，但 {here} 已不在那一轮"
+                "{from} has accepted {value} in a round that {here} has abandoned",
+                "{from:#}接受了 {value}，但{here:#}已放弃那一轮"
             ),
         })
     }
 
-    fn refuse(&self, from: &str, number: Number, promised: Number) -> Option<Text> {
-        let here = self.here;
+    fn refuse(&self, from: &Text, number: Number, promised: Number) -> Option<Text> {
+        let here = &self.here;
         let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
         if before.number() != Some(number) {
             return Some(say!(
-                "An answer to {number}, which {here} has given up already",
-                "这是对 {number} 的答复，而 {here} 早已放弃它"
+                "{here} ignores a rejection of {number}: that round is over",
+                "{here:#}忽略对 {number} 的拒绝：那一轮已结束"
             ));
         }
         Some(match after.settings().retry {
             Retry::RandomWait => say!(
-                "{from} has promised {promised} to somebody else. {here} gives {number} up and waits a random while",
-                "{from} 已向别人承诺 {promised}。{here} 放弃 {number}，随机等待一段时间"
+                "{from} has promised {promised}, so {here} abandons {number} and backs off for a random time",
+                "{from:#}已承诺 {promised}。{here:#}放弃 {number}，随机退避"
             ),
             Retry::AtOnce => say!(
-                "{from} has promised {promised} to somebody else. {here} gives {number} up and begins again at once",
-                "{from} 已向别人承诺 {promised}。{here} 放弃 {number}，立即重新开始"
+                "{from} has promised {promised}, so {here} abandons {number} and retries immediately",
+                "{from:#}已承诺 {promised}。{here:#}放弃 {number}，立即重试"
             ),
             Retry::OneLeader => say!(
-                "{from} has promised {promised} to somebody else. {here} gives {number} up: only p1 begins again",
-                "{from} 已向别人承诺 {promised}。{here} 放弃 {number}：只有 p1 会重新开始"
+                "{from} has promised {promised}, so {here} abandons {number}. Only the first proposer retries",
+                "{from:#}已承诺 {promised}。{here:#}放弃 {number}：只有第一个提议者会重试"
             ),
         })
     }

@@ -1,4 +1,4 @@
-//! What the run lets one see: what each acceptor has accepted, and what a majority has.
+//! The log panel: accepted proposals and their quorums.
 
 use super::acceptor::Acceptor;
 use super::properties::{accepted_in, recovered};
@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;
 
-/// The acceptors, each with its memory, if it is up, and its disk.
+/// Each acceptor with its volatile state, if it is up, and its disk.
 pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Option<&Acceptor>, &Kept)> {
     (0..nodes.len() as u8).filter_map(|index| {
         let (acceptor, disk) = look::<Acceptor>(&*nodes[usize::from(index)])?;
@@ -16,7 +16,7 @@ pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Optio
     })
 }
 
-/// Who has accepted what up to and with this moment.
+/// All acceptances up to and including this moment.
 pub fn book(moment: &Moment) -> Book {
     let mut book = Book::default();
     for step in (0..=moment.event).flat_map(|event| moment.trace.steps_of(event)) {
@@ -39,7 +39,7 @@ fn epoch(number: Option<Number>) -> Epoch {
     })
 }
 
-/// What an acceptor has accepted, as a log with one entry.
+/// An acceptor's state as a one-entry log.
 fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Kept) -> ServerLog {
     let kept = acceptor.map_or(disk, Acceptor::kept);
     let learned = acceptor.and_then(Acceptor::learned);
@@ -65,7 +65,7 @@ fn server(moment: &Moment, node: NodeId, acceptor: Option<&Acceptor>, disk: &Kep
     }
 }
 
-/// Who has promised the highest number.
+/// The acceptors that promised the highest number.
 fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
     let number = acceptors(moment.after).filter_map(|(.., disk)| disk.promised).max()?;
     let has_promised = |disk: &Kept| disk.promised == Some(number);
@@ -80,7 +80,7 @@ fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
     })
 }
 
-/// Who has accepted what is chosen; where nothing is, who has accepted the proposal of the highest number.
+/// The quorum of each chosen value or, if there is none, the acceptors of the highest-numbered proposal.
 fn accepted(book: &Book, settings: &Settings) -> Vec<Quorum> {
     let is_enough = |servers: &[NodeId]| servers.len() >= settings.acceptances();
     let mut shown: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
@@ -95,7 +95,7 @@ fn accepted(book: &Book, settings: &Settings) -> Vec<Quorum> {
     let quorum = |(Proposal { value, .. }, servers): (Proposal, Vec<NodeId>)| {
         let (decides, count, all) = (is_enough(&servers), servers.len(), settings.acceptors);
         let says = match decides {
-            true => say!("{value} chosen: {count} of {all} took it", "{value} 已选定：{all} 台中 {count} 台接受过"),
+            true => say!("{value} chosen by {count} of {all}", "{value} 已选定：{all} 台中 {count} 台接受过"),
             false => say!("{value} on {count} of {all}: not chosen", "{value} 只在 {all} 台中的 {count} 台上：未选定"),
         };
         Quorum { on: QuorumOn::Entry(1), servers, decides, says }
@@ -108,7 +108,7 @@ pub fn logs(moment: &Moment, settings: &Settings) -> Logs {
     let accepted = accepted(&book, settings);
     let are_two = accepted.iter().filter(|quorum| quorum.decides).count() > 1;
     Logs {
-        title: Text::new("What each acceptor has accepted", "各接受者接受的提案"),
+        title: Text::new("Accepted proposals", "各接受者接受的提案"),
         epochs: Text::new("number", "编号"),
         servers: acceptors(moment.after).map(|(node, acceptor, disk)| server(moment, node, acceptor, disk)).collect(),
         quorums: promised(moment, settings).into_iter().chain(accepted).collect(),

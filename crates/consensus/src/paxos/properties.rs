@@ -1,4 +1,4 @@
-//! What Paxos promises, judged by what acceptors have ever accepted, not by what anybody believes.
+//! Paxos's properties, checked against every acceptance in the run rather than what nodes have learned.
 
 use super::acceptor::{Acceptor, Record};
 use super::history;
@@ -10,61 +10,61 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Step, Trace};
 
-/// The claims, by which mistakes and scenarios name them.
+/// The properties, as mistakes and scenarios refer to them.
 pub mod claim {
     use faultline_protocol::prelude::*;
 
     pub const ONE_VALUE: Claim = always("one-value", "At most one value is chosen", "最多选定一个值")
-        .so_far("No two values are chosen", "没有选定两个值")
+        .so_far("At most one value so far", "目前最多选定一个值")
         .broken("Two values are chosen", "选定了两个不同的值")
-        .held("No two values were chosen", "没有选定两个值")
+        .held("At most one value was chosen", "最多只选定了一个值")
         .source("Lamport, Paxos Made Simple, 2001, §2.1");
-    pub const PROPOSED: Claim =
-        always("only-proposed", "Only a value that was proposed is chosen", "只选定有人提议过的值")
-            .broken("A value is chosen that nobody wanted", "选定了没人提议的值")
-            .held("Nothing was chosen that nobody wanted", "没有选定没人提议的值")
-            .source("Lamport, Paxos Made Simple, 2001, §2.1");
+    pub const PROPOSED: Claim = always("only-proposed", "Only a proposed value is chosen", "只有被提议的值才能选定")
+        .broken("An unproposed value is chosen", "选定了从未提议过的值")
+        .held("Only proposed values were chosen", "只选定了提议过的值")
+        .source("Lamport, Paxos Made Simple, 2001, §2.1");
     pub const SAFE: Claim = always(
         "higher-numbers-agree",
-        "What is accepted cannot contradict a choice under a lower number",
-        "接受的提案不会与编号更小的选定值冲突",
+        "Higher-numbered proposals carry the chosen value (P2c)",
+        "编号更大的提案沿用已选定的值（P2c）",
     )
-    .so_far("No proposal endangers a choice", "没有提案威胁已选定的值")
-    .broken("A proposal may overrule a choice", "有提案可能推翻已选定的值")
-    .held("No proposal endangered a choice", "没有提案威胁过选定的值")
+    .so_far("Every proposal is safe so far", "目前所有提案都安全")
+    .broken("A proposal may override a chosen value", "有提案可能推翻已选定的值")
+    .held("Every proposal was safe", "所有提案都安全")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, P2c");
     pub const PROMISES: Claim = always("promises-are-kept", "Acceptors keep their promises", "接受者信守承诺")
         .so_far("Every promise is kept", "承诺都得到遵守")
         .broken("An acceptor broke its promise", "有接受者违背了承诺")
         .held("Every promise was kept", "承诺都得到了遵守")
         .source("Lamport, Paxos Made Simple, 2001, §2.2, P1a");
-    pub const ONE_PER_NUMBER: Claim = always("one-value-per-number", "A number has one value", "一个编号只对应一个值")
-        .so_far("No number has two values", "没有编号对应两个值")
-        .broken("One number has two values", "同一编号有两个值")
-        .held("No number had two values", "没有编号对应过两个值")
-        .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
+    pub const ONE_PER_NUMBER: Claim =
+        always("one-value-per-number", "Each proposal number has one value", "一个提案编号只对应一个值")
+            .so_far("No number has two values", "没有编号对应两个值")
+            .broken("A proposal number has two values", "同一编号有两个值")
+            .held("No number had two values", "没有编号对应过两个值")
+            .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
     pub const ANNOUNCED: Claim =
-        always("announced-is-chosen", "Only what is chosen is announced", "只宣布真正选定的值")
-            .so_far("Nothing is announced too early", "没有过早宣布")
-            .broken("Announced, and not chosen", "宣布了尚未选定的值")
-            .held("Nothing was announced too early", "没有过早宣布")
+        always("announced-is-chosen", "Only a chosen value is learned", "只有选定的值才会被学习")
+            .so_far("No value is learned too early", "没有过早学习")
+            .broken("A value is learned but not chosen", "学习了尚未选定的值")
+            .held("No value was learned too early", "没有过早学习")
             .source("Lamport, Paxos Made Simple, 2001, §2.1: a learner learns only what has been chosen");
     pub const HIGHEST: Claim = always(
         "highest-number-decides",
-        "A proposer takes over the reported value of the highest number",
-        "提议者采用编号最大的已报告值",
+        "Proposers adopt the highest-numbered reported value",
+        "提议者采用编号最大的已接受值",
     )
-    .so_far("Every proposer took the right value", "提议者都取了正确的值")
-    .broken("A proposer took the wrong value", "有提议者取错了值")
-    .held("Every proposer took the right value", "提议者都取了正确的值")
+    .so_far("Every proposer adopted the right value", "提议者都取了正确的值")
+    .broken("A proposer adopted the wrong value", "有提议者取错了值")
+    .held("Every proposer adopted the right value", "提议者都取了正确的值")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, phase 2 (a)");
     pub const LINEARIZABLE: Claim =
-        always("linearizable", "Clients see one register that is written once", "客户端看到的是同一个只写一次的寄存器")
-            .so_far("The answers so far fit one decision", "目前的答复符合同一个决定")
-            .broken("A client got a wrong answer", "客户端得到了错误的答复")
-            .held("All answers fit one decision", "所有答复都符合同一个决定")
+        always("linearizable", "Linearizability of a write-once register", "线性一致性（只写一次的寄存器）")
+            .so_far("The history is linearizable so far", "目前的历史满足线性一致性")
+            .broken("The history is not linearizable", "历史不满足线性一致性")
+            .held("The history is linearizable", "历史满足线性一致性")
             .source("Herlihy, Wing 1990: Linearizability, §2");
-    pub const CHOSEN: Claim = eventually("a-value-is-chosen", "In the end a value is chosen", "最终会选定一个值")
+    pub const CHOSEN: Claim = eventually("a-value-is-chosen", "A value is eventually chosen", "最终会选定一个值")
         .so_far("No value is chosen yet", "还没有选定任何值")
         .broken("No value was chosen", "始终没有选定任何值")
         .held("A value is chosen", "已选定一个值")
@@ -80,10 +80,10 @@ pub static PROPERTIES: &[Property] = &[
     claim::ONE_PER_NUMBER.watched(|| watching(SortedMap::new(), one_value_per_number)),
     claim::ANNOUNCED.watched(|| watching(Book::default(), announced_is_chosen)),
     claim::HIGHEST.watched(|| watching(SortedMap::new(), highest_number_decides)),
-    claim::LINEARIZABLE.watched(|| watching(Answers::default(), linearizable)),
+    claim::LINEARIZABLE.watched(|| watching(Responses::default(), linearizable)),
 ];
 
-/// What an acceptor accepts in this step: a proposal counts from when it is on the disk, or from when somebody is told of it.
+/// The proposal accepted in this step. It counts once it is durable or acknowledged.
 pub fn accepted_in(step: Step, trace: &Trace) -> Option<Proposal> {
     match step.kind {
         StepKind::Durable(record) => match *trace.local(record).payload.get()? {
@@ -98,15 +98,15 @@ pub fn accepted_in(step: Step, trace: &Trace) -> Option<Proposal> {
     }
 }
 
-/// What an acceptor has accepted by its disk. A process may die after a write and before its fsync is complete: then no step
-/// says that the proposal is there. What is damaged, or came with a prepare, was never accepted.
+/// The proposal recovered from disk. A crash between a write and its fsync can leave one that no step records. A
+/// corrupted value, or one that came with a Prepare, was never accepted.
 pub fn recovered((acceptor, disk): (Option<&Acceptor>, &Kept)) -> Option<Proposal> {
     let can_tell = acceptor?.settings().mistake != Mistake::PrepareWithValue;
     disk.accepted.filter(|proposal| can_tell && proposal.value != Value::Garbled)
 }
 
 impl Book {
-    /// Notes what is accepted in the monitor's step; says under which settings, if that is news.
+    /// Records this step's acceptance, and returns the settings if it is new.
     fn read<'a>(&mut self, view: &View<'a>) -> Option<&'a Settings> {
         let node = view.step.node;
         let accepted = match view.step.kind {
@@ -128,7 +128,7 @@ fn one_value(book: &mut Book, view: &View) -> Judgement {
         Some(Proposal { number: later, value: other }) => {
             let Proposal { number, value } = first;
             Judgement::Broken(say!(
-                "{value} was chosen with ballot {number}, and {other} with ballot {later}",
+                "{value} was chosen in proposal {number}, and {other} in proposal {later}",
                 "{value} 以编号 {number} 选定，{other} 又以编号 {later} 选定"
             ))
         }
@@ -151,22 +151,22 @@ fn only_proposed(book: &mut Book, view: &View) -> Judgement {
     let is_wanted = |value| settings.proposers().any(|(proposer, _)| Value::wanted_of(proposer) == value);
     match book.chosen(settings.acceptances()).find(|proposal| !is_wanted(proposal.value)) {
         Some(Proposal { value, .. }) => Judgement::Broken(say!(
-            "“{value}” is chosen, which no client has asked for",
-            "选定了“{value}”，而没有客户端提出过它"
+            "{value} is chosen, but no client proposed it",
+            "选定了 {value}，但没有客户端提议过它"
         )),
         None => Judgement::Unchanged,
     }
 }
 
-/// What was accepted, and the highest number that each acceptor has promised so far.
+/// All acceptances, and each acceptor's highest promise.
 type Accepted = (Book, SortedMap<NodeId, Number>);
 
-/// Whoever accepts a value under a number can rely on this: enough acceptors will accept nothing more below that number, and
-/// the highest that they have accepted there is the same value, or nothing.
+/// P2c: for each accepted proposal, a quorum has promised its number, and the highest lower-numbered proposal that the
+/// quorum accepted, if any, has the same value.
 fn higher_numbers_agree((book, promised): &mut Accepted, view: &View) -> Judgement {
     let node = view.step.node;
     let Some((Some(_), kept)) = view.node::<Acceptor>(node) else { return Judgement::Unchanged };
-    let told = told_in(view).max(kept.promised);
+    let told = promised_in(view).max(kept.promised);
     if let Some(number) = told.max(promised.get(&node).copied()) {
         promised.insert(node, number);
     }
@@ -183,13 +183,13 @@ fn higher_numbers_agree((book, promised): &mut Accepted, view: &View) -> Judgeme
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "{value} is accepted under {number}, while another value may be chosen under a lower number",
+        "{value} is accepted in proposal {number}, but a lower-numbered proposal may have chosen another value",
         "{value} 以编号 {number} 被接受，而编号更小的另一个值可能已经选定"
     ))
 }
 
-/// The number that an acceptor binds itself to in this step, by what it says.
-fn told_in(view: &View) -> Option<Number> {
+/// The number that an acceptor commits to by the message it sends in this step.
+fn promised_in(view: &View) -> Option<Number> {
     match *view.sent()?.payload.get()? {
         Message::Promise { number, .. } | Message::Accepted { number, .. } => Some(number),
         _ => None,
@@ -198,10 +198,10 @@ fn told_in(view: &View) -> Option<Number> {
 
 fn promises_are_kept(told: &mut SortedMap<NodeId, Number>, view: &View) -> Judgement {
     let node = view.step.node;
-    let Some(number) = told_in(view) else { return Judgement::Unchanged };
+    let Some(number) = promised_in(view) else { return Judgement::Unchanged };
     match told.insert(node, number) {
         Some(promised) if promised > number => Judgement::Broken(say!(
-            "An acceptor had promised {promised}, but then agreed to {number}",
+            "An acceptor promised {promised}, then agreed to the lower number {number}",
             "接受者已承诺 {promised}，却又同意了 {number}"
         )),
         _ => Judgement::Unchanged,
@@ -214,8 +214,8 @@ fn one_value_per_number(values: &mut SortedMap<Number, Value>, view: &View) -> J
     };
     match values.insert(*number, *value) {
         Some(other) if other != *value => Judgement::Broken(say!(
-            "{number} stands for {other}, and for {value}",
-            "{number} 既对应 {other}，又对应 {value}"
+            "Proposal number {number} is used for both {other} and {value}",
+            "提案编号 {number} 既对应 {other}，又对应 {value}"
         )),
         _ => Judgement::Unchanged,
     }
@@ -231,38 +231,38 @@ fn announced_is_chosen(book: &mut Book, view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "{value} is announced, and too few have accepted it under {number}",
-        "宣布了 {value}，但以编号 {number} 接受它的还不够多"
+        "{value} is announced as chosen, but no quorum has accepted proposal {number}",
+        "宣布 {value} 已选定，但提案 {number} 还没有被多数派接受"
     ))
 }
 
-/// What clients have asked for, and what the first of them was told.
+/// The requested values, and the first response.
 #[derive(Clone, Default, Serialize)]
-struct Answers {
+struct Responses {
     wanted: SortedSet<Value>,
     told: Option<Value>,
 }
 
-/// All are told the same, and somebody had asked for it before anybody was told.
-fn linearizable(seen: &mut Answers, view: &View) -> Judgement {
-    if let Some(value) = history::wanted_in(view.step, view.trace) {
+/// Every response is the same value, which was requested before the first response.
+fn linearizable(seen: &mut Responses, view: &View) -> Judgement {
+    if let Some(value) = history::requested_in(view.step, view.trace) {
         seen.wanted.insert(value);
     }
-    let Some(value) = history::told_in(view.step, view.trace) else { return Judgement::Unchanged };
+    let Some(value) = history::returned_in(view.step, view.trace) else { return Judgement::Unchanged };
     match *seen.told.get_or_insert(value) {
         first if first != value => Judgement::Broken(say!(
-            "A client is told {value} after another response said {first}",
-            "先前的答复是 {first}，现在却有客户端得到 {value}"
+            "A client got {value} after an earlier response returned {first}",
+            "先前的响应是 {first}，现在却有客户端得到 {value}"
         )),
         _ if !seen.wanted.contains(&value) => Judgement::Broken(say!(
-            "A client is told {value}, which nobody proposed",
-            "有客户端得到 {value}，而没有人提议过它"
+            "A client got {value}, which was never proposed",
+            "客户端得到了从未提议过的 {value}"
         )),
         _ => Judgement::Unchanged,
     }
 }
 
-/// What a proposer has been promised in its present round, and whether it has proposed a value since.
+/// A proposer's promises in its current round, and whether it has sent Accept.
 #[derive(Clone, Default, Serialize)]
 struct Round {
     number: Option<Number>,
@@ -295,7 +295,7 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
     let (count, needed) = (round.promises.len(), proposer.settings().promises());
     if count < needed {
         return Judgement::Broken(say!(
-            "{value} is proposed under {number}, which {count} have promised, and {needed} must",
+            "{value} is proposed under {number} with only {count} of the {needed} promises needed",
             "以编号 {number} 提议 {value} 时只有 {count} 个承诺，需要 {needed} 个"
         ));
     }
@@ -304,7 +304,7 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "{value} is proposed under {number}, and the promises call for {right}",
+        "{value} is proposed under {number}, but the promises require {right}",
         "以编号 {number} 提议了 {value}，而按收到的承诺应提议 {right}"
     ))
 }

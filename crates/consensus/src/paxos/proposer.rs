@@ -1,8 +1,5 @@
-//! The proposer: finds out what may be chosen already, and has that accepted; its own value only where there is nothing.
-//!
-//! It asks twice, and each time any majority will do. The first time it asks for promises, which also tell it what was accepted
-//! so far. The second time it asks for acceptance. If somebody with a higher number comes between, it begins again with one
-//! that is higher still.
+//! The proposer role. Phase 1 collects promises and the proposals accepted so far; phase 2 proposes a value. Each phase
+//! may use any quorum. When preempted, the proposer retries with a higher number.
 
 use super::message::{Message, Timer};
 use super::rules::{Number, Proposal, Value, value_to_propose};
@@ -10,15 +7,15 @@ use super::settings::{Mistake, Retry, Settings};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// What a proposer writes down.
+/// A proposer's log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
-    /// The proposer's disk has the number of its round: it uses none twice.
+    /// The proposer persists its proposal number so that it never reuses it.
     #[word("round", "轮次记录（round）", "提议者把这一轮的编号落盘：编号不能重复使用。")]
     Round { number: Number },
 }
 
-/// The proposer's disk: the last round that it has begun.
+/// The proposer's durable state: the last round that it started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LastRound(pub u32);
 
@@ -30,25 +27,25 @@ impl Durable for LastRound {
     }
 }
 
-/// Where a proposer stands.
+/// A proposer's phase.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
     /// Between two rounds, or before the first.
     Waits,
-    /// Phase 1: who has promised, and what each had accepted.
+    /// Phase 1: the promises so far, each with its reported proposal.
     Prepares { number: Number, promises: SortedMap<NodeId, Option<Proposal>> },
-    /// Phase 2: who has accepted.
+    /// Phase 2: the acceptors that have accepted.
     Proposes { proposal: Proposal, accepted: SortedSet<NodeId> },
-    /// It knows what is chosen.
+    /// It has learned the chosen value.
     Knows { value: Value },
 }
 
-/// The proposer's memory.
+/// The proposer's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Proposer {
     #[serde(skip)]
     settings: Settings,
-    /// From 1: it is part of its numbers.
+    /// Starts at 1, and makes its proposal numbers unique.
     id: u8,
     /// The highest round that it has used or heard of.
     round: u32,
@@ -64,12 +61,12 @@ impl Proposer {
         &self.stage
     }
 
-    /// What its client wants.
+    /// Its client's value.
     pub fn own(&self) -> Value {
         Value::wanted_of(self.id)
     }
 
-    /// The number that it asks about now.
+    /// The current proposal number.
     pub fn number(&self) -> Option<Number> {
         match &self.stage {
             Stage::Prepares { number, .. } => Some(*number),
@@ -78,15 +75,15 @@ impl Proposer {
         }
     }
 
-    /// Whether so many answers suffice.
-    fn suffice(&self, answers: usize, needed: usize) -> bool {
+    /// Whether this many responses are a quorum.
+    fn is_quorum(&self, answers: usize, needed: usize) -> bool {
         match self.settings.mistake {
             Mistake::Half => answers >= usize::from(self.settings.acceptors / 2),
             _ => answers >= needed,
         }
     }
 
-    /// Phase 1 begins, with a number that nobody has used.
+    /// Starts phase 1 with an unused proposal number.
     fn begin(&mut self, turn: &mut Turn<Self>) {
         self.round += 1;
         let number = Number { round: self.round, proposer: self.id };
@@ -94,10 +91,11 @@ impl Proposer {
         turn.write(Record::Round { number });
         turn.fsync();
         self.ask(turn);
-        self.begin_again_after(self.settings.timeout, turn);
+        self.retry_after(self.settings.timeout, turn);
     }
 
-    /// Asks whoever has not answered, and will do so again. It changes nothing: asked twice, an acceptor answers twice.
+    /// Sends the current request to acceptors that have not responded, and schedules a retransmission. Requests are
+    /// idempotent.
     fn ask(&self, turn: &mut Turn<Self>) {
         for acceptor in self.settings.acceptors() {
             match &self.stage {
@@ -114,7 +112,7 @@ impl Proposer {
         turn.set(Timer::AskAgain, Span::micros(self.settings.timeout.as_micros() * 2 / 3));
     }
 
-    /// Phase 1: with a majority of promises the value is settled, and phase 2 begins.
+    /// Handles a Promise. A quorum of them fixes the value and starts phase 2.
     fn promised(&mut self, from: NodeId, answered: Number, last: Option<Proposal>, turn: &mut Turn<Self>) {
         let Stage::Prepares { number, promises } = &mut self.stage else { return };
         let number = *number;
@@ -123,7 +121,7 @@ impl Proposer {
         }
         promises.insert(from, last);
         let promises = promises.clone();
-        if !self.suffice(promises.len(), self.settings.promises()) {
+        if !self.is_quorum(promises.len(), self.settings.promises()) {
             return;
         }
         let mut reported = promises.values().copied();
@@ -138,13 +136,13 @@ impl Proposer {
             Mistake::CountByValue => promises.iter().filter_map(reported_it).collect(),
             _ => SortedSet::new(),
         };
-        // All are asked, also those that have not promised.
+        // Accept goes to all acceptors, including those that have not promised.
         self.stage = Stage::Proposes { proposal: Proposal { number, value }, accepted };
         self.ask(turn);
-        self.begin_again_after(self.settings.timeout, turn);
+        self.retry_after(self.settings.timeout, turn);
     }
 
-    /// Phase 2: accepted by a majority under one number, the value is chosen. The proposer is the first to know.
+    /// Handles Accepted. With a quorum under one number, the proposer learns that the value is chosen.
     fn accepted(&mut self, from: NodeId, answered: Proposal, turn: &mut Turn<Self>) {
         let Stage::Proposes { proposal, accepted } = &mut self.stage else { return };
         if answered != *proposal {
@@ -152,7 +150,7 @@ impl Proposer {
         }
         accepted.insert(from);
         let (Proposal { number, value }, answers) = (*proposal, accepted.len());
-        if self.suffice(answers, self.settings.acceptances()) {
+        if self.is_quorum(answers, self.settings.acceptances()) {
             self.stage = Stage::Knows { value };
             turn.cancel(Timer::AskAgain);
             turn.cancel(Timer::NewRound);
@@ -162,27 +160,27 @@ impl Proposer {
         }
     }
 
-    /// Somebody has a higher number. Its round is worth knowing: the next one must be above it.
+    /// Handles a rejection. The next round must exceed the promised number.
     fn refused(&mut self, answered: Number, promised: Number, turn: &mut Turn<Self>) {
         self.round = self.round.max(promised.round);
         if self.number() == Some(answered) {
             self.stage = Stage::Waits;
             turn.cancel(Timer::AskAgain);
-            self.begin_again_after(Span::ZERO, turn);
+            self.retry_after(Span::ZERO, turn);
         }
     }
 
-    /// When the next round begins, unless this one succeeds before.
-    fn begin_again_after(&self, wait: Span, turn: &mut Turn<Self>) {
+    /// Schedules the next round, in case this one fails.
+    fn retry_after(&self, wait: Span, turn: &mut Turn<Self>) {
         match self.settings.retry {
             Retry::AtOnce => turn.set(Timer::NewRound, wait),
             Retry::OneLeader if self.id != 1 => turn.cancel(Timer::NewRound),
-            Retry::RandomWait | Retry::OneLeader => turn.set(Timer::NewRound, wait + self.random_wait(turn)),
+            Retry::RandomWait | Retry::OneLeader => turn.set(Timer::NewRound, wait + self.backoff(turn)),
         }
     }
 
-    /// Whoever waits another time than its rival gets through. The later the round, the longer it may be.
-    fn random_wait(&self, turn: &Turn<Self>) -> Span {
+    /// Randomized exponential backoff, which breaks livelock.
+    fn backoff(&self, turn: &Turn<Self>) -> Span {
         let doubled = self.round.saturating_sub(1).min(4);
         let longest = self.settings.back_off.times(1 << doubled).as_micros();
         Span::micros(turn.draw("back-off", &[self.id.into(), self.round.into()]) % (longest + 1))
@@ -195,7 +193,7 @@ impl Role for Proposer {
     type Durable = LastRound;
     type Setup = (Settings, u8);
 
-    /// A client asks at its time, and after a crash at once.
+    /// The request arrives at its configured time, or immediately after a restart.
     fn start((settings, id): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
         let round = match settings.mistake {
             Mistake::ReuseNumber => 0,

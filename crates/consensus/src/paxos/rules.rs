@@ -1,23 +1,22 @@
-//! The rules of Paxos as functions of what is known. Proposers and acceptors act by them, monitors judge by them, and published
-//! tables hold them.
+//! The rules of Paxos as pure functions, shared by the roles and the monitors and tested against published tables.
 
 pub use faultline_components::consensus::Number;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
 
-/// What can be chosen. Each proposer's client wants another one.
+/// A value. Each proposer's client requests a different one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Value {
     X,
     Y,
     Z,
-    /// What a damaged disk gives back: nobody has ever proposed it.
+    /// The result of disk corruption, which is never proposed.
     Garbled,
 }
 
 impl Value {
-    /// What the client of this proposer wants.
+    /// The value that this proposer's client requests.
     pub fn wanted_of(proposer: u8) -> Value {
         match proposer {
             1 => Value::X,
@@ -38,24 +37,24 @@ impl fmt::Display for Value {
     }
 }
 
-/// A value under a number. One number never has two values.
+/// A proposal number and its value. A number never has two values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Proposal {
     pub number: Number,
     pub value: Value,
 }
 
-/// All that an acceptor must never forget.
+/// An acceptor's durable state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Kept {
-    /// It accepts nothing below this number.
+    /// The highest number promised.
     pub promised: Option<Number>,
-    /// The proposal that it accepted last: that of the highest number.
+    /// The highest-numbered proposal accepted.
     pub accepted: Option<Proposal>,
 }
 
 impl Kept {
-    /// What an acceptor keeps once it has promised this number; the number that forbids it, if there is one.
+    /// Phase 1b: the state after promising `number`, or the higher promise that forbids it.
     pub fn promise(self, number: Number) -> Result<Kept, Number> {
         match self.promised {
             Some(promised) if promised > number => Err(promised),
@@ -63,27 +62,24 @@ impl Kept {
         }
     }
 
-    /// What an acceptor keeps once it has accepted this proposal. Nobody need have asked it for a promise before: accepting
-    /// is one.
+    /// Phase 2b: the state after accepting `proposal`. No earlier Prepare is needed: accepting is also a promise.
     pub fn accept(self, proposal: Proposal) -> Result<Kept, Number> {
         let kept = self.promise(proposal.number)?;
         Ok(Kept { accepted: Some(proposal), ..kept })
     }
 }
 
-/// The value that must be proposed after these answers to a prepare: that of the highest number, because it may be chosen
-/// already. Only where nobody has accepted anything is a proposer free.
+/// Phase 2a: the highest-numbered reported value, because it may be chosen, or `own` if none is reported.
 pub fn value_to_propose(reported: impl IntoIterator<Item = Option<Proposal>>, own: Value) -> Value {
     reported.into_iter().flatten().max_by_key(|proposal| proposal.number).map_or(own, |highest| highest.value)
 }
 
-/// Who has ever accepted what. Nothing is struck out, not even what a disk has lost: whether a value is chosen is a fact
-/// about the past, and nobody needs to know it.
+/// Every acceptance in a run, including those that a disk later lost: a value stays chosen even if no node knows.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Book(SortedMap<Proposal, SortedSet<NodeId>>);
 
 impl Book {
-    /// Notes it; whether it is new.
+    /// Records an acceptance, and returns whether it is new.
     pub fn note(&mut self, acceptor: NodeId, proposal: Proposal) -> bool {
         match self.0.get_mut(&proposal) {
             Some(acceptors) => acceptors.insert(acceptor),
@@ -91,12 +87,12 @@ impl Book {
         }
     }
 
-    /// Every proposal that anybody has accepted, with all who have, from the lowest number on.
+    /// Every accepted proposal with its acceptors, in ascending order.
     pub fn accepted(&self) -> impl DoubleEndedIterator<Item = (Proposal, &SortedSet<NodeId>)> {
         self.0.iter().map(|(proposal, acceptors)| (*proposal, acceptors))
     }
 
-    /// The proposals that are chosen, if so many acceptors suffice. The same value under two numbers counts for neither.
+    /// The proposals accepted by a quorum. Acceptances under different numbers do not add up.
     pub fn chosen(&self, quorum: usize) -> impl Iterator<Item = Proposal> {
         self.accepted().filter(move |(_, acceptors)| acceptors.len() >= quorum).map(|(proposal, _)| proposal)
     }

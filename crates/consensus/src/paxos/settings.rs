@@ -1,60 +1,60 @@
-//! The protocol's parameters, its deliberate mistakes, and who takes part.
+//! Parameters, deliberate mistakes and node layout.
 
 use super::properties::claim;
 use faultline_components::consensus::{majority, parameters as shared};
 use faultline_protocol::prelude::*;
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The settings of one run, in form order.
     pub struct Settings {
         acceptors: u8 = number("acceptors", 3..=5, 3)
             .named("Acceptors", "接受者")
-            .help("How many servers accept proposals. They are the learners, too.", "有多少台服务器接受提案。它们也是学习者。")
-            .source("the fewest that survive a crash", "能容忍一台宕机的最少台数"),
+            .help("The number of acceptors. They also act as learners.", "接受者（Acceptor）的数量，它们同时也是学习者（Learner）。")
+            .source("the minimum that tolerates one crash", "能容忍一台宕机的最少台数"),
         proposers: u8 = number("proposers", 1..=3, 2)
             .named("Proposers", "提议者")
-            .help("How many make proposals: p1 wants X, p2 wants Y, p3 wants Z.", "有多少个提议者：p1 想要 X，p2 想要 Y，p3 想要 Z。")
-            .source("the fewest that compete", "能产生竞争的最少个数"),
+            .help("The number of proposers. Their values are X, Y and Z, in that order.", "提议者（Proposer）的数量，依次提议 X、Y、Z。")
+            .source("the minimum for contention", "能产生竞争的最少个数"),
         quorums: Quorums = choice("quorums")
-            .named("Quorums", "多数派规则")
+            .named("Quorums", "Quorum 规则")
             .help(
-                "How many must promise, and how many must accept. Two such groups always have a server in common.",
-                "需要多少个承诺、多少个接受。两组之间必须至少有一台共同的服务器。",
+                "The quorum sizes of phase 1 and phase 2. The two quorums must intersect.",
+                "两个阶段各需要多少个接受者。两个 Quorum 必须有交集。",
             )
             .cited("Howard, Malkhi, Spiegelman, Flexible Paxos, 2016"),
         retry: Retry = choice("retry")
-            .named("After a refusal", "被拒绝之后")
-            .help("Who begins a new round, and when.", "由谁、在什么时候开始新一轮。")
+            .named("Retry strategy", "重试策略")
+            .help("Which proposers start a new round after a rejection, and when.", "被拒绝后，哪些提议者在何时开始新一轮。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.4"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(3_600), Span::millis(100))
-            .named("Time-out", "超时时间")
+            .named("Timeout", "超时时间")
             .help(
-                "How long a proposer waits for enough answers before it begins a new round. Before that it asks once more.",
-                "提议者等待足够答复的时间，超过则开始新一轮。在此之前会再问一次。",
+                "How long a proposer waits for a quorum before it starts a new round. It retransmits once before that.",
+                "提议者等待 Quorum 响应的时间，超时则开始新一轮。此前会重发一次。",
             )
-            .source("some five round trips", "约五个来回"),
+            .source("about five round trips", "约五次往返"),
         back_off: Span = time("back-off", Span::millis(1)..=Span::seconds(60), Span::millis(100))
-            .named("Random wait", "随机等待")
+            .named("Backoff", "退避时间")
             .help(
-                "The longest random wait before a new round. It doubles with each round, up to 16 times as much.",
-                "新一轮之前随机等待的上限。每过一轮翻倍，最多 16 倍。",
+                "The maximum random delay before a new round. It doubles each round, up to 16 times this value.",
+                "新一轮之前随机退避的上限。每轮翻倍，最多 16 倍。",
             )
-            .source("as the time-out", "与超时时间相同"),
+            .source("same as the timeout", "与超时时间相同"),
         second_starts: Span = time("p2-starts", Span::ZERO..=Span::seconds(3_600), Span::millis(100))
-            .named("p2 starts after", "p2 开始时间")
-            .help("When the client of p2 asks. That of p1 asks at once.", "p2 的客户端何时提出请求。p1 的客户端一开始就提出。"),
+            .named("Proposer 2 starts at", "提议者 2 开始时间")
+            .help("When Proposer 2 gets its client's request. Proposer 1 starts immediately.", "提议者 2 何时收到客户端请求。提议者 1 立即开始。"),
         third_starts: Span = time("p3-starts", Span::ZERO..=Span::seconds(3_600), Span::millis(200))
-            .named("p3 starts after", "p3 开始时间")
-            .help("When the client of p3 asks.", "p3 的客户端何时提出请求。"),
+            .named("Proposer 3 starts at", "提议者 3 开始时间")
+            .help("When Proposer 3 gets its client's request.", "提议者 3 何时收到客户端请求。"),
         answers_early: bool = either("answer", const { &[
-            word("after-fsync", "after its fsync", "落盘之后"),
-            wrong("before-fsync", "before its fsync", "落盘之前", claim::ONE_VALUE),
+            word("after-fsync", "after fsync", "落盘之后"),
+            wrong("before-fsync", "before fsync", "落盘之前", claim::ONE_VALUE),
         ] })
-            .named("An acceptor answers", "接受者答复时机")
-            .help("Whether it has on its disk what it says.", "答复时，内容是否已经落盘。")
+            .named("Acceptors respond", "接受者响应时机")
+            .help("Whether an acceptor persists its state before it responds.", "接受者是否先落盘再响应。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.5"),
         slow_disk: u8 = shared::slow_disk(5).help(
-            "The acceptor and the proposer of this number have disks that take thirty times as long; 0 is none.",
+            "The acceptor and proposer with this number have disks 30 times slower; 0 for none.",
             "这个编号的接受者和提议者，磁盘都慢 30 倍；0 表示没有。",
         ),
         latency: Span = shared::LATENCY,
@@ -63,7 +63,7 @@ settings! {
     }
 }
 
-/// How many must promise, and how many must accept.
+/// The quorum sizes of the two phases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Quorums {
     /// majorities
@@ -74,54 +74,54 @@ pub enum Quorums {
     ThreeAndTwo,
 }
 
-/// Who begins a new round after a refusal.
+/// The retry strategy after a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Retry {
-    /// anybody, after a random wait
-    #[word("random-wait", "随机等待后重试")]
+    /// randomized backoff
+    #[word("random-wait", "随机退避后重试")]
     RandomWait,
-    /// anybody, at once
+    /// immediate retry
     #[word("at-once", "立即重试")]
     AtOnce,
-    /// only p1
-    #[word("one-leader", "只有 p1 重试")]
+    /// only Proposer 1 retries
+    #[word("one-leader", "只有提议者 1 重试")]
     OneLeader,
 }
 
-/// What is not so by default: one line of the protocol, written wrongly.
+/// A deliberate one-line bug in the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// half of the acceptors, rounded down, pass for a majority
+    /// a majority is computed as n / 2, rounded down
     #[mistake("half", "把一半（向下取整）当作多数派", claim::ONE_VALUE)]
     Half,
-    /// an acceptor accepts whatever it has promised
+    /// an acceptor ignores its promise
     #[mistake("ignore-promise", "接受提案时不检查承诺", claim::PROMISES)]
     IgnorePromise,
-    /// a proposer proposes its own value, whatever was reported
+    /// a proposer always proposes its own value
     #[mistake("own-value", "总是提议自己的值", claim::ONE_VALUE)]
     OwnValue,
-    /// a proposer takes any value reported, not that of the highest number
+    /// a proposer adopts any reported value, not the highest-numbered
     #[mistake("any-value", "任取一个报告的值，而不是编号最大的", claim::HIGHEST)]
     AnyValue,
-    /// a proposer forgets its round when it restarts
+    /// a proposer reuses proposal numbers after a restart
     #[mistake("reuse-number", "提议者重启后重复使用编号", claim::ONE_PER_NUMBER)]
     ReuseNumber,
-    /// an acceptor forgets everything when it restarts
-    #[mistake("forget", "接受者重启后忘记一切", claim::ONE_VALUE)]
+    /// an acceptor loses its state on restart
+    #[mistake("forget", "接受者重启后丢失状态", claim::ONE_VALUE)]
     Forget,
-    /// a proposer counts promises for its earlier numbers
+    /// a proposer counts stale promises
     #[mistake("any-answer", "把旧编号的承诺也算进来", claim::ONE_VALUE)]
     AnyAnswer,
-    /// accepting does not raise the promise
+    /// accepting does not raise the promised number
     #[mistake("low-promise", "接受提案时不提高承诺", claim::ONE_VALUE)]
     LowPromise,
-    /// a prepare carries a value, and counts as accepted
-    #[mistake("prepare-with-value", "准备请求带上值，并当作已接受", claim::SAFE)]
+    /// Prepare carries a value, which counts as accepted
+    #[mistake("prepare-with-value", "Prepare 带上值，并当作已接受", claim::SAFE)]
     PrepareWithValue,
-    /// a proposer counts who has accepted the value under any number
+    /// acceptances are counted by value, not by proposal number
     #[mistake("count-by-value", "统计接受数时只看值，不看编号", claim::ANNOUNCED)]
     CountByValue,
 }
@@ -135,7 +135,7 @@ impl Settings {
         (1..=self.proposers).zip(PROPOSER_NAMES)
     }
 
-    /// The acceptors stand behind the proposers.
+    /// Acceptors follow the proposers in node order.
     pub fn acceptors(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.proposers..self.proposers + self.acceptors).map(NodeId)
     }
@@ -144,7 +144,7 @@ impl Settings {
         (1..=self.acceptors).zip(ACCEPTOR_NAMES)
     }
 
-    /// When the client of a proposer asks.
+    /// When a proposer gets its client's request.
     pub fn starts(&self, proposer: u8) -> Span {
         match proposer {
             1 => Span::ZERO,
@@ -153,7 +153,7 @@ impl Settings {
         }
     }
 
-    /// How many must promise before a value may be proposed.
+    /// The phase 1 quorum size.
     pub fn promises(&self) -> usize {
         match self.quorums {
             Quorums::Majority => majority(self.acceptors.into()),
@@ -161,7 +161,7 @@ impl Settings {
         }
     }
 
-    /// How many must accept a proposal for its value to be chosen.
+    /// The phase 2 quorum size.
     pub fn acceptances(&self) -> usize {
         match self.quorums {
             Quorums::Majority => majority(self.acceptors.into()),
@@ -169,25 +169,21 @@ impl Settings {
         }
     }
 
-    /// Why these values do not go together, if they do not.
+    /// Why these settings are incompatible, if they are.
     pub fn conflict(&self) -> Option<Text> {
         if self.quorums == Quorums::ThreeAndTwo && self.acceptors != 4 {
             return Some(Text::new(
-                "3 promises and 2 acceptances are enough with exactly 4 acceptors: set acceptors to 4",
+                "Quorums of 3 and 2 need exactly 4 acceptors: set acceptors to 4",
                 "“3 台承诺、2 台接受”只适用于 4 个接受者：请把接受者设为 4",
             ));
         }
         if self.slow_disk > self.acceptors {
             let acceptors = self.acceptors;
-            return Some(say!("There are {acceptors} acceptors only.", "只有 {acceptors} 个接受者。"));
+            return Some(say!("There are only {acceptors} acceptors.", "只有 {acceptors} 个接受者。"));
         }
         let answer = self.latency + self.latency + self.fsync;
-        (self.timeout <= answer).then(|| {
-            say!(
-                "An answer takes {answer}: a proposer must wait longer, so set the time-out higher",
-                "一次答复需要 {answer}：提议者要等得更久，请调大超时时间"
-            )
-        })
+        (self.timeout <= answer)
+            .then(|| say!("A response takes {answer}: set a longer timeout", "一次响应需要 {answer}：请调大超时时间"))
     }
 
     /// Whether the parameter can affect a run, given the others.

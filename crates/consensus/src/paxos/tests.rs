@@ -1,4 +1,4 @@
-//! The published tables, and Paxos under random faults.
+//! Tests against published tables and under random faults.
 
 use super::properties::claim::LINEARIZABLE;
 use super::rules::{Book, Kept, Number, Proposal, Value, value_to_propose};
@@ -11,9 +11,9 @@ use faultline_scenario::run::Run;
 use faultline_testkit::rows;
 use proptest::prelude::*;
 
-/// The run of a link: what stands behind `paxos?`.
-fn run(says: &str) -> Run {
-    Run::of(scenario(&format!("1/paxos?{says}")))
+/// Runs `paxos?<query>`.
+fn run(query: &str) -> Run {
+    Run::of(scenario(&format!("1/paxos?{query}")))
 }
 
 /// The tables have plain numbers: rounds of one proposer.
@@ -37,7 +37,7 @@ fn proposal(text: &str) -> Option<Proposal> {
 }
 
 #[test]
-fn an_acceptor_answers_as_published() {
+fn an_acceptor_responds_as_published() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_acceptor.csv")) {
         let [promised, accepted, message, answer, promised_after, accepted_after, ..] = line[..] else {
@@ -107,7 +107,7 @@ fn without_faults_agreement_takes_two_round_trips() {
 }
 
 #[test]
-fn a_value_is_chosen_before_anybody_knows() {
+fn a_value_is_chosen_before_any_node_learns_it() {
     let run = run("crash=p1@after:accept.11:a2&proposers=1");
     let said: Vec<String> = (0..run.len()).map(|event| run.scene(event).narration.en.to_string()).collect();
     let chosen = said.iter().filter(|said| said.contains("X is chosen at this moment")).count();
@@ -119,7 +119,7 @@ fn a_value_is_chosen_before_anybody_knows() {
     });
     let quorums = logs.expect("logs").quorums;
     let says: Vec<&str> = quorums.iter().map(|quorum| &*quorum.says.en).collect();
-    assert_eq!(says, ["1.1 promised by 3 of 3", "X chosen: 2 of 3 took it"]);
+    assert_eq!(says, ["1.1 promised by 3 of 3", "X chosen by 2 of 3"]);
 }
 
 fn history(run: &Run, event: u32) -> History {
@@ -128,7 +128,7 @@ fn history(run: &Run, event: u32) -> History {
 }
 
 #[test]
-fn a_client_is_told_the_chosen_value_whatever_it_wanted() {
+fn a_client_gets_the_chosen_value_not_its_own() {
     let run = Run::of(scenario("1/paxos-other-value"));
     let History { operations, explained, .. } = history(&run, run.len() - 1);
     let says: Vec<&str> = operations.iter().map(|operation| &*operation.says.en).collect();
@@ -137,7 +137,7 @@ fn a_client_is_told_the_chosen_value_whatever_it_wanted() {
 }
 
 #[test]
-fn a_proposal_without_an_answer_can_take_effect() {
+fn a_proposal_without_a_response_can_take_effect() {
     let run = Run::of(scenario("1/paxos-two-accepted"));
     let History { operations, explained, .. } = history(&run, run.len() - 1);
     assert_eq!(operations[0].answered, None);
@@ -145,10 +145,10 @@ fn a_proposal_without_an_answer_can_take_effect() {
 }
 
 #[test]
-fn a_wrong_answer_is_told_with_what_excludes_it() {
+fn a_wrong_response_is_explained_by_the_conflicting_operation() {
     for (id, expected, excluded_by) in [
-        ("paxos-mistake-own-value", "p2 was told Y after p1 had been told X.", &[0][..]),
-        ("paxos-damaged-disk", "p2 was told G, which nobody had proposed.", &[]),
+        ("paxos-mistake-own-value", "Proposer 2 returned Y after Proposer 1 had returned X.", &[0][..]),
+        ("paxos-damaged-disk", "Proposer 2 returned G, which no client proposed.", &[]),
     ] {
         let run = Run::of(scenario(&format!("1/{id}")));
         let Explained::Not(not) = history(&run, run.len() - 1).explained else { panic!("{id} is explained") };
@@ -156,7 +156,7 @@ fn a_wrong_answer_is_told_with_what_excludes_it() {
     }
 }
 
-/// The page's picture and its verdict are never at odds.
+/// The history panel and the verdict agree.
 #[test]
 fn the_history_breaks_where_the_property_does() {
     for entry in ENTRIES {
@@ -170,7 +170,7 @@ fn the_history_breaks_where_the_property_does() {
     }
 }
 
-/// A fault that a link could hold, struck somewhere in the first seconds.
+/// A random fault in the first seconds, in link syntax.
 fn any_fault() -> impl Strategy<Value = String> {
     let node = || prop::sample::select(vec!["p1", "p2", "p3", "a1", "a2", "a3"]);
     let message = || {
@@ -199,7 +199,7 @@ fn any_fault() -> impl Strategy<Value = String> {
     ]
 }
 
-/// Every verdict on a property of this kind is good.
+/// Checks that every property of this kind holds.
 fn holds(run: &Run, kind: PropertyKind) -> Result<(), TestCaseError> {
     for judged in run.verdicts.iter().filter(|judged| judged.property.kind == kind) {
         prop_assert!(judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
@@ -210,7 +210,7 @@ fn holds(run: &Run, kind: PropertyKind) -> Result<(), TestCaseError> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever happens to messages, processes, power and network: at most one value is chosen.
+    /// Safety holds under any message, process, power and network faults.
     #[test]
     fn no_fault_breaks_a_safety_property(
         faults in prop::collection::vec(any_fault(), 0..8),
@@ -226,7 +226,7 @@ proptest! {
         )), PropertyKind::Always)?;
     }
 
-    /// Once nodes are back and the network is whole, a value is chosen.
+    /// Liveness holds once nodes restart and partitions heal.
     #[test]
     fn after_the_faults_a_value_is_chosen(faults in prop::collection::vec(any_fault(), 0..6), seed in 0u64..1_000) {
         let restarts = ["p1", "p2", "p3", "a1", "a2", "a3"].map(|node| format!("restart={node}@10s"));

@@ -1,39 +1,34 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! The protocol's summary, scope and glossary.
 
 use super::{acceptor, message, proposer};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Several servers settle on one value, and stay with it whoever fails. A proposer asks a majority for promises and hears what \
-     they have accepted so far. Then it has a value accepted by a majority: the reported one with the highest number, or its own \
-     if there is none. Any two majorities share a server, so nobody can miss a value that is chosen.",
-    "多台服务器共同选定一个值，此后无论谁故障都不会改变。提议者先向多数派索取承诺，同时得知它们已接受过什么；再请多数派接受一个值：优先采用编号最大的已接受值，一个也没有时才用自己的。任意两个多数派至少有一台共同的服务器，所以已选定的值不会被漏掉。",
+    "Consensus on a single value. In phase 1 a proposer collects promises from a majority of acceptors, which report what they have accepted. In phase 2 it proposes the highest-numbered reported value, or its own if there is none. Any two majorities intersect, so a chosen value never changes.",
+    "就单个值达成共识。Prepare 阶段，提议者获得多数派接受者的承诺，并得知它们已接受的提案；Accept 阶段，提议其中编号最大的值，没有才用自己的。任意两个多数派必有交集，所以选定的值不会再变。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "Proposers that compete, each for its client's value; acceptors that keep promises and proposals on a disk.",
+        "Competing proposers, each with its client's value; acceptors that persist promises and accepted proposals.",
         "相互竞争的提议者，各自替客户端提议一个值；接受者把承诺和接受的提案都写入磁盘。",
     ),
     Text::new(
-        "Messages that get lost, come twice, late or in another order; crashes, power losses and partitions.",
+        "Dropped, duplicated, delayed and reordered messages; crashes, power loss and partitions.",
         "消息可能丢失、重复、迟到、乱序；节点会宕机、断电，网络会分区。",
     ),
     Text::new(
-        "Random waits after a refusal, immediate retries, or one leader; quorums that are no majorities.",
-        "被拒绝后随机等待、立即重试或只由一个领导者重试；以及非多数派的法定人数。",
+        "Randomized backoff, immediate retry or a single leader; flexible quorums.",
+        "被拒绝后随机退避、立即重试或只由 Leader 重试；Flexible Paxos 的 Quorum。",
     ),
 ];
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "More than one decision: a log takes one Paxos for each entry, and a leader that prepares them all at once.",
-        "多个决定：日志的每一项都要运行一次 Paxos，由领导者一次性完成所有项的准备阶段（Multi-Paxos）。",
+        "A sequence of values: a replicated log runs one instance per slot (Multi-Paxos).",
+        "多个值：复制日志的每个槽位都是一个 Paxos 实例（Multi-Paxos）。",
     ),
-    Text::new(
-        "Servers that lie on purpose, and changes of who takes part.",
-        "故意说谎的服务器（拜占庭故障），以及成员变更。",
-    ),
+    Text::new("Byzantine faults and membership changes.", "拜占庭故障和成员变更。"),
 ];
 
 pub static TERMS: &[Term] = terms![
@@ -43,7 +38,7 @@ pub static TERMS: &[Term] = terms![
     message::Timer::TERMS,
     &[term(
         "garble",
-        Text::new("garble", "数据损坏（garble）"),
-        Text::new("The disk gives back another value than was written.", "磁盘读出的值与写入的不同。")
+        Text::new("disk corruption", "磁盘数据损坏"),
+        Text::new("The disk returns a different value from the one written.", "磁盘读出的值与写入的不同。")
     )]
 ];

@@ -1,8 +1,8 @@
-//! `ACP_SB`, `ACP_NB`, `ACP_NB_WRONG`: atomic commitment with participants that die and detect the death of others.
+//! `ACP_SB`, `ACP_NB`, `ACP_NB_WRONG`: atomic commitment with crash failures and failure detection.
 //!
-//! With simple broadcast the coordinator sends its decision to one participant after the other and may die in between, so
-//! some may never decide. Without blocking each participant forwards the decision to all others before it decides. The
-//! wrong variant decides first and forwards then, which breaks agreement.
+//! With simple broadcast the coordinator may crash partway through sending its decision, so some participants block. In
+//! the non-blocking variant each participant forwards the decision before it decides. The wrong variant decides first,
+//! which violates agreement.
 //!
 //! Babaoğlu and Toueg, "Non-Blocking Atomic Commitment", in Mullender (ed.), Distributed Systems (1993);
 //! tlaplus/Examples, acp.
@@ -48,7 +48,7 @@ pub static NON_BLOCKING_WRONG: ReferenceModel = ReferenceModel {
     by_symmetry: None,
 };
 
-/// How a decision reaches everybody.
+/// The broadcast variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Broadcast {
     Simple,
@@ -76,7 +76,7 @@ enum Action {
     PreDecide(u32),
     DecideNB(u32),
     CoordDie,
-    /// With everybody's yes.
+    /// All voted yes.
     DecideToCommit,
     /// With the no of this participant: one witness each.
     DecideToAbort(u32),
@@ -129,7 +129,7 @@ impl Commitment {
         self.decision(i).get(state) == NOTHING
     }
 
-    /// Nobody who lives can still learn a decision: not from the dead coordinator, not from dead participants.
+    /// No live participant can still learn a decision from the crashed coordinator or crashed participants.
     fn nobody_told(&self, state: u128) -> bool {
         let alive = |i: u32| self.alive(i).is(state);
         let dead_told = |k: u32| self.all().any(|j| !alive(j) && self.forward(j, k).is(state));
@@ -276,36 +276,46 @@ impl Model for Commitment {
 
     fn properties(&self) -> Vec<StateProperty<Commitment>> {
         vec![
-            StateProperty::always("ac1", "All that decide decide alike", |model: &Commitment, state| {
-                !(model.decided(*state, COMMIT) && model.decided(*state, ABORT))
-            }),
-            StateProperty::always("ac2", "If any commits, all have voted yes", |model: &Commitment, state| {
+            StateProperty::always(
+                "ac1",
+                "All participants that decide reach the same decision",
+                |model: &Commitment, state| !(model.decided(*state, COMMIT) && model.decided(*state, ABORT)),
+            ),
+            StateProperty::always("ac2", "If any participant commits, all voted yes", |model: &Commitment, state| {
                 !model.decided(*state, COMMIT) || model.all().all(|i| model.votes_yes(i).is(*state))
             }),
             StateProperty::always(
                 "ac3-1",
-                "If any aborts, one voted no or something is faulty",
+                "If any participant aborts, one voted no or a node failed",
                 |model: &Commitment, state| {
                     let no = model.all().any(|i| !model.votes_yes(i).is(*state));
                     !model.decided(*state, ABORT) || no || model.some_fault(*state)
                 },
             ),
-            StateProperty::always_step("ac4", "Each decides at most once", |model: &Commitment, before, after| {
-                model.all().all(|i| {
-                    let decision = model.decision(i).get(*before);
-                    decision == NOTHING || decision == model.decision(i).get(*after)
-                })
-            }),
+            StateProperty::always_step(
+                "ac4",
+                "Each participant decides at most once",
+                |model: &Commitment, before, after| {
+                    model.all().all(|i| {
+                        let decision = model.decision(i).get(*before);
+                        decision == NOTHING || decision == model.decision(i).get(*after)
+                    })
+                },
+            ),
             StateProperty::eventually(
                 "ac3-2",
-                "All decide in the end, or something is faulty",
+                "All participants eventually decide, unless a node fails",
                 |model: &Commitment, state| {
                     model.some_fault(*state) || model.all().all(|i| !model.undecided(*state, i))
                 },
             ),
-            StateProperty::eventually("ac5", "All that live decide in the end", |model: &Commitment, state| {
-                model.all().all(|i| !model.alive(i).is(*state) || !model.undecided(*state, i))
-            }),
+            StateProperty::eventually(
+                "ac5",
+                "Every live participant eventually decides",
+                |model: &Commitment, state| {
+                    model.all().all(|i| !model.alive(i).is(*state) || !model.undecided(*state, i))
+                },
+            ),
         ]
     }
 

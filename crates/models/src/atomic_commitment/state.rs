@@ -13,7 +13,7 @@ pub(super) const UNDECIDED: u128 = 3;
 pub(super) const YES: u128 = 1;
 pub(super) const NO: u128 = 2;
 
-/// Where something stands in a state: its lowest bit, and its mask there.
+/// A field of the state: its lowest bit and its mask.
 #[derive(Clone, Copy)]
 pub(super) struct Field {
     at: u32,

@@ -1,5 +1,5 @@
-//! The register of Attiya, Bar-Noy and Dolev ("Sharing Memory Robustly in Message-Passing Systems", 1995): a server asks a
-//! majority for the latest value, then tells a majority what is the latest from now on; a read too.
+//! The ABD register (Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995). Reads and
+//! writes both query a majority for the latest value, then write to a majority.
 
 use super::{Message, NOTHING, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};
@@ -22,7 +22,7 @@ pub static MODEL: ReferenceModel = ReferenceModel {
     },
 };
 
-/// A logical clock, and who made it tick: they order values.
+/// A logical timestamp and its writer, which order values.
 type Stamp = (u32, u8);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -51,9 +51,9 @@ impl Named for Internal {
 /// A client's request under way; a server works on one at a time.
 #[derive(Clone, Serialize)]
 enum Phase {
-    /// Asks a majority. `write` is none for a read.
+    /// The query phase. `write` is `None` for a read.
     Asking { request: u32, client: u8, write: Option<char>, answers: BTreeMap<u8, (Stamp, char)> },
-    /// Tells a majority. `read` is what a read will be answered.
+    /// The write phase. `read` is the value that a read will return.
     Telling { request: u32, client: u8, read: Option<char>, told: BTreeSet<u8> },
 }
 

@@ -1,4 +1,4 @@
-//! A client: it writes, and when that is answered it reads from the next server.
+//! A client that writes once, then reads from the next server.
 
 use super::{Message, NoTimer, face};
 use faultline_sim::payload::Named;
@@ -8,7 +8,7 @@ use faultline_sim::trace::NodeId;
 use serde::Serialize;
 use std::marker::PhantomData;
 
-/// What a client is told: its place among all nodes, which come after the servers.
+/// A client's configuration: its node index, after the servers.
 #[derive(Clone, Copy)]
 pub(super) struct Setup {
     pub id: u32,
@@ -17,7 +17,7 @@ pub(super) struct Setup {
 
 #[derive(Clone, Serialize)]
 pub(super) struct Client<I> {
-    /// The request whose answer it waits for.
+    /// The pending request.
     awaiting: Option<u32>,
     operations: u32,
     id: u32,

@@ -1,5 +1,5 @@
-//! What clients called and were answered: for each client its operations, and with each how many of every other client's
-//! had been answered when it was called.
+//! The client history: each client's operations, each with the number of operations that every other client had
+//! completed when it was invoked.
 
 use super::{CHOSEN, Message, NOTHING, OBSERVED, Observer, Payload};
 use faultline_check::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, judge};
@@ -21,18 +21,18 @@ struct Called {
     operation: Operation,
     /// For each client, how many of its operations had been answered.
     before: Vec<u8>,
-    /// What a read was answered; a write is answered with nothing.
+    /// A read's result; a write has none.
     answer: Option<char>,
 }
 
-/// What an envelope says to clients.
+/// An envelope's client-visible message.
 #[derive(Clone, Copy)]
 enum Said {
     Call(Operation),
     Answer(char),
 }
 
-/// See the module's own words.
+/// The operations of all clients, with their real-time order.
 #[derive(Clone, Serialize)]
 pub(super) struct Clients {
     /// The clients' nodes come after those of the servers.

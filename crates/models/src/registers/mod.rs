@@ -1,5 +1,4 @@
-//! Stateright's examples of registers: servers that keep a value for clients, each of which writes once and then reads.
-//! The history of what clients called and were answered must be linearizable.
+//! Stateright's register examples. Each client writes once and then reads, and the history must be linearizable.
 //!
 //! Stateright 0.31, src/actor/register.rs. The network is a multiset without loss; a delivery that changes nothing and
 //! sends nothing is no transition. The nodes are roles, as a protocol's are.
@@ -26,7 +25,7 @@ use faultline_text::Text;
 use history::Clients;
 use serde::Serialize;
 
-/// What a register holds before anybody writes.
+/// The register's initial value.
 const NOTHING: char = '\0';
 
 const fn constants(servers: u32, servers_max: u32) -> [Constant; 2] {
@@ -36,7 +35,7 @@ const fn constants(servers: u32, servers_max: u32) -> [Constant; 2] {
     ]
 }
 
-/// What clients and servers say to each other, and what servers say among themselves.
+/// Client requests, responses and internal messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 enum Message<I> {
     Put(u32, char),
@@ -76,7 +75,7 @@ impl Named for NoTimer {
     }
 }
 
-/// What a server is told: how many of them there are.
+/// A server's configuration: the number of servers.
 #[derive(Clone, Copy)]
 struct Servers {
     count: u8,
@@ -99,7 +98,7 @@ struct Registers {
     servers: u32,
 }
 
-/// The mark of a read that was answered with what somebody wrote.
+/// Marks a read that returned a written value.
 const CHOSEN: u8 = 2;
 
 impl Registers {
@@ -141,10 +140,10 @@ impl Model for Registers {
 
     fn properties(&self) -> Vec<StateProperty<Registers>> {
         vec![
-            StateProperty::always("linearizable", "What clients see is linearizable", |model: &Registers, state| {
+            StateProperty::always("linearizable", "The client history is linearizable", |model: &Registers, state| {
                 model.nodes.is_well(state)
             }),
-            StateProperty::sometimes("value-chosen", "A read is answered with what somebody wrote", |model, state| {
+            StateProperty::sometimes("value-chosen", "A read returns a written value", |model, state| {
                 model.nodes.is_under_way(state, CHOSEN)
             }),
         ]

@@ -1,5 +1,5 @@
-//! A register that is written once, by single-decree Paxos: whoever is asked to write leads a ballot, and drives the value
-//! that the highest ballot of a majority has accepted, or its own. Reads are answered once the value is decided.
+//! A write-once register on single-decree Paxos. The server that receives a write leads a ballot, and proposes the
+//! highest-ballot value reported by a majority, or its own. Reads return once the value is decided.
 
 use super::{Message, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};

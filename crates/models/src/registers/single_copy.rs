@@ -1,4 +1,4 @@
-//! A register that is one copy at each server: linearizable with one server, and not with more.
+//! An unreplicated register on each server: linearizable only with one server.
 
 use super::{Message, NOTHING, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};
@@ -11,7 +11,7 @@ use serde::Serialize;
 pub static MODEL: ReferenceModel = ReferenceModel {
     id: "stateright-single-copy",
     names: &["single-copy-register"],
-    title: "a register of which each server has a copy of its own",
+    title: "an unreplicated register on each server",
     source: "Stateright 0.31, examples/single-copy-register.rs",
     constants: &constants(1, 5),
     by_symmetry: None,

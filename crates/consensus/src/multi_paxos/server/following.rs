@@ -1,39 +1,39 @@
-//! What a server does as an acceptor and replica: it promises, accepts, and learns what is chosen.
+//! The follower: acceptor and learner.
 
 use super::super::log::{Command, Proposal, Record, Snapshot};
 use super::super::message::{Message, Timer};
 use super::super::settings::{Mistake, Reads};
-use super::{Server, Standing};
+use super::{Server, ServerState};
 use faultline_components::consensus::Number;
 use faultline_protocol::prelude::*;
 
-/// So many slots at most are asked for at once.
+/// The maximum number of missing slots requested at once.
 const LACKING_MAX: usize = 50;
 
 impl Server {
-    /// Waits for a leader, each time for another while: so two rarely ask to lead at once.
-    pub(super) fn wait_for_leader(&self, turn: &mut Turn<Server>) {
+    /// Resets the randomized election timeout.
+    pub(super) fn reset_election_timeout(&self, turn: &mut Turn<Server>) {
         let spread = self.settings.spread.as_micros();
         let draw = turn.draw("election", &[u64::from(turn.me().0), turn.now().as_micros()]);
         let more = faultline_sim::random::one_of(draw, spread + 1);
         turn.set(Timer::Election, Span::micros(self.settings.election.as_micros() + more));
     }
 
-    /// Leads or asks to lead no more, and waits for a leader anew.
+    /// Steps down to follower.
     pub(super) fn follow(&mut self, leader: Option<NodeId>, turn: &mut Turn<Server>) {
         self.leader = leader;
-        if let Standing::Leader(_) = std::mem::replace(&mut self.standing, Standing::Follower) {
+        if let ServerState::Leader(_) = std::mem::replace(&mut self.standing, ServerState::Follower) {
             turn.cancel(Timer::Beat);
         }
-        self.wait_for_leader(turn);
+        self.reset_election_timeout(turn);
     }
 
-    /// Whether it has granted a lease that is not over: until then it helps nobody else to lead.
-    pub(super) fn is_bound(&self, now: LocalTime) -> bool {
+    /// Whether an unexpired lease prevents it from electing another leader.
+    pub(super) fn has_granted_lease(&self, now: LocalTime) -> bool {
         self.settings.reads == Reads::Lease && self.bound.is_some_and(|bound| now < bound)
     }
 
-    /// Whether it may go along with that number. If not, it says which one it has promised.
+    /// Whether `number` is at least its promise. If not, sends a rejection.
     fn may_follow(&mut self, from: NodeId, number: Number, turn: &mut Turn<Server>) -> bool {
         self.round = self.round.max(number.round);
         let higher = self.written.promised.filter(|promised| *promised > number);
@@ -43,11 +43,11 @@ impl Server {
         higher.is_none()
     }
 
-    /// Somebody asks to lead. The promise is one for all slots.
-    pub(super) fn hear_prepare(&mut self, from: NodeId, number: Number, first: u32, turn: &mut Turn<Server>) {
-        // A lease keeps others from leading, not the one who has it.
+    /// Handles a Prepare. One promise covers all slots.
+    pub(super) fn on_prepare(&mut self, from: NodeId, number: Number, first: u32, turn: &mut Turn<Server>) {
+        // A lease does not block its own holder.
         let leader = self.leader.filter(|leader| *leader == from);
-        if (self.is_bound(turn.now()) && leader.is_none()) || !self.may_follow(from, number, turn) {
+        if (self.has_granted_lease(turn.now()) && leader.is_none()) || !self.may_follow(from, number, turn) {
             return;
         }
         if !(self.is(Mistake::CountsItselfAlways) && self.leadership().is_some()) {
@@ -61,7 +61,7 @@ impl Server {
         turn.send(from, Message::Promise { number, snapshot, accepted: self.report(first) });
     }
 
-    /// What it has accepted, from that slot on.
+    /// The accepted proposals from slot `first` on.
     pub(super) fn report(&self, first: u32) -> Vec<(u32, Proposal)> {
         let is_told = |slot: u32| match self.settings.mistake {
             Mistake::ChosenNotReported => !self.knows(slot),
@@ -72,8 +72,8 @@ impl Server {
         accepted.map(|(slot, proposal)| (*slot, *proposal)).collect()
     }
 
-    /// A leader wants a command accepted in a slot.
-    pub(super) fn hear_accept(
+    /// Handles an Accept.
+    pub(super) fn on_accept(
         &mut self,
         from: NodeId,
         number: Number,
@@ -95,8 +95,8 @@ impl Server {
         turn.send(from, Message::Accepted { number, slot });
     }
 
-    /// All slots up to there are chosen, as that leader knows. Of those that this server has, it can tell only where it has
-    /// accepted that leader's command: under another number it may hold another one.
+    /// Learns that slots up to `chosen` are chosen, but only those accepted under this leader's number: others may hold
+    /// a different command.
     fn learn(&mut self, number: Number, chosen: u32, turn: &mut Turn<Server>) {
         for slot in self.applied + 1..=chosen {
             let accepted = self.written.accepted.get(&slot);
@@ -107,8 +107,8 @@ impl Server {
         self.apply(turn);
     }
 
-    /// What this server lacks is gone at the leader: here is what it led to.
-    pub(super) fn hear_snapshot(&mut self, from: NodeId, number: Number, snapshot: &Snapshot, turn: &mut Turn<Server>) {
+    /// Installs a snapshot that replaces slots compacted at the leader.
+    pub(super) fn on_snapshot(&mut self, from: NodeId, number: Number, snapshot: &Snapshot, turn: &mut Turn<Server>) {
         if self.may_follow(from, number, turn) {
             self.follow(Some(from), turn);
             self.install(snapshot, turn);
@@ -116,8 +116,8 @@ impl Server {
         }
     }
 
-    /// The leader shows that it is there, and asks for what this server lacks.
-    pub(super) fn hear_heartbeat(
+    /// Handles a heartbeat, and responds with the missing slots.
+    pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
         number: Number,
@@ -135,7 +135,7 @@ impl Server {
         let has = |slot: u32| self.written.accepted.get(&slot).is_some_and(|accepted| accepted.number == number);
         let lacks = (self.applied + 1..below).filter(|slot| !self.knows(*slot) && !has(*slot));
         let lacks: Vec<u32> = lacks.take(LACKING_MAX).collect();
-        // It says nothing of those behind the last that it names, if there may be more.
+        // If the list is truncated, the response covers no slot after its last.
         let below = lacks.last().filter(|_| lacks.len() == LACKING_MAX).map_or(below, |last| last + 1);
         self.settle(turn);
         turn.send(from, Message::Following { number, below, lacks, round });

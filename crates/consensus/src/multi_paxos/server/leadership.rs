@@ -1,4 +1,4 @@
-//! What a server knows while it asks to lead, and while it leads.
+//! Candidate and leader state.
 
 use super::super::groups::Groups;
 use super::super::log::{Command, Reports};
@@ -17,7 +17,7 @@ pub struct Candidacy {
     pub reports: Reports,
 }
 
-/// A read that waits until its leader knows that it still leads.
+/// A read that awaits confirmation of leadership.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PendingRead {
     pub request: Request,
@@ -29,23 +29,23 @@ pub struct PendingRead {
 #[derive(Clone, Debug, Serialize)]
 pub struct Leadership {
     pub number: Number,
-    /// Who promised.
+    /// The servers that promised.
     pub promised: NodeSet,
-    /// What they had accepted. It is proposed again before anything new.
+    /// Their accepted proposals, which are re-proposed before new commands.
     pub reports: Reports,
     /// New commands, which wait for a slot.
     pub queue: VecDeque<Command>,
     /// The next free slot.
     pub next: u32,
-    /// Of each slot that is not carried out yet, who has accepted its command under this number.
+    /// For each unapplied slot, the servers that accepted it under this number.
     pub open: SortedMap<u32, NodeSet>,
-    /// The next free slot at the last heartbeat, and at the one before. Whoever lacks a slot below the latter never got it.
+    /// The next free slot at the last two heartbeats. A slot missing below the older one was lost, not in flight.
     beats: (u32, u32),
-    /// Each time that it asks all whether they still follow is a round.
+    /// The current heartbeat round.
     pub round: u32,
-    /// When each round left that still matters.
+    /// The send time of each round that is still needed.
     left: SortedMap<u32, LocalTime>,
-    /// The newest round that each has answered.
+    /// Each server's latest acknowledged round.
     answered: SortedMap<NodeId, u32>,
     pub reads: Vec<PendingRead>,
 }
@@ -68,7 +68,7 @@ impl Leadership {
         }
     }
 
-    /// All up to that slot is carried out: a late promise came with a snapshot.
+    /// Skips the slots covered by a snapshot in a late Promise.
     pub fn skip(&mut self, slots: u32) {
         self.open.retain(|slot, _| *slot > slots);
         self.next = self.next.max(slots + 1);
@@ -78,12 +78,12 @@ impl Leadership {
         self.beats = (self.next, self.beats.0);
     }
 
-    /// Whoever lacks a slot below this one never got it.
+    /// A slot missing below this one was lost, not in flight.
     pub fn below(&self) -> u32 {
         self.beats.1
     }
 
-    /// That server has accepted what was proposed there.
+    /// Records an acceptance.
     pub fn accepted(&mut self, slot: u32, by: NodeId) {
         if let Some(servers) = self.open.get_mut(&slot) {
             *servers |= set(by);
@@ -97,7 +97,7 @@ impl Leadership {
         chosen.map(|(slot, _)| *slot).collect()
     }
 
-    /// Begins another round.
+    /// Starts a heartbeat round.
     pub fn ask_all(&mut self, me: NodeId, now: LocalTime) -> u32 {
         self.round += 1;
         self.left.insert(self.round, now);
@@ -110,18 +110,18 @@ impl Leadership {
         self.answered.insert(by, newest.max(round));
     }
 
-    /// The newest round that a majority has answered.
+    /// The latest round acknowledged by a majority.
     pub fn confirmed(&self, voters: &Voters) -> u32 {
         voters.reached(|server| self.answered.get(&server).copied().unwrap_or(0))
     }
 
-    /// Rounds before the confirmed one don't matter any more.
+    /// Discards rounds before the confirmed one.
     pub fn forget_rounds(&mut self, voters: &Voters) {
         let confirmed = self.confirmed(voters);
         self.left.retain(|round, _| *round >= confirmed);
     }
 
-    /// Until when a majority lets nobody else lead. It counts from the sending: the answers may have taken long.
+    /// The lease's expiry, measured from the send time because responses may be delayed.
     pub fn lease(&self, voters: &Voters, length: Span) -> Option<LocalTime> {
         self.left.get(&self.confirmed(voters)).map(|left| left.after(length))
     }

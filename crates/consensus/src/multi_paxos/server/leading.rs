@@ -1,20 +1,19 @@
-//! How a server becomes the leader, once for all slots, and how commands are chosen under it.
+//! The leader: phase 1 for all slots, then phase 2 for each.
 
 use super::super::log::{Command, Proposal, Record, Reports, Snapshot};
 use super::super::message::{Message, Timer};
 use super::super::settings::Mistake;
-use super::{Candidacy, Leadership, Server, Standing};
+use super::{Candidacy, Leadership, Server, ServerState};
 use faultline_components::consensus::voters::set;
 use faultline_components::consensus::{Number, Tally};
 use faultline_protocol::prelude::*;
 
 impl Server {
-    /// No leader was heard for too long: it asks to lead, under a number above all that it has heard of. That is on its disk
-    /// before anybody hears of it.
+    /// Starts phase 1 with a number above any seen, which is persisted before Prepare is sent.
     pub(super) fn prepare(&mut self, turn: &mut Turn<Server>) {
         let me = turn.me();
-        if self.is_bound(turn.now()) || !self.has_vote(me) {
-            return self.wait_for_leader(turn);
+        if self.has_granted_lease(turn.now()) || !self.has_vote(me) {
+            return self.reset_election_timeout(turn);
         }
         self.follow(None, turn);
         self.round += 1;
@@ -25,26 +24,26 @@ impl Server {
         if self.is(Mistake::NothingPrepared) {
             return self.lead(candidacy, turn);
         }
-        self.standing = Standing::Candidate(candidacy);
+        self.standing = ServerState::Candidate(candidacy);
         let first = self.applied + 1;
         self.others(me).for_each(|server| turn.send(server, Message::Prepare { number, first }));
     }
 
-    /// What it has to go on before anybody else promises.
+    /// A candidacy with only its own promise.
     fn candidacy(&self, number: Number, me: NodeId) -> Candidacy {
         let mut reports = Reports::default();
         self.report(self.applied + 1).into_iter().for_each(|(slot, proposal)| reports.add(slot, proposal));
         Candidacy { number, promised: set(me), reports }
     }
 
-    /// By mistake: it leads again under a number that it used before its restart, and asks nobody.
-    pub(super) fn lead_on(&mut self, number: Number, turn: &mut Turn<Server>) {
+    /// A mistake: resumes leadership under its old number after a restart, skipping phase 1.
+    pub(super) fn resume_leadership(&mut self, number: Number, turn: &mut Turn<Server>) {
         let candidacy = self.candidacy(number, turn.me());
         self.lead(candidacy, turn);
     }
 
-    /// Somebody promises, and reports what it has accepted. Late promises matter, too: others may decide before long.
-    pub(super) fn hear_promise(
+    /// Handles a Promise. Late ones matter too, because the configuration may change.
+    pub(super) fn on_promise(
         &mut self,
         from: NodeId,
         number: Number,
@@ -54,9 +53,9 @@ impl Server {
     ) {
         let is_heard = !self.is(Mistake::OwnReportOnly) && !self.is(Mistake::ReportsIgnored);
         let (own, promised, reports) = match &mut self.standing {
-            Standing::Candidate(candidacy) => (candidacy.number, &mut candidacy.promised, &mut candidacy.reports),
-            Standing::Leader(leadership) => (leadership.number, &mut leadership.promised, &mut leadership.reports),
-            Standing::Follower => return,
+            ServerState::Candidate(candidacy) => (candidacy.number, &mut candidacy.promised, &mut candidacy.reports),
+            ServerState::Leader(leadership) => (leadership.number, &mut leadership.promised, &mut leadership.reports),
+            ServerState::Follower => return,
         };
         if own != number {
             return;
@@ -67,7 +66,7 @@ impl Server {
             self.install(snapshot, turn);
         }
         match &self.standing {
-            Standing::Candidate(candidacy) if self.voters().tally(candidacy.promised, 0) == Tally::Won => {
+            ServerState::Candidate(candidacy) if self.voters().tally(candidacy.promised, 0) == Tally::Won => {
                 let candidacy = candidacy.clone();
                 self.lead(candidacy, turn);
             }
@@ -75,56 +74,55 @@ impl Server {
         }
     }
 
-    /// Somebody has promised a higher number: this server steps back, and waits a random while.
-    pub(super) fn hear_refuse(&mut self, promised: Number, turn: &mut Turn<Server>) {
+    /// Handles a rejection: steps down and backs off.
+    pub(super) fn on_reject(&mut self, promised: Number, turn: &mut Turn<Server>) {
         self.round = self.round.max(promised.round);
         let own = match &self.standing {
-            Standing::Follower => return,
-            Standing::Candidate(candidacy) => candidacy.number,
-            Standing::Leader(leadership) => leadership.number,
+            ServerState::Follower => return,
+            ServerState::Candidate(candidacy) => candidacy.number,
+            ServerState::Leader(leadership) => leadership.number,
         };
         if own < promised {
             self.follow(None, turn);
         }
     }
 
-    /// A majority has promised. First it proposes again what may be chosen already, and closes the holes between.
+    /// Becomes leader, re-proposes what may be chosen, and fills gaps.
     fn lead(&mut self, mut candidacy: Candidacy, turn: &mut Turn<Server>) {
         if self.is(Mistake::ReportsIgnored) {
             candidacy.reports = Reports::default();
         }
-        self.standing = Standing::Leader(Leadership::new(candidacy, self.applied + 1));
+        self.standing = ServerState::Leader(Leadership::new(candidacy, self.applied + 1));
         self.leader = Some(turn.me());
         turn.cancel(Timer::Election);
         self.beat(turn);
         self.fill_slots(turn);
     }
 
-    /// Whether it may lead on in all slots: those who decide there, or soon will, have promised.
+    /// Whether majorities of the current and the next configuration have promised.
     pub(super) fn has_promises(&self) -> bool {
         let was_never_asked = self.is(Mistake::NothingPrepared) || self.is(Mistake::OldNumberKept);
         let promised = self.leadership().map_or(0, |leadership| leadership.promised);
         was_never_asked || self.voters().tally(promised, 0) == Tally::Won
     }
 
-    /// A new command, which gets the next slot that it may have.
+    /// Queues a command for the next available slot.
     pub(super) fn enqueue(&mut self, command: Command, turn: &mut Turn<Server>) {
-        if let Standing::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.standing {
             leadership.queue.push_back(command);
             self.fill_slots(turn);
         }
     }
 
-    /// Has commands accepted in the next free slots: first what was reported there, then new ones. It goes no further than so
-    /// many slots behind what it has carried out, and not to those whose deciders have yet to promise.
+    /// Proposes reported commands, then new ones, within the window and only in slots whose voters have promised.
     pub(super) fn fill_slots(&mut self, turn: &mut Turn<Server>) {
-        if let Standing::Leader(leadership) = &mut self.standing {
-            // Before it led it may have heard that slots behind a hole are chosen.
+        if let ServerState::Leader(leadership) = &mut self.standing {
+            // As a follower it may have learned slots beyond a gap.
             leadership.next = leadership.next.max(self.applied + 1);
         }
         let (new_first, before) = (self.is(Mistake::NewCommandsFirst), self.next());
         while self.may_propose() {
-            let Standing::Leader(leadership) = &mut self.standing else { break };
+            let ServerState::Leader(leadership) = &mut self.standing else { break };
             let slot = leadership.next;
             let reported = leadership.reports.command(slot).filter(|_| !new_first || leadership.queue.is_empty());
             let Some(command) = reported.or_else(|| leadership.queue.pop_front()) else { break };
@@ -138,16 +136,16 @@ impl Server {
         }
     }
 
-    /// Whether it may have something accepted in the next free slot.
+    /// Whether it may propose in the next free slot.
     fn may_propose(&self) -> bool {
         let Some(leadership) = self.leadership() else { return false };
         let decides_alone = self.groups.next_change(self.applied).is_none_or(|from| leadership.next < from);
         leadership.next <= self.applied + self.settings.window && (decides_alone || self.has_promises())
     }
 
-    /// Has a command accepted in the next free slot. The others get it while it is being written here.
+    /// Proposes in the next free slot, replicating in parallel with its own write.
     fn propose(&mut self, command: Command, turn: &mut Turn<Server>) {
-        let Standing::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.standing else { return };
         let (number, slot, chosen) = (leadership.number, leadership.next, self.applied);
         leadership.next += 1;
         leadership.open.insert(slot, 0);
@@ -156,18 +154,18 @@ impl Server {
         self.others(turn.me()).for_each(|server| turn.send(server, accept.clone()));
     }
 
-    /// Its own acceptances count once they are on its disk.
-    pub(super) fn count_itself(&mut self, turn: &mut Turn<Server>) {
+    /// Its own acceptances count once they are durable.
+    pub(super) fn count_own_acceptances(&mut self, turn: &mut Turn<Server>) {
         let (me, disk) = (turn.me(), turn.disk());
-        let Standing::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.standing else { return };
         let is_durable = |slot: &u32| disk.accepted.get(slot).is_some_and(|own| own.number == leadership.number);
         let own: Vec<u32> = leadership.open.keys().copied().filter(is_durable).collect();
         own.into_iter().for_each(|slot| leadership.accepted(slot, me));
         self.count(turn);
     }
 
-    pub(super) fn hear_accepted(&mut self, from: NodeId, number: Number, slot: u32, turn: &mut Turn<Server>) {
-        if let Standing::Leader(leadership) = &mut self.standing
+    pub(super) fn on_accepted(&mut self, from: NodeId, number: Number, slot: u32, turn: &mut Turn<Server>) {
+        if let ServerState::Leader(leadership) = &mut self.standing
             && leadership.number == number
         {
             leadership.accepted(slot, from);
@@ -177,18 +175,18 @@ impl Server {
 
     /// A command is chosen once a majority has accepted it under one number.
     fn count(&mut self, turn: &mut Turn<Server>) {
-        let Standing::Leader(leadership) = &self.standing else { return };
+        let ServerState::Leader(leadership) = &self.standing else { return };
         for slot in leadership.chosen(&self.groups) {
             self.ahead.insert(slot);
         }
         self.apply(turn);
-        self.answer_reads(turn);
+        self.serve_reads(turn);
         self.fill_slots(turn);
     }
 
-    /// It is time for a heartbeat.
+    /// Handles the heartbeat timer.
     pub(super) fn beat(&mut self, turn: &mut Turn<Server>) {
-        if let Standing::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.standing {
             leadership.beat();
             turn.set(Timer::Beat, self.settings.beat);
             self.ask_all(turn);
@@ -196,17 +194,17 @@ impl Server {
         }
     }
 
-    /// Shows all that it leads, and learns who still follows and what they lack.
+    /// Broadcasts a heartbeat.
     pub(super) fn ask_all(&mut self, turn: &mut Turn<Server>) {
         let chosen = self.applied;
-        let Standing::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.standing else { return };
         let (number, below, round) = (leadership.number, leadership.below(), leadership.ask_all(turn.me(), turn.now()));
         let heartbeat = Message::Heartbeat { number, chosen, below, round };
         self.others(turn.me()).for_each(|server| turn.send(server, heartbeat.clone()));
     }
 
-    /// A server still follows. What it lacks is sent again; all else below that slot it has.
-    pub(super) fn hear_following(
+    /// Handles a heartbeat response: resends the missing slots, and counts the others as accepted.
+    pub(super) fn on_heartbeat_ack(
         &mut self,
         from: NodeId,
         number: Number,
@@ -216,7 +214,7 @@ impl Server {
         turn: &mut Turn<Server>,
     ) {
         let chosen = self.applied;
-        let Standing::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.standing else { return };
         if leadership.number != number {
             return;
         }

@@ -1,5 +1,4 @@
-//! A server: acceptor, replica and, if a majority promises, leader. It has one function for each thing that can happen to it; how
-//! it leads, follows and reads stands in files of their own.
+//! The server role: acceptor, replica and, once a majority promises, leader.
 
 mod following;
 mod leadership;
@@ -18,9 +17,9 @@ use faultline_components::consensus::{Counter, Number, Request, Voters};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 
-/// What a server is to the others.
+/// A server's state in leader election.
 #[derive(Clone, Debug, Serialize)]
-pub enum Standing {
+pub enum ServerState {
     Follower,
     Candidate(Candidacy),
     Leader(Leadership),
@@ -30,23 +29,23 @@ pub enum Standing {
 pub struct Server {
     #[serde(skip)]
     pub settings: Settings,
-    /// What it has written, whether durable already or not.
+    /// The durable state, including writes that await fsync.
     pub written: Disk,
-    pub standing: Standing,
-    /// Whom it follows.
+    pub standing: ServerState,
+    /// The leader that it follows.
     leader: Option<NodeId>,
-    /// Until when it lets nobody else lead, if there are leases.
+    /// The expiry of the lease that it granted.
     bound: Option<LocalTime>,
     /// The highest round that it has heard of.
     round: u32,
-    /// It has carried out the commands of all slots up to this one.
+    /// The last applied slot.
     pub applied: u32,
-    /// Slots behind a hole that it knows to be chosen.
+    /// Chosen slots beyond a gap.
     pub ahead: SortedSet<u32>,
     pub counter: Counter,
-    /// Who decides, as far as it has carried out changes.
+    /// The configurations, according to the applied changes.
     pub groups: Groups,
-    /// Clients, each with the slot in which its command shall be chosen.
+    /// Pending requests, with the slot of each.
     waiting: Vec<(u32, Request)>,
 }
 
@@ -56,7 +55,7 @@ impl Server {
     }
 
     pub fn leadership(&self) -> Option<&Leadership> {
-        if let Standing::Leader(leadership) = &self.standing { Some(leadership) } else { None }
+        if let ServerState::Leader(leadership) = &self.standing { Some(leadership) } else { None }
     }
 
     /// The next free slot, if it leads.
@@ -74,12 +73,12 @@ impl Server {
         self.written.promised
     }
 
-    /// Whether it knows what is chosen there.
+    /// Whether it has learned the slot's command.
     pub fn knows(&self, slot: u32) -> bool {
         slot <= self.applied || self.ahead.contains(&slot)
     }
 
-    /// Who must agree that a server leads.
+    /// The voters in an election.
     pub fn voters(&self) -> Voters {
         self.groups.voters(self.applied + 1)
     }
@@ -93,19 +92,19 @@ impl Server {
         turn.write(record);
     }
 
-    /// What follows leaves only when all that was written is durable.
+    /// Holds later messages until all writes are durable.
     fn settle(&self, turn: &mut Turn<Server>) {
         if self.written.records != turn.disk().records {
             turn.fsync();
         }
     }
 
-    /// Carries out what is chosen, slot by slot, and tells whoever waits for it. A hole stops it.
+    /// Applies chosen slots in order up to the first gap, and responds to their clients.
     fn apply(&mut self, turn: &mut Turn<Server>) {
         let in_any_order = self.is(Mistake::OutOfOrder);
         while let Some(slot) = self.ahead.first().copied().filter(|slot| in_any_order || *slot == self.applied + 1) {
             self.ahead.remove(&slot);
-            if let Standing::Leader(leadership) = &mut self.standing {
+            if let ServerState::Leader(leadership) = &mut self.standing {
                 leadership.open.remove(&slot);
             }
             self.applied = self.applied.max(slot);
@@ -116,7 +115,7 @@ impl Server {
                 Command::Read(_) | Command::Nothing => self.counter.value,
                 Command::Members(members) => {
                     self.groups.change(self.counts_from(slot), members);
-                    self.ask_new_members(turn);
+                    self.prepare_new_members(turn);
                     self.counter.value
                 }
             };
@@ -125,7 +124,7 @@ impl Server {
             self.waiting = later;
             for (_, request) in here {
                 let Request { client, number } = request;
-                // Another leader's command may be chosen where this one should have been.
+                // Another leader's command may have been chosen in this slot.
                 let is_chosen = command == Command::Add(request) || command == Command::Read(request);
                 let answer = match is_chosen {
                     true => Message::Value { number, value },
@@ -137,7 +136,7 @@ impl Server {
         self.take_snapshot(turn);
     }
 
-    /// Keeps the state instead of the slots that led to it.
+    /// Compacts the log into a snapshot.
     fn take_snapshot(&mut self, turn: &mut Turn<Server>) {
         let (every, slots) = (self.settings.snapshot_every, self.applied);
         if every > 0 && slots >= self.written.snapshot.slots + every {
@@ -150,21 +149,21 @@ impl Server {
         }
     }
 
-    /// Takes over what others have come to, if that is further.
+    /// Installs a snapshot if it is ahead of this server.
     fn install(&mut self, snapshot: &Snapshot, turn: &mut Turn<Server>) {
         if snapshot.slots > self.applied {
             self.write(Record::State(snapshot.clone()), turn);
             (self.applied, self.counter) = (snapshot.slots, snapshot.counter.clone());
             self.groups = snapshot.groups.clone();
             self.ahead.retain(|slot| *slot > snapshot.slots);
-            if let Standing::Leader(leadership) = &mut self.standing {
+            if let ServerState::Leader(leadership) = &mut self.standing {
                 leadership.skip(snapshot.slots);
             }
             self.apply(turn);
         }
     }
 
-    /// A client asks for something.
+    /// Handles a client request.
     fn serve(&mut self, command: Command, request: Request, turn: &mut Turn<Server>) {
         let Request { client, number } = request;
         if self.leadership().is_none() {
@@ -197,7 +196,7 @@ impl Role for Server {
             settings: *settings,
             round: written.promised.map_or(0, |number| number.round),
             written,
-            standing: Standing::Follower,
+            standing: ServerState::Follower,
             leader: None,
             // It may have granted a lease before it crashed.
             bound: Some(turn.now().after(settings.lease)).filter(|_| !is_first_start),
@@ -209,33 +208,33 @@ impl Role for Server {
         };
         let own = server.written.promised.filter(|promised| promised.proposer == turn.me().0);
         match (own, settings.first) {
-            (Some(number), _) if server.is(Mistake::OldNumberKept) => server.lead_on(number, turn),
+            (Some(number), _) if server.is(Mistake::OldNumberKept) => server.resume_leadership(number, turn),
             (_, first) if is_first_start && first > 0 => {
                 let longer = if turn.me().0 == first { Span::ZERO } else { settings.spread };
                 turn.set(Timer::Election, settings.election + longer);
             }
-            _ => server.wait_for_leader(turn),
+            _ => server.reset_election_timeout(turn),
         }
         server
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Server>) {
         match message {
-            Message::Prepare { number, first } => self.hear_prepare(from, *number, *first, turn),
+            Message::Prepare { number, first } => self.on_prepare(from, *number, *first, turn),
             Message::Promise { number, snapshot, accepted } => {
-                self.hear_promise(from, *number, snapshot.as_ref(), accepted, turn);
+                self.on_promise(from, *number, snapshot.as_ref(), accepted, turn);
             }
-            Message::Refuse { promised } => self.hear_refuse(*promised, turn),
+            Message::Refuse { promised } => self.on_reject(*promised, turn),
             Message::Accept { number, slot, command, chosen } => {
-                self.hear_accept(from, *number, *slot, *command, *chosen, turn);
+                self.on_accept(from, *number, *slot, *command, *chosen, turn);
             }
-            Message::Accepted { number, slot } => self.hear_accepted(from, *number, *slot, turn),
+            Message::Accepted { number, slot } => self.on_accepted(from, *number, *slot, turn),
             Message::Heartbeat { number, chosen, below, round } => {
-                self.hear_heartbeat(from, *number, *chosen, *below, *round, turn);
+                self.on_heartbeat(from, *number, *chosen, *below, *round, turn);
             }
-            Message::Snapshot { number, snapshot } => self.hear_snapshot(from, *number, snapshot, turn),
+            Message::Snapshot { number, snapshot } => self.on_snapshot(from, *number, snapshot, turn),
             Message::Following { number, below, lacks, round } => {
-                self.hear_following(from, *number, *below, lacks, *round, turn);
+                self.on_heartbeat_ack(from, *number, *below, lacks, *round, turn);
             }
             Message::Add { number } => {
                 let request = Request { client: from, number: *number };
@@ -257,17 +256,17 @@ impl Role for Server {
         }
     }
 
-    /// The own acceptances count from now on.
+    /// Its own acceptances are now durable.
     fn synced(&mut self, turn: &mut Turn<Server>) {
-        self.count_itself(turn);
+        self.count_own_acceptances(turn);
     }
 
-    /// `stand`: it asks to lead. `members`: the servers of these numbers shall decide.
+    /// `stand` starts an election; `members` changes the configuration.
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
         if let ("members", &[first, last]) = (key, arguments) {
             return self.change_members(numbered(first, last, self.settings.servers), turn);
         }
-        let is_free = self.leadership().is_none() && !self.is_bound(turn.now());
+        let is_free = self.leadership().is_none() && !self.has_granted_lease(turn.now());
         let can_stand = key == "stand" && is_free && self.has_vote(turn.me());
         if can_stand {
             self.prepare(turn);
@@ -282,9 +281,13 @@ impl Role for Server {
 
     fn face(&self, _disk: &Disk) -> Face {
         match self.standing {
-            Standing::Follower => Face::new("Follower", "Follower", Mood::Idle),
-            Standing::Candidate(_) => Face::new("Candidate", "Candidate", Mood::Waiting),
-            Standing::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
+            ServerState::Follower => Face::new("Follower", "Follower", Mood::Idle),
+            ServerState::Candidate(_) => Face::new("Candidate", "Candidate", Mood::Waiting),
+            ServerState::Leader(_) => Face::new("Leader", "Leader", Mood::Holding),
         }
     }
 }
+
+#[deprecated = "renamed to `ServerState`"]
+#[doc(hidden)]
+pub type Standing = ServerState;
