@@ -65,7 +65,7 @@
     observer.observe(root, { childList: true, subtree: true, attributes: true });
   }
 
-  // On the front page the app loads its chunks on the first input (src/ui/parts.rs), which may come before it listens.
+  // On the front page the app loads its chunks on the first input (src/ui/chunks.rs), which may come before it listens.
   const wake = () => whenPresent("#flow [data-written]", () => dispatchEvent(new Event("pointermove")));
   if (front.test(location.hash)) {
     for (const type of ["pointerdown", "pointermove", "focusin"]) addEventListener(type, wake, { once: true });
@@ -240,7 +240,7 @@
     }
   }
 
-  // A file that is dropped is read by the page (src/ui/sharing/reopening.rs), once it can: no browser opens it instead.
+  // A file that is dropped is read by the page (src/ui/sharing/import.rs), once it can: no browser opens it instead.
   let dropped;
   addEventListener("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
@@ -250,7 +250,7 @@
     if (dropped) event.preventDefault();
   });
 
-  // What src/ui/parts.rs calls. Without an address, all parts are wanted.
+  // What src/ui/chunks.rs calls. Without an address, all parts are wanted.
   globalThis.faultlineParts = {
     /** The file that was dropped last, once. */
     takeDropped() {

@@ -24,7 +24,7 @@ export function remember(key, value) {
   store(`chapter.${chapter}`, place);
 }
 
-/** Puts words at the end of the list that the front page reads (src/ui/page/opened.rs). */
+/** Puts words at the end of the list that the front page reads (src/ui/page/visited.rs). */
 function note(...words) {
   const others = read("opened").split(" ").filter((word) => word && !words.includes(word));
   store("opened", [...others, ...words].join(" "));

@@ -70,13 +70,13 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await drawn(page, "calm");
   await page.locator("#calm [data-next]").focus();
   for (let step = 1; step < 5; step++) await page.keyboard.press("Enter");
-  assert.match(await here(page, "calm"), /c2 has come back/);
+  assert.match(await here(page, "calm"), /Client 2 retries, gets the lock/);
   await drawn(page, "calm");
   await page.getByRole("button", { name: "What can go wrong?" }).click();
 
   await drawn(page, "guess");
   assert.equal(await tears(page, "guess").count(), 0);
-  await page.getByRole("button", { name: "It is written, and what c2 wrote is gone" }).click();
+  await page.getByRole("button", { name: "The write succeeds and overwrites Client 2's data" }).click();
   assert.ok(await page.locator(".because").isHidden());
   for (let step = 2; step < 4; step++) await page.keyboard.press("Enter");
   await page.locator(".because", { hasText: "You were right" }).waitFor();
@@ -85,7 +85,7 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
 
   await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
   assert.equal(await tears(page, "cure").count(), 0);
-  await page.getByRole("button", { name: "Without numbers" }).click();
+  await page.getByRole("button", { name: "Without tokens" }).click();
   await tears(page, "cure").waitFor();
   visit.assertQuiet();
   await visit.close();
@@ -93,8 +93,8 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
 
 // The stage that answers, and in each language the line of the front page, what is typed, and what must be understood.
 for (const [stage, english, chinese] of [
-  ["guess", ["Redis lock", "redis lock expires", /What c2 wrote is gone/], ["Redis 锁", "锁过期", /被覆盖/]],
-  ["guess", ["3PC", "3pc", /half an order/], ["3PC", "三阶段提交", /半笔订单/]],
+  ["guess", ["Redis lock", "redis lock expires", /overwrites Client 2's data/], ["Redis 锁", "锁过期", /覆盖了客户端 2 的数据/]],
+  ["guess", ["3PC", "3pc", /The databases are inconsistent/], ["3PC", "三阶段提交", /数据不一致/]],
   ["guess", ["TCC", "empty rollback", /empty rollback.*hangs/], ["TCC", "空回滚", /空回滚.*悬挂/]],
   ["calm", ["Consistent hashing", "consistent hashing", /a quarter of the keys/], ["一致性哈希", "一致性哈希", /四分之一/]],
   ["answer", ["Raft", "raft two leaders", /nothing that it writes is committed/], ["Raft", "raft 脑裂", /不会提交/]],
@@ -148,7 +148,7 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   assert.match(await page.locator("#search .coverage").textContent(), /crashes.*pauses.*Not covered/);
   const links = await page.locator(".tried a:has(path)").evaluateAll((all) => all.map(({ href }) => href));
   assert.ok(new Set(links).size >= 20 && links.every((link) => /(crash|drop|delay|pause|cut|twice|do|power|oneway|slow|jump|rate)=/.test(link)), String(links));
-  await page.getByRole("button", { name: "And if a replica takes over?" }).tap();
+  await page.getByRole("button", { name: "What about a failover?" }).tap();
   await headline(page, "search", "Found in run");
   await page.locator("#search fault-line").scrollIntoViewIfNeeded();
   await tears(page, "search").waitFor();
@@ -158,9 +158,9 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
 test("the run judges a task, the search solves it, and the solution is a link", async () => {
   const visit = await chapter("redis-lock", { permissions: ["clipboard-read", "clipboard-write"] });
   const { page } = visit;
-  await page.getByRole("button", { name: "Freeze c1 for 40 s" }).click();
+  await page.getByRole("button", { name: "Pause Client 1 for 40 s" }).click();
   await headline(page, "task", "Solved");
-  await page.getByRole("button", { name: "Crash c1" }).click();
+  await page.getByRole("button", { name: "Crash Client 1" }).click();
   await headline(page, "task", "Not yet");
   assert.ok(await page.locator(".judging a").isHidden());
   await page.getByRole("button", { name: "Let the search solve it" }).click();

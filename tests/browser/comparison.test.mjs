@@ -10,7 +10,7 @@ import { browser, site } from "./lib/stage.mjs";
 
 /** Waits until everything is measured. */
 async function measured(page) {
-  await page.locator(".measuring", { hasText: "Measured here and now" }).waitFor({ timeout: 120_000 });
+  await page.locator(".measuring", { hasText: "Measured in your browser" }).waitFor({ timeout: 120_000 });
 }
 
 /** The lines of the command line's tables. */
@@ -71,8 +71,8 @@ test("a number opens the run that it comes from", async () => {
 
 test("a comparison speaks both languages, stands in a frame, and says it where there is none of that name", async () => {
   await visiting("1/compare/transactions?lang=zh&embed=1", async (page) => {
-    await page.locator("h1.question", { hasText: "七种做法" }).waitFor();
-    await page.locator(".measuring", { hasText: "此刻在本页测得" }).waitFor({ timeout: 120_000 });
+    await page.locator("h1.question", { hasText: "七种方案" }).waitFor();
+    await page.locator(".measuring", { hasText: "在你的浏览器中实测" }).waitFor({ timeout: 120_000 });
     assert.equal(await page.locator("header.bar").count(), 0);
     assert.equal(await page.locator(".passed").count(), 0);
   });
@@ -98,12 +98,12 @@ test("on a phone the partition table shows who waits and what is lost, and a fin
   await measured(page);
   const run = (way) => page.getByRole("link", { name: `Open this run: ${way}`, exact: true });
   const marks = async (way) => Promise.all([".failed", ".lost"].map(async (mark) => (await run(way).locator(mark).count()) > 0));
-  assert.deepEqual(await marks("Majority, reads write back"), [true, false]);
-  assert.deepEqual(await marks("All answer, the last write wins"), [false, true]);
-  assert.deepEqual(await marks("All answer, versions are kept"), [false, false]);
+  assert.deepEqual(await marks("Quorum with write-back"), [true, false]);
+  assert.deepEqual(await marks("Multi-leader, last write wins"), [false, true]);
+  assert.deepEqual(await marks("Multi-leader, keep siblings"), [false, false]);
   assert.ok(await page.locator(".timed").evaluate((table) => table.getBoundingClientRect().right <= innerWidth));
   assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id), []);
-  await run("All answer, the last write wins").tap();
+  await run("Multi-leader, last write wins").tap();
   await address(page, /partitioned-register\?.*way=last-write/);
   await page.locator(".verdict-line").waitFor();
   visit.assertQuiet();

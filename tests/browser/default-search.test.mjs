@@ -51,7 +51,7 @@ test("a run that violates a property says so first", async () => {
 test("semi-sync: the negative result is incomplete and leads to the timeouts with which a write is lost", async () => {
   await visiting("1/leader-follower-semi-sync", async (page) => {
     await page.locator("#default-search").click();
-    assert.match(await answered(page), /^Incomplete: no violation of “The newest leader has every acknowledged write”/);
+    assert.match(await answered(page), /^Incomplete: no violation of “A failover loses no acknowledged write”/);
     assert.ok(await page.locator(".coverage table").first().isHidden());
     await page.locator(".coverage summary").click();
     assert.match(await page.locator(".coverage").innerText(), /partitions[^]*Time range[^]*Not covered/);

@@ -42,7 +42,7 @@ test("a search has a worker for each core but one, and finds what a single one f
 test("a search is stopped at once, and another can follow", async () => {
   await visiting("1/2pc-all-yes?t=0ms&view=explore", async (page) => {
     for (const kind of ["restart", "delay", "twice", "cut", "pause"]) await page.locator(`input[value=${kind}]`).check();
-    await page.locator("#explore-number").selectOption({ label: "5 faults together" });
+    await page.locator("#explore-number").selectOption({ label: "5 faults in total" });
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .figures").waitFor();
     await page.locator("#explore-stop").click();
@@ -65,7 +65,7 @@ test("the advanced search offers what the scenario is about, also where the run 
 test("that a run is broken already is said while what else breaks is looked for", async () => {
   await visiting("1/redis-lock-pause?t=0ms&view=explore", async (page) => {
     await page.locator("input[value=pause]").check();
-    await page.locator("#explore-number").selectOption({ label: "2 faults together" });
+    await page.locator("#explore-number").selectOption({ label: "2 faults in total" });
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .outcome.broken", { hasText: "Your run breaks" }).waitFor({ timeout: 10_000 });
     await page.locator("#explore-stop").click();

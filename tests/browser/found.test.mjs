@@ -39,7 +39,7 @@ test("Escape goes back to the run as it was left; opening it again and keeping i
     assert.equal(await page.locator(".opening .glyph.violated").count(), 0);
 
     // The answer still stands there.
-    await page.locator("#explore-answer").getByRole("link", { name: "Open beside your run" }).click();
+    await page.locator("#explore-answer").getByRole("link", { name: "Open next to your run" }).click();
     await found(page);
     await page.locator("#keep-found").click();
     await page.locator(".trial").waitFor({ state: "detached" });
@@ -81,7 +81,7 @@ test("whoever goes on meanwhile is not interrupted: the answer waits in its sect
       document.querySelector(".to-break button.row").click();
     });
     await page.locator("#explore-stop:disabled").waitFor();
-    await page.locator("#explore-answer").getByRole("link", { name: "Open beside your run" }).waitFor();
+    await page.locator("#explore-answer").getByRole("link", { name: "Open next to your run" }).waitFor();
     assert.equal(await page.locator(".trial").count(), 0);
   });
 });
@@ -115,7 +115,7 @@ test("what a mistake of consensus breaks is found from the untouched start, and 
 });
 
 test("a mistake that needs no fault opens like any other, and is said to be enough", async () => {
-  for (const [link, name] of [["redis-lock", "DEL: whoever holds it"], ["zookeeper-lock", "Watching: all the first"]]) {
+  for (const [link, name] of [["redis-lock", "plain DEL"], ["zookeeper-lock", "Watch target: first znode"]]) {
     await visiting(`1/${link}?t=0ms&view=explore`, async (page) => {
       await page.locator(".gallery li", { hasText: name }).getByRole("button").click();
       const trial = await found(page);

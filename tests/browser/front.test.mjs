@@ -24,8 +24,8 @@ const isInSight = (locator) =>
 
 for (const [sought, name, shown] of [
   ["why a Redis lock can fail", "Redis 锁", /两个客户端都以为自己持锁/],
-  ["空回滚", "TCC", /撤销之后又生效了/],
-  ["a database that stays in doubt", "2PC", /还有数据库等不到决定/],
+  ["空回滚", "TCC", /悬挂：回滚之后又生效/],
+  ["a database that stays in doubt", "2PC", /有数据库阻塞，等不到决定/],
   ["the keys that move when a server is added", "一致性哈希", /约四分之一/],
 ]) {
   test(`a stranger on a phone finds ${sought} by a finger alone`, async () => {

@@ -38,11 +38,11 @@ test("a file that is dropped on a run is judged, and goes on as a picture and as
   await page.getByText("could only be 2 or 4").waitFor();
   assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id), []);
 
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save the picture").click()]);
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save image").click()]);
   const picture = await readFile(await download.path());
   assert.ok(picture.toString("latin1", 1, 4) === "PNG" && picture.readUInt32BE(16) > 2_000 && picture.length > 20_000);
 
-  await button(page, "Copy a link").click();
+  await button(page, "Copy link").click();
   await page.locator("#speech", { hasText: "Link copied" }).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const friend = await open(browser, link);
@@ -92,7 +92,7 @@ test("10,000 operations open at the wrong answer, and a finger moves through the
   assert.ok(Math.abs(middle - 10_000) < 200, `line ${middle}`);
   await button(page, "Later").tap();
   assert.ok((await firstLine()) > middle);
-  await button(page, "To the wrong answer").tap();
+  await button(page, "Go to the violation").tap();
   await page.getByText("could only be 4000").waitFor();
   visit.assertQuiet();
   await visit.close();
@@ -106,7 +106,7 @@ test("a hard history shows its progress, can be stopped, and ends undecided", as
   // Pressed in the page, as soon as it shows progress: a busy test machine may be later than the verdict.
   await page.waitForFunction(() => document.querySelector("progress")?.value > 0 && !document.querySelector("progress + button").click());
   await says(page, "Stopped before a verdict.");
-  await button(page, "Start again").click();
+  await button(page, "Check again").click();
   await says(page, "Undecided.");
   await button(page, "Try an example").click();
   await says(page, "Not linearizable.");

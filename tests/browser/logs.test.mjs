@@ -47,7 +47,7 @@ test("figure 8 is played in the servers' logs, entry by entry", async () => {
     }
     assert.ok(seen.size > 5, [...seen].join("\n"));
     await press(page, "End");
-    assert.match(await told(page, ".logs"), /s5/, "who leads in the end");
+    assert.match(await told(page, ".logs"), /Server 5/, "who leads in the end");
   });
 });
 

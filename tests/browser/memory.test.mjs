@@ -86,7 +86,7 @@ test("a budget of memory that is used up is an answer: the same worker goes on",
     const { page } = visit;
     await page.locator("input[value=orders]").check();
     await page.locator("#explore-states").selectOption({ label: "100,000,000 states" });
-    await page.locator("#explore-memory").selectOption({ label: "16 MB of memory" });
+    await page.locator("#explore-memory").selectOption({ label: "16 MB" });
     for (const kind of ["restart", "twice"]) await page.locator(`input[value=${kind}]`).check();
     await page.locator("#explore-start").click();
     assert.match(await answered(page), /used up its memory after [\d,]+ states/);

@@ -52,7 +52,7 @@ test("with keys: a digit chooses, the link opens the same choice, Escape leads b
   await page.locator("#what-next").focus();
   await page.keyboard.press("Enter");
   const before = await rows(page);
-  assert.match(before[0].what, /gets write/);
+  assert.match(before[0].what, /receives “write”/);
   await page.keyboard.press("2");
   await page.locator("#take-back").waitFor();
   const chosen = await page.locator("#next .chosen").innerText();

@@ -18,7 +18,7 @@ test("a finger slides R up to N, and the stale read is gone", async () => {
   await slider.tap({ position: { x: 0.41 * width, y: height / 2 } });
   await address(page, /[?&]r=3/);
   assert.equal(await page.locator("#parameter-r").inputValue(), "3");
-  await page.locator(".standing", { hasText: "Holds now" }).waitFor();
+  await page.locator(".standing", { hasText: "Now holds" }).waitFor();
   visit.assertQuiet();
   await visit.close();
 });
@@ -36,7 +36,7 @@ test("the measured share of fresh reads stands beside the published one", async 
 
 test("the history names the read that went back", async () => {
   const visit = await laboratory(browser, site, "1/partitioned-register-new-then-old");
-  await visit.page.getByText("c2 read nil after it had read 1").first().waitFor();
+  await visit.page.getByText("Client 2 read nil after it had read 1").first().waitFor();
   visit.assertQuiet();
   await visit.close();
 });

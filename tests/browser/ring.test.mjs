@@ -35,7 +35,7 @@ const owners = (page) =>
 /** What is said of the last change: how many keys it moved, of how many, and how few would have been enough. */
 async function moved(page) {
   const told = await page.locator(".ring > .told").innerText();
-  const [, keys, of, ideal] = told.match(/ move(?:d)? (\d+) of (\d+) keys[^;]*; (?:its fair share is )?(\d+)/).map(Number);
+  const [, keys, of, ideal] = told.match(/ move(?:d)? (\d+) of (\d+) keys[^;]*; (?:its fair share is |the minimum is )(\d+)/).map(Number);
   return { keys, of, ideal };
 }
 
@@ -45,7 +45,7 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
   await visiting(lost, {}, async (page) => {
     const slider = page.getByRole("slider", { name: "Key" });
     const first = await walk(page);
-    assert.match(first, /^10\.0\.0\.7 walks to p\d, [\d.]+ % of the ring/);
+    assert.match(first, /^10\.0\.0\.7 maps to Provider \d, [\d.]+% of the ring/);
     assert.equal(await slider.getAttribute("aria-valuetext"), first);
 
     await slider.focus();
@@ -57,7 +57,7 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
     }
     assert.equal(new Set(told.map((text) => text.split(" ")[0])).size, 12, "each of the twelve keys once, along the ring");
     assert.equal(await slider.getAttribute("aria-valuenow"), "12");
-    const before = told.filter((text) => text.includes("before it belonged to p2"));
+    const before = told.filter((text) => text.includes("previously on Provider 2"));
     assert.equal(before.length, (await moved(page)).keys, "keys that moved say where they were");
 
     // Each moved key is a filled dot, here and next to the messages.
@@ -78,13 +78,13 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
 test("with bounded loads a key walks on past whoever is full", async () => {
   await visiting("1/load-balancer-bounded-load?t=0ms", {}, async (page) => {
     await page.locator("#flow").focus();
-    for (let step = 0; step < 120 && !/ walks past /.test(await walk(page).catch(() => "")); step += 1) {
+    for (let step = 0; step < 120 && !/ skips /.test(await walk(page).catch(() => "")); step += 1) {
       await page.keyboard.press("ArrowRight");
     }
     const told = await walk(page);
-    const [, past, owner] = told.match(/^10\.0\.0\.7 walks past (.+) \(full\) to (p\d)/);
-    assert.ok(!past.split(", ").includes(owner), told);
-    assert.ok((await page.locator(".ring .unrolled .past").count()) >= past.split(", ").length);
+    const [, past, owner] = told.match(/^10\.0\.0\.7 skips (.+) \(full\) and maps to (Provider \d)/);
+    assert.ok(!past.split(/, | and /).includes(owner), told);
+    assert.ok((await page.locator(".ring .unrolled .past").count()) >= past.split(/, | and /).length);
     assert.ok((await page.locator(".ring .sought").getAttribute("d")).length > 0, "the lookup is marked on the circle");
   });
 });
@@ -92,13 +92,13 @@ test("with bounded loads a key walks on past whoever is full", async () => {
 test("whoever is removed gives its keys and no others, whoever is added takes its share; pointing foretells both", async () => {
   await visiting(lost, {}, async (page) => {
     const before = await owners(page);
-    await page.getByRole("button", { name: "Remove p3" }).hover();
-    assert.match(await page.locator(".ring > .told").innerText(), /^Removing p3 would move/);
+    await page.getByRole("button", { name: "Remove Provider 3" }).hover();
+    assert.match(await page.locator(".ring > .told").innerText(), /^Removing Provider 3 would move/);
     const foretold = await moved(page);
-    await page.getByRole("button", { name: "Remove p3" }).click();
+    await page.getByRole("button", { name: "Remove Provider 3" }).click();
     await address(page, /do=p3@.*:leave/);
     await page.locator(".ring > .told", { hasText: "The last change moved" }).waitFor();
-    await page.locator(".ring tr.gone", { hasText: "p3" }).waitFor();
+    await page.locator(".ring tr.gone", { hasText: "Provider 3" }).waitFor();
 
     const after = await owners(page);
     const told = await moved(page);
@@ -110,13 +110,13 @@ test("whoever is removed gives its keys and no others, whoever is added takes it
     await page.locator(".ring summary", { hasText: "Which keys move" }).click();
     const listed = await page.locator(".ring .which li").allInnerTexts();
     assert.equal(listed.length, told.keys);
-    for (const line of listed) assert.match(line, /^10\.\d+\.\d+\.7: p3 → p[14]$/);
+    for (const line of listed) assert.match(line, /^10\.\d+\.\d+\.7: Provider 3 → Provider [14]$/);
 
-    await page.getByRole("button", { name: "Add p3" }).click();
-    await page.locator(".ring tr:not(.gone)", { hasText: "p3" }).waitFor();
+    await page.getByRole("button", { name: "Add Provider 3" }).click();
+    await page.locator(".ring tr:not(.gone)", { hasText: "Provider 3" }).waitFor();
     assert.deepEqual((await owners(page)).map(({ keys }) => keys), before.map(({ keys }) => keys), "everything is back");
     // p2 is down: it cannot come by itself.
-    assert.ok(await page.getByRole("button", { name: "Add p2" }).isDisabled());
+    assert.ok(await page.getByRole("button", { name: "Add Provider 2" }).isDisabled());
   });
 });
 
@@ -146,7 +146,7 @@ test("the number of virtual nodes is dragged: the ring follows at once, the link
     await page.mouse.up();
     await address(page, /virtual-nodes=4\b/);
     assert.deepEqual(await points(), [4, 0, 4, 4]);
-    assert.match(await page.locator("#evenness").innerText(), /^Of the ring the busiest owner has [\d.]+ times its fair share/);
+    assert.match(await page.locator("#evenness").innerText(), /^By arc length, the busiest node has [\d.]+ times its fair share/);
 
     await slider.focus();
     await page.keyboard.press("End");
@@ -170,7 +170,7 @@ test("a ring whose points are counted in all has a slider too, one without a rin
 
 test("the same keys stand side by side under a ring, modulo, jump, rendezvous and Maglev, whose table is drawn", async () => {
   await visiting(many, {}, async (page) => {
-    await page.locator(".ring summary", { hasText: "by other algorithms" }).click();
+    await page.locator(".ring summary", { hasText: "with other algorithms" }).click();
     const table = page.locator(".beside-others table");
     await table.waitFor();
     const heads = await table.locator("thead th.number").allInnerTexts();
@@ -194,7 +194,7 @@ test("the same keys stand side by side under a ring, modulo, jump, rendezvous an
       items.map((item) => ({ owner: item.lastChild.textContent, changed: item.classList.contains("changed"), title: item.title })),
     );
     assert.equal(entries.length, 160);
-    assert.ok(entries.every(({ owner }) => /^p\d+$/.test(owner) && owner !== "p4"), "whoever has gone has no entry");
+    assert.ok(entries.every(({ owner }) => /^Provider \d+$/.test(owner) && owner !== "Provider 4"), "whoever has gone has no entry");
     assert.ok(entries.some(({ changed }) => changed) && entries.every(({ changed, title }) => changed === / → /.test(title)));
   });
 });
@@ -203,7 +203,7 @@ test("a small table of Maglev's is drawn whole, and says what the change did to 
   await visiting("1/load-balancer-maglev-small-table?t=790ms", {}, async (page) => {
     assert.equal(await page.locator(".ring .lookup li").count(), 17);
     const told = await page.locator(".ring .lookup figcaption").innerText();
-    const changed = Number(told.match(/gave (\d+) of them/)[1]);
+    const changed = Number(told.match(/reassigned (\d+) of them/)[1]);
     assert.equal(await page.locator(".ring .lookup li.changed").count(), changed);
     assert.ok(changed > 0);
   });
@@ -220,7 +220,7 @@ test("ten providers, 1,600 points and 10,000 keys are a few paths", async () => 
     assert.ok(stays.every((length) => length < 60_000));
     await page.getByRole("slider", { name: "Key" }).focus();
     await page.keyboard.press("End");
-    assert.match(await walk(page), /walks to p\d+, 0\.\d+ % of the ring/);
+    assert.match(await walk(page), /maps to Provider \d+, 0\.\d+% of the ring/);
   });
 });
 

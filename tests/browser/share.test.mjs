@@ -84,7 +84,7 @@ test("a link leads to a part, in a language and a theme, if wanted", async () =>
   for (const part of ["play=1ms-3ms", "theme=dark", "lang=zh"]) assert.ok(link.includes(part), `${link} lacks ${part}`);
   // What cannot be meant is said, and nothing stale can be copied.
   await page.locator("#to").fill("yesterday");
-  await said(page, "Write an instant as").waitFor();
+  await said(page, "Enter a time such as").waitFor();
   assert.equal(await page.locator("#copy-form:enabled").count(), 0);
   assert.equal(await page.locator("#to").getAttribute("aria-invalid"), "true");
   await page.locator("#to").fill("0ms");
@@ -209,7 +209,7 @@ test("one file holds the laboratory, opened at the run", async () => {
   await share(reader.page, "link");
   assert.equal(await reader.page.locator("dialog.sharing .sent").evaluate((picture) => getComputedStyle(picture).display), "grid");
   await reader.page.locator("#open-page").click();
-  await said(reader.page, "this page is that file itself").waitFor();
+  await said(reader.page, "you are already using it").waitFor();
   await reader.close();
   await rm(path);
 });

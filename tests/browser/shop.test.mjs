@@ -28,10 +28,10 @@ test("on a phone nine presses lead from a small shop to an answer and its link",
     [technique(page, "缓存"), "撑住了"],
     [next(page), "瓶颈是服务器"],
     [technique(page, "系统拆分"), "瓶颈是订单库"],
-    [technique(page, "读写分离"), "写只有主库能做"],
+    [technique(page, "读写分离"), "写只能走主库"],
     [technique(page, "分库分表"), "撑住了"],
     [next(page), "同一行库存"],
-    [technique(page, "消息队列"), "卖完了"],
+    [technique(page, "消息队列"), "已售罄"],
   ]) {
     await press.tap();
     await says(page, sentence);
@@ -49,7 +49,7 @@ test("on a phone nine presses lead from a small shop to an answer and its link",
   await page.getByRole("link", { name: /80%/ }).tap();
   await page.locator('[data-panel="shards"] .place').first().waitFor();
   await page.goBack();
-  await says(page, "卖完了");
+  await says(page, "已售罄");
   visit.assertQuiet();
   await Promise.all([visit.close(), friend.close()]);
 });
@@ -81,7 +81,7 @@ test("an engineer types capacities in, is told what is wrong, and the link keeps
   };
   await type("Searches, % of requests", "95");
   await page.getByRole("alert").filter({ hasText: "at most 100" }).waitFor();
-  await type("A database: queries a second", "5,000");
+  await type("Database capacity, queries/s", "5,000");
   await says(page, "A small shop");
   await address(page, /shop\?load=1000&database=5000$/);
   await page.getByRole("button", { name: "Reset to defaults" }).click();
@@ -130,10 +130,10 @@ test("at 20,000 requests/s the headline, picture and table agree, and the button
   const [machines, offered, admitted] = await tier(page, "database").locator("td").allInnerTexts();
   assert.deepEqual([machines, offered], ["1", "47,000"]);
   assert.match(admitted, /^4,[67]\d\d$/);
-  for (const name of ["Search index", "Cache", "Split up", "Shard", "Read replicas"]) await technique(page, name).click();
-  await says(page, "the bottleneck is the goods service");
+  for (const name of ["Search index", "Cache", "Microservices", "Shard", "Read replicas"]) await technique(page, name).click();
+  await says(page, "the bottleneck is the product service");
   await page.getByRole("button", { name: "Scale out" }).click();
-  await says(page, "saturated: 100% utilisation of the goods database");
+  await says(page, "saturated: 100% utilisation of the product database");
   await page.getByRole("button", { name: "Scale up" }).click();
   await says(page, "the shop keeps up");
   await address(page, /database=1250&servers=12&order-servers=2&copies=6&order-copies=2$/);

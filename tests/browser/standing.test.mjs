@@ -8,7 +8,7 @@ import { visiting } from "./lib/search.mjs";
 test("a change says what it has mended, and what is still broken", () =>
   visiting("1/redis-lock-pause", async (page) => {
     await page.getByRole("button", { name: /fenc/i }).first().click();
-    await page.locator("main", { hasText: /Holds now: .+\. Remaining problem: / }).waitFor();
+    await page.locator("main", { hasText: /Now holds: .+\. Remaining problem: / }).waitFor();
     await page.locator(".verdict-line .holds").waitFor();
     await page.locator(".verdict-also .violated").waitFor();
   }));

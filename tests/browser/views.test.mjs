@@ -60,12 +60,12 @@ test("of the table of events only a window is in the document, and the current r
 test("the table filters by node, kind and text, and never sorts", async () => {
   await visiting("#1/2pc-coordinator-dies?t=5ms&view=events", {}, async (page) => {
     const whole = await table(page);
-    await page.selectOption(".filters select >> nth=0", { label: "p1" });
+    await page.selectOption(".filters select >> nth=0", { label: "Stock" });
     await page.waitForTimeout(100);
     const some = await table(page);
     assert.ok(some.all > 0 && some.all < whole.all, `${some.all} of ${whole.all}`);
     const nodes = await page.$$eval(".events tbody tr[aria-rowindex] td:nth-of-type(2)", (cells) => cells.map((cell) => cell.textContent));
-    assert.deepEqual([...new Set(nodes)], ["p1"]);
+    assert.deepEqual([...new Set(nodes)], ["Stock"]);
     const numbers = await page.$$eval(".events tbody tr[aria-rowindex] .go", (cells) => cells.map((cell) => Number(cell.textContent)));
     assert.deepEqual(numbers, [...numbers].sort((a, b) => a - b));
     await page.selectOption(".filters select >> nth=0", "");
@@ -116,7 +116,7 @@ test("the panels beside the flow are whole, however many there are: nothing of o
     await page.waitForSelector(".beside > .loads");
     await page.waitForSelector(".beside > .ring");
     const rows = await page.evaluate(() => [...document.querySelectorAll(".beside > .loads tbody th")].map((head) => head.firstChild.textContent));
-    assert.deepEqual(rows, ["p1", "p2", "p3", "p4"]);
+    assert.deepEqual(rows, ["Provider 1", "Provider 2", "Provider 3", "Provider 4"]);
     const squeezed = await page.evaluate(() =>
       [...document.querySelectorAll(".beside > section")]
         .filter((panel) => panel.scrollHeight > panel.clientHeight + 1)

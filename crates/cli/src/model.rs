@@ -141,7 +141,7 @@ mod tests {
         assert!(last.as_str().unwrap().starts_with("abortOnTimeout"));
         let (code, out, _) = cli(&["model", "acp-sb", "--set", "participants=2"]);
         assert_eq!(code, UNEXPECTED);
-        assert!(out.contains("ac1    holds  always: All that decide decide alike"), "{out}");
+        assert!(out.contains("ac1    holds  always: All participants that decide reach the same decision"), "{out}");
         assert!(out.contains("ac5    violated") && out.contains("then stays in this state forever"), "{out}");
     }
 

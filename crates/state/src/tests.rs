@@ -135,7 +135,7 @@ fn headline(state: &State) -> Headline<'_> {
 #[test]
 fn avoiding_a_fault_is_no_fix() {
     let opened = page("1/cache-beside-database-late-fill");
-    assert_eq!(group(&opened, "Begin with the price cached"), Purpose::WhatIf);
+    assert_eq!(group(&opened, "Start with a warm cache"), Purpose::WhatIf);
     let warm = after(&opened, Action::Change(Change::Set("cached", Value::Choice("on"))));
     assert_eq!(
         (headline(&warm).asked.standing, headline(&warm).asked.says),
@@ -145,7 +145,7 @@ fn avoiding_a_fault_is_no_fix() {
 
 #[test]
 fn a_fix_may_cost_another_property() {
-    assert_eq!(group(&page("1/leader-follower-degraded"), "Let the leader wait for ever"), Purpose::Fix);
+    assert_eq!(group(&page("1/leader-follower-degraded"), "Never fall back to async"), Purpose::Fix);
 }
 
 #[test]

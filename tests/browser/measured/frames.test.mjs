@@ -138,7 +138,7 @@ for (const [events, orders] of runs) {
       const link = `1/2pc?orders=${orders}&at-once=32&rows=64&until=100000s&t=0ms`;
       const visit = await laboratory(browser, site, link, { reducedMotion: "no-preference" });
       const { page } = visit;
-      if (events > 20_000) await page.locator(".making", { hasText: /events, made in the background/ }).waitFor({ timeout: 90_000 });
+      if (events > 20_000) await page.locator(".making", { hasText: /events, simulated in the background/ }).waitFor({ timeout: 90_000 });
       const session = await page.context().newCDPSession(page);
       const rate = await find(page, session);
       const { unhindered, slowed, factor } = await paces(page, session, rate);

@@ -17,7 +17,7 @@ test("events per second, natively and in the worker", async (context) => {
     const bench = JSON.parse((await faultline("bench", "--json")).output);
     native = Math.max(native, bench.events_per_second);
     const visit = await laboratory(browser, site, bench.scenario);
-    const made = visit.page.locator(".making", { hasText: /events, made in the background/ });
+    const made = visit.page.locator(".making", { hasText: /events, simulated in the background/ });
     await made.waitFor({ timeout: 90_000 });
     const told = await made.innerText();
     const [events, took, unit] = /^(\d+) events.* in ([\d.]+)\s*(ms|s)$/.exec(told)?.slice(1) ?? assert.fail(told);
