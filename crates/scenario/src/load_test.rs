@@ -132,19 +132,19 @@ impl LoadReport {
         let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
         match self.cut_off {
             None if self.settled >= self.requests => {
-                say!("{requests} requests, all answered or failed", "{requests} 个请求均已答复或失败")
+                say!("{requests} requests, all answered or failed", "{requests} 个请求均已响应或失败")
             }
             None => say!("{settled} of {requests} requests so far", "已完成 {requests} 个请求中的 {settled} 个"),
             Some(Ending::TooManyEvents | Ending::TooManyAtOneInstant) => {
                 let events = grouped(self.events.into());
                 say!(
-                    "Cut off after {events} events: {settled} of {requests} requests were answered or failed",
-                    "运行到 {events} 个事件时中断：{requests} 个请求中有 {settled} 个已答复或失败"
+                    "Event limit reached after {events} events: {settled} of {requests} requests were answered or failed",
+                    "达到事件数上限（{events} 个）：{requests} 个请求中有 {settled} 个已响应或失败"
                 )
             }
             Some(_) => say!(
-                "{settled} of {requests} requests were answered or failed; the others will never be",
-                "{requests} 个请求中有 {settled} 个已答复或失败，其余的再也不会有结果"
+                "{settled} of {requests} requests were answered or failed; the rest never completed",
+                "{requests} 个请求中有 {settled} 个已响应或失败，其余请求始终未完成"
             ),
         }
     }

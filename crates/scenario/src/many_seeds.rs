@@ -235,27 +235,27 @@ impl Survey {
         let window = span(self.until);
         let (watched, watched_zh) = match self.cut {
             0 => (String::new(), String::new()),
-            _ => (format!(", each watched for {window}"), format!("，每次观察 {window}")),
+            _ => (format!(", each simulated for {window}"), format!("，每次模拟 {window}")),
         };
         let Some(worst) = worst else {
             let open = self.properties.iter().filter(|tally| tally.not_yet > 0).max_by_key(|tally| tally.not_yet);
             return match open {
                 None => say!(
-                    "{so_far}{watched}: no property failed; not a proof for other seeds",
-                    "{so_far_zh}{watched_zh}：没有性质失败；对其他种子不作保证"
+                    "{so_far}{watched}: no violation; not a proof for other seeds",
+                    "{so_far_zh}{watched_zh}：未发现违反；对其他种子不作保证"
                 ),
                 Some(open) => {
                     let (title, share) = (&open.title, share(open.not_yet, open.runs()));
                     say!(
-                        "{so_far}{watched}: “{title}” was still to come in {share} of the runs",
-                        "{so_far_zh}{watched_zh}：{share} 的运行到那时仍未做到“{}”",
+                        "{so_far}{watched}: “{title}” was still pending in {share} of the runs",
+                        "{so_far_zh}{watched_zh}：{share} 的运行结束时“{}”仍未达成",
                         title.zh
                     )
                 }
             };
         };
         let (title, share) = (&worst.title, worst.share_failed());
-        say!("{so_far}: “{title}” failed in {share} of the runs", "{so_far_zh}：{share} 的运行中“{}”失败", title.zh)
+        say!("{so_far}: “{title}” was violated in {share} of the runs", "{so_far_zh}：{share} 的运行违反了“{}”", title.zh)
     }
 }
 

@@ -73,12 +73,12 @@ impl Cell {
     /// In a few words.
     pub fn words(&self) -> Text {
         match (self.breaks, self.lasting.as_ref().map(|measure| (measure.extent, measure.value))) {
-            (None, _) => Text::new("undecided", "尚无结论"),
+            (None, _) => Text::new("undecided", "未判定"),
             (Some(false), _) => {
                 let (states, number) = (counted(self.states, "state"), grouped(self.states));
                 say!("no: {states}", "不会：{number} 个状态")
             }
-            (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, for ever", "会，永远"),
+            (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, forever", "会，一直持续"),
             (Some(true), Some((_, Some(micros)))) => {
                 let lasting = Span::micros(micros).short();
                 say!("yes, for {lasting}", "会，持续 {lasting}")

@@ -41,11 +41,11 @@ pub(super) fn sentence(standing: Standing, walks: u64, is_nothing: bool) -> Text
         (Standing::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
         (_, is_nothing) => {
             let (what, what_zh) = if is_nothing {
-                ("Nothing", "没有发现问题")
+                ("No violation", "未发现违反")
             } else {
-                ("Nothing else", "没有发现其他问题")
+                ("No further violation", "未发现其他违反")
             };
-            say!("{what} broke in {counted}; other runs may", "随机游走 {walks} 次，{what_zh}；不排除其他运行会出错")
+            say!("{what} in {counted}; not a proof for other runs", "随机游走 {walks} 次，{what_zh}；对其他运行不作保证")
         }
     }
 }

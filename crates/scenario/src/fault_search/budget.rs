@@ -53,21 +53,21 @@ impl Kind {
 
     /// The kinds of faults that a search never places: they take effect by degrees.
     pub const NOT_SEARCHED: [(&'static str, Text); 2] =
-        [("slow", Text::new("slow links", "慢链路")), ("rate", Text::new("clock rates", "时钟快慢"))];
+        [("slow", Text::new("slow links", "慢链路")), ("rate", Text::new("clock drift", "时钟漂移"))];
 
     fn words(self) -> Words {
         let (key, one, several, zh) = match self {
             Kind::Crash => ("crash", "crash", "crashes", "宕机"),
             Kind::Restart => ("restart", "restart", "restarts", "重启"),
             Kind::PowerLoss => ("power", "power loss", "power losses", "断电"),
-            Kind::Drop => ("drop", "lost message", "lost messages", "消息丢失"),
-            Kind::Duplicate => ("twice", "doubled message", "doubled messages", "消息重复"),
+            Kind::Drop => ("drop", "dropped message", "dropped messages", "消息丢失"),
+            Kind::Duplicate => ("twice", "duplicated message", "duplicated messages", "消息重复"),
             Kind::Delay => ("delay", "delayed message", "delayed messages", "消息延迟"),
             Kind::Pause => ("pause", "pause", "pauses", "停顿"),
-            Kind::Partition => ("cut", "partition", "partitions", "分区"),
+            Kind::Partition => ("cut", "partition", "partitions", "网络分区"),
             Kind::OneWayPartition => ("oneway", "one-way partition", "one-way partitions", "单向分区"),
             Kind::ClockJump => ("jump", "clock jump", "clock jumps", "时钟跳变"),
-            Kind::Intervention => ("do", "intervention", "interventions", "人为干预"),
+            Kind::Intervention => ("do", "protocol-specific fault", "protocol-specific faults", "协议特有故障"),
         };
         Words { key, one: Text::new(one, zh), several: Text::new(several, zh) }
     }
@@ -223,11 +223,11 @@ impl Budget {
                 let no_kind = match by_degrees {
                     Some((_, Text { en, zh })) => {
                         say!(
-                            "a search places no {en}: there are too many degrees of them",
-                            "搜索不会安排{zh}：程度不可穷举"
+                            "this search cannot enumerate {en}",
+                            "这种搜索无法穷举{zh}"
                         )
                     }
-                    None => say!("a search places no such faults", "搜索不会安排这样的故障"),
+                    None => say!("unknown fault kind", "未知的故障类型"),
                 };
                 kind.bad(no_kind, say!("Write one of {known}", "请写其中之一：{known}"))
             })?;
@@ -242,7 +242,7 @@ impl Budget {
                 let declared = protocol.interventions().iter().filter(|_| kind == Kind::Intervention);
                 let known = declared.clone().map(|declared| declared.key).collect::<Vec<_>>().join(", ");
                 let unknown = || {
-                    let what = say!("the protocol declares no such intervention", "协议没有声明这种干预");
+                    let what = say!("the protocol defines no such fault", "该协议没有定义这种故障");
                     key.bad(what, say!("Write do. and one of {known}", "请写 do. 加上其中之一：{known}"))
                 };
                 declared
@@ -254,7 +254,7 @@ impl Budget {
             let most = most.map(|most| match most.text().parse::<u8>() {
                 Ok(number) if (1..=FAULTS_IN_ALL_MAX).contains(&number) => Ok(number),
                 _ => Err(most.bad(
-                    say!("this is not a number of faults", "这不是故障的个数"),
+                    say!("invalid fault count", "故障数无效"),
                     say!("Write a number from 1 to {FAULTS_IN_ALL_MAX}", "请写 1 到 {FAULTS_IN_ALL_MAX} 的数"),
                 )),
             });

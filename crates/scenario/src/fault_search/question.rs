@@ -16,8 +16,8 @@ use std::collections::BTreeSet;
 
 /// Why a run of an order only is not searched.
 pub const BY_ORDER: Text = Text::new(
-    "a fault search places faults in time, and this is a run of an order only",
-    "故障搜索按时间安排故障，而这次运行只表示顺序",
+    "a fault search needs a timed run, but this run is an untimed interleaving",
+    "故障搜索需要带时间的运行，而这次运行只是不计时间的事件交错",
 );
 
 /// What is asked.
@@ -73,7 +73,7 @@ impl Question {
 pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
     let link = Link::read(link, catalogue)?;
     if link.scenario.schedule.is_some() {
-        return Err(Piece::of("order").bad(BY_ORDER, Text::new("Leave the order out", "请去掉 order")));
+        return Err(Piece::of("order").bad(BY_ORDER, Text::new("Remove “order” from the link", "请去掉 order")));
     }
     Ok(link)
 }
@@ -83,7 +83,7 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
     let is_breakable = |property: &&Property| property.kind != PropertyKind::Sometimes;
     let property = scenario.property(id).and_then(|property| {
         let breaks = Some(property).filter(is_breakable);
-        breaks.ok_or(Text::new("is no property that a run can break", "不是一次运行能够违反的性质"))
+        breaks.ok_or(Text::new("is not a safety or liveness property", "不是安全性或活性性质"))
     });
     property.map_err(|why| {
         let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));

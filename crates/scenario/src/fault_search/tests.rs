@@ -147,7 +147,7 @@ fn a_search_keeps_within_its_bounds() {
     assert_eq!((small.standing, small.covered), (Standing::OutOfMemory, Some(1)));
     let asked = ask("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
-    assert!(sentence.en.contains("used up its memory") && sentence.en.contains("at most 1 crash or lost message were"));
+    assert!(sentence.en.contains("reached its memory limit") && sentence.en.contains("at most 1 crash or dropped message were"));
     assert!(sentence.zh.contains("最多 1 次宕机或消息丢失的情形都已试过"), "{}", sentence.zh);
 }
 

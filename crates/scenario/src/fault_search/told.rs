@@ -100,10 +100,10 @@ impl Question {
         let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
         let words = match protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
             true => Text::new(
-                "This mistake needs five servers, and a search of ten seconds may not find it. A recorded run shows it: ",
-                "这个错误要五台服务器才会暴露，十秒钟的搜索未必找得到。可以看这次现成的运行：",
+                "This mistake needs five servers, so a ten-second search may miss it. A recorded run shows it: ",
+                "这个错误需要五台服务器才会暴露，十秒的搜索未必能找到。可以查看已有的反例：",
             ),
-            false => Text::new("A recorded run shows it: ", "可以看这次现成的运行："),
+            false => Text::new("A recorded run shows it: ", "可以查看已有的反例："),
         };
         Some((words, listed))
     }
@@ -130,14 +130,14 @@ impl Break {
     /// How little it takes.
     pub fn sentence(&self) -> Text {
         if let Some(events) = self.order {
-            return say!("{events} events in one certain order are enough", "{events} 个事件按特定的次序发生就够了");
+            return say!("An interleaving of {events} events is enough", "{events} 个事件的一种交错即可触发");
         }
         match self.added.len() {
-            0 => Text::new("This run breaks it as it stands", "这次运行本身就违反了它"),
-            1 => Text::new("One fault is enough", "一个故障就够了"),
+            0 => Text::new("This run already violates it", "这次运行本身已违反该性质"),
+            1 => Text::new("One fault is enough", "一个故障即可触发"),
             count => say!(
-                "{count} faults are enough; with fewer of these kinds nothing broke",
-                "{count} 个故障就够了；同类故障再少就不会出问题"
+                "{count} faults are enough; no violation was found with fewer of these kinds",
+                "{count} 个故障即可触发；同类故障更少时未发现违反"
             ),
         }
     }
@@ -158,17 +158,17 @@ impl Account {
     pub fn stopped(&self) -> Text {
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
         let (nothing, nothing_zh) = match self.breaks.is_empty() {
-            true => ("nothing", "没有发现问题"),
-            false => ("nothing else", "没有发现其他问题"),
+            true => ("no violation", "未发现违反"),
+            false => ("no further violation", "未发现其他违反"),
         };
         match self.covered {
             None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
             Some(0) => say!(
-                "Incomplete: stopped after {counted}; {nothing} broke so far, and of the runs with a fault not all were tried",
+                "Incomplete: stopped after {counted}; {nothing} so far, but not all single faults were tried",
                 "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，但单个故障的情形尚未全部试过"
             ),
             Some(covered) => say!(
-                "Incomplete: stopped after {counted}; {nothing} broke so far, and every run with {covered} of these faults or fewer was tried",
+                "Incomplete: stopped after {counted}; {nothing} so far, and every run with at most {covered} of these faults was tried",
                 "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，{covered} 个故障以内的情形都已试过"
             ),
         }
@@ -181,7 +181,7 @@ impl Account {
             (Text::new("Runs", "运行次数"), grouped(self.runs)),
             (Text::new("Runs per second", "每秒运行次数"), grouped(per_second as u64)),
             (Text::new("States", "状态数"), grouped(self.states)),
-            (Text::new("Faults together", "同时的故障数"), self.depth.to_string()),
+            (Text::new("Faults per run", "单次运行故障数"), self.depth.to_string()),
             (Text::new("Memory", "内存"), memory(self.memory_bytes)),
         ]
     }
@@ -335,6 +335,6 @@ mod tests {
         assert_eq!(figures, ["48,210", "24,105", "7", "2", "2 MB"]);
         assert_eq!(account.figures(0)[0].1, "48,210");
         assert_eq!(memory(1_000), "1 KB");
-        assert!(account.stopped().en.ends_with("every run with 1 of these faults or fewer was tried"));
+        assert!(account.stopped().en.ends_with("every run with at most 1 of these faults was tried"));
     }
 }

@@ -44,7 +44,7 @@ impl Budget {
         self.allowances().iter().any(|allowance| allowance.kind == kind)
     }
 
-    /// What may happen at most: "2 crashes, restarts or lost messages".
+    /// What may happen at most: "2 crashes, restarts or dropped messages".
     pub fn at_most(&self, number: u8) -> Text {
         let kinds =
             Kind::ALL.into_iter().filter(|kind| self.uses(*kind)).map(|kind| kind.name(number)).collect::<Vec<_>>();
@@ -81,11 +81,11 @@ impl Progress {
         let window = span(until);
         let open = self.open.first().and_then(|place| ask.properties.get(*place)).map(|property| &property.title);
         let (each, each_zh) = match (self.cut, open) {
-            (0, _) => (", each watched to its end".to_owned(), "，每次都运行到结束".to_owned()),
-            (_, None) => (format!(", each watched for {window}"), format!("，每次观察 {window}")),
+            (0, _) => (", each run to completion".to_owned(), "，每次都运行到结束".to_owned()),
+            (_, None) => (format!(", each simulated for {window}"), format!("，每次模拟 {window}")),
             (_, Some(Text { en, zh })) => (
-                format!(", each watched for {window}; in some “{en}” was still open then"),
-                format!("，每次观察 {window}；有的运行到那时“{zh}”还没有结果"),
+                format!(", each simulated for {window}; in some “{en}” was still pending at the end"),
+                format!("，每次模拟 {window}；部分运行结束时“{zh}”仍未达成"),
             ),
         };
         let to = ask.to.map_or(until, |to| to.since(Instant::START));
@@ -113,19 +113,19 @@ impl Progress {
             (Standing::Found, _) => say!("Found in {counted}", "运行 {runs} 次后找到"),
             (Standing::Covered, _) => {
                 let (nothing, nothing_zh) = if broken == 0 {
-                    ("Nothing", "没有发现问题")
+                    ("No violation", "未发现违反")
                 } else {
-                    ("Nothing else", "没有发现其他问题")
+                    ("No further violation", "未发现其他违反")
                 };
                 let (watched, watched_zh) = (self.watched(ask).en, self.watched(ask).zh);
                 say!(
-                    "{nothing} broke in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
+                    "{nothing} in {counted} with at most {in_all}{watched}; not a proof beyond that; not searched: {left_out}",
                     "最多 {in_all_zh}{watched_zh}：共运行 {runs} 次，{nothing_zh}；超出这个范围不作保证；未搜索：{left_out_zh}"
                 )
             }
             (Standing::OutOfRuns | Standing::OutOfMemory, covered) => {
                 let (what, what_zh) =
-                    if self.standing == Standing::OutOfRuns { ("runs", "运行次数") } else { ("memory", "内存") };
+                    if self.standing == Standing::OutOfRuns { ("run", "运行次数") } else { ("memory", "内存") };
                 let (en, zh) = match covered {
                     Some(covered) => {
                         let covered = budget.at_most(covered);
@@ -135,12 +135,12 @@ impl Progress {
                         )
                     }
                     None => {
-                        ("not even the run as it stands was finished".to_owned(), "连原来的运行也没有跑完".to_owned())
+                        ("the original run did not finish".to_owned(), "原始运行尚未完成".to_owned())
                     }
                 };
                 say!(
-                    "Incomplete: the search used up its {what} after {counted}; {en}",
-                    "搜索未完成：用完了{what_zh}的上限（已运行 {runs} 次）；{zh}"
+                    "Incomplete: the search reached its {what} limit after {counted}; {en}",
+                    "搜索未完成：已达到{what_zh}上限（已运行 {runs} 次）；{zh}"
                 )
             }
         }

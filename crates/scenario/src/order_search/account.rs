@@ -68,10 +68,10 @@ impl Account {
             .collect()
         });
         let identity = report.map(|report| match report.identity {
-            Identity::Exact => Text::new("States were told apart without doubt", "状态的区分没有疑义"),
+            Identity::Exact => Text::new("States were compared exactly", "状态经过精确比较，不存在哈希冲突"),
             Identity::Fingerprint { collision_odds } => say!(
-                "States were told apart by 64-bit fingerprints; one was missed with odds of at most {collision_odds:.1e}",
-                "用 64 位指纹区分状态；遗漏某个状态的概率不超过 {collision_odds:.1e}"
+                "States were compared by 64-bit fingerprints; the probability of a collision is at most {collision_odds:.1e}",
+                "用 64 位指纹区分状态；哈希冲突的概率不超过 {collision_odds:.1e}"
             ),
         });
         let mut account = Account {
@@ -88,7 +88,7 @@ impl Account {
         let topology = checking.scenario.protocol.topology(&checking.scenario.values);
         account.sentence = match account.end {
             None if checking.report.is_some() => {
-                Text::new("Making a run of what was found", "正在把找到的结果变成一次运行")
+                Text::new("Building the counterexample", "正在生成反例")
             }
             None => account.under_way(),
             Some(end) => account.covered(end, topology.nodes.len(), &checking.budget),
@@ -116,7 +116,7 @@ impl Account {
     fn under_way(&self) -> Text {
         let (depth, states, frontier) = (self.depth, grouped(self.states), grouped(self.frontier));
         say!(
-            "Searching level {depth}: {states} states so far, {frontier} of them waiting",
+            "Searching at depth {depth}: {states} states so far, {frontier} in the frontier",
             "正在搜索第 {depth} 层：已有 {states} 个状态，其中 {frontier} 个待展开"
         )
     }
@@ -124,17 +124,17 @@ impl Account {
     fn covered(&self, end: End, nodes: usize, budget: &Budget) -> Text {
         let (states, depth) = (grouped(self.states), self.depth);
         let (with, with_zh) = match budget.in_all() {
-            0 => ("without faults".to_owned(), "没有故障".to_owned()),
+            0 => ("without faults".to_owned(), "无故障".to_owned()),
             most => {
                 let most = budget.at_most(most);
                 (format!("with at most {}", most.en), format!("最多 {}", most.zh))
             }
         };
-        let all = format!("all runs of {nodes} nodes {with}, in whatever order");
-        let all_zh = format!("{nodes} 个节点、{with_zh}、任意次序的所有运行");
+        let all = format!("all interleavings of {nodes} nodes {with}");
+        let all_zh = format!("{nodes} 个节点、{with_zh}时的所有交错");
         let cut_off = match end {
             End::Complete | End::Decided => None,
-            End::States => Some(("states", "状态数")),
+            End::States => Some(("state", "状态数")),
             End::Depth => Some(("depth", "深度")),
             End::Memory => Some(("memory", "内存")),
             End::Time | End::Cancelled => Some(("time", "时间")),
@@ -143,17 +143,17 @@ impl Account {
             (_, Some(Verdict { judged: Judged::Violated(steps), .. })) => {
                 let (found, shortest) = (counted(self.states, "state"), counted((*steps).into(), "step"));
                 say!(
-                    "Found in {found}, with a shortest run of {shortest}",
-                    "在 {states} 个状态中找到，最短的运行有 {steps} 步"
+                    "Found in {found}, with a shortest counterexample of {shortest}",
+                    "在 {states} 个状态中找到，最短反例有 {steps} 步"
                 )
             }
             (None, _) => say!(
-                "Nothing broke in {all}: {states} states; not a proof beyond that",
-                "{all_zh}：共 {states} 个状态，没有发现问题；超出这个范围不作保证"
+                "No violation in {all}: {states} states; not a proof beyond that",
+                "{all_zh}：共 {states} 个状态，未发现违反；超出这个范围不作保证"
             ),
             (Some((bound, bound_zh)), _) => say!(
-                "Incomplete: the search used up its {bound} after {states} states of {all}; nothing broke in the first {depth} levels of them",
-                "搜索未完成：用完了{bound_zh}的上限（{all_zh}中的 {states} 个状态）；前 {depth} 层没有发现问题"
+                "Incomplete: the search reached its {bound} limit after {states} states while checking {all}; no violation in the states checked, up to depth {depth}",
+                "搜索未完成：已达到{bound_zh}上限（{all_zh}中的 {states} 个状态）；已检查的状态（深度 {depth} 以内）中未发现违反"
             ),
         }
     }
@@ -178,14 +178,14 @@ impl Judged {
             _ => String::new(),
         };
         match (self, kind) {
-            (Judged::Holds, _) => Text::new("holds in every run", "在所有运行中成立"),
+            (Judged::Holds, _) => Text::new("holds in every run searched", "在搜索过的所有运行中成立"),
             (Judged::Violated(steps), PropertyKind::Eventually) => {
                 say!("never happens in a run that begins with {counted}", "在一次以 {steps} 步开头的运行中永远不会发生")
             }
             (Judged::Violated(steps), _) => say!("violated in {counted}", "{steps} 步后被违反"),
-            (Judged::Seen(steps), _) => say!("can happen, in {counted}", "可能发生，需 {steps} 步"),
-            (Judged::NotSeen, _) => Text::new("happens in no run", "在任何运行中都不会发生"),
-            (Judged::NotJudged, _) => Text::new("not judged: the search ended before", "未判定：搜索在此之前结束"),
+            (Judged::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
+            (Judged::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
+            (Judged::NotJudged, _) => Text::new("undecided: the search ended early", "未判定：搜索提前结束"),
         }
     }
 }

@@ -87,14 +87,14 @@ fn allowed(kind: Kind) -> Result<Allowed, Text> {
         Kind::Intervention => Allowed::Intervention,
         Kind::Delay => {
             return Err(Text::new(
-                "a search without time takes messages in every order as it is: it has no delays to spend",
-                "不计时间的搜索本来就会尝试消息的所有次序，没有延迟可用",
+                "model checking already tries every message order, so delays add nothing",
+                "模型检查已覆盖所有消息顺序，无需注入延迟",
             ));
         }
         Kind::ClockJump => {
             return Err(Text::new(
-                "a search without time has no clocks that could jump: faultline explore places clock jumps",
-                "不计时间的搜索没有可跳变的时钟：请用 faultline explore 安排时钟跳变",
+                "model checking has no clocks: use faultline explore for clock jumps",
+                "模型检查不模拟时钟：请用 faultline explore 注入时钟跳变",
             ));
         }
     })

@@ -86,7 +86,7 @@ impl Question {
             Budget::read(&self.faults, self.at_most, scenario.protocol, &topology)?
         };
         let allowed = faults(&budget)
-            .map_err(|why| Piece::of(&self.faults).bad(why, Text::new("Leave such faults out", "请去掉这类故障")))?;
+            .map_err(|why| Piece::of(&self.faults).bad(why, Text::new("Remove this fault kind", "请去掉这类故障")))?;
         let Bounds { states_max, depth_max, memory_bytes_max } = self.bounds;
         let options = Options {
             states_max: states_max.min(Options::STATES_MAX),

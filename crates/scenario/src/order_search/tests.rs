@@ -145,7 +145,7 @@ fn a_search_in_slices_covers_what_one_at_once_does_and_says_what_that_is() {
     assert_eq!(
         account.sentence.en,
         format!(
-            "Nothing broke in all runs of {nodes} nodes with at most 1 crash, in whatever order: {states} states; \
+            "No violation in all interleavings of {nodes} nodes with at most 1 crash: {states} states; \
              not a proof beyond that"
         )
     );
@@ -170,7 +170,7 @@ fn bounds_that_are_used_up_are_named() {
     let account = account(&Question { bounds, ..asked("1/2pc?participants=2", "crash=2,drop=2") });
     assert_eq!(account.end, Some(End::States));
     assert!(
-        account.sentence.en.starts_with("Incomplete: the search used up its states after 1,000 states"),
+        account.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
         "{}",
         account.sentence
     );
