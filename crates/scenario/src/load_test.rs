@@ -1,8 +1,7 @@
-//! A scenario under as many requests as one likes, up to a million: the same protocol, parameters, seed and faults, only
-//! more of it. No trace is kept and no property judged; what the protocol makes of each step for its charts is all that
-//! stays, so that a million requests take hardly more memory than a thousand.
+//! Load test: a scenario with up to a million requests. It keeps only chart data, with no trace or property checks, so
+//! memory barely grows with the load.
 //!
-//! Whoever can be asked for so much must do it knowingly: no link says it, and what a link says is bounded as ever.
+//! A link cannot start a load test, so opening one stays cheap.
 
 use super::Scenario;
 use super::fault_search::grouped;
@@ -23,12 +22,12 @@ use std::sync::Arc;
 /// The most requests of one test.
 pub const REQUESTS_MAX: u32 = 1_000_000;
 
-/// So many events may a request take, all that goes on besides it included; a test in which it takes more is cut off.
+/// The event budget per request, including background activity.
 const EVENTS_PER_REQUEST_MAX: u32 = 50;
-/// Even a test of one request may take so many.
+/// The minimum event budget.
 const EVENTS_LEAST: u32 = 100_000;
 
-/// A test under way: [`LoadTest::go_on`] takes it further a slice at a time.
+/// A load test in progress. [`LoadTest::go_on`] advances it in slices.
 pub struct LoadTest {
     driver: Driver,
     gathering: Gathering,
@@ -36,7 +35,7 @@ pub struct LoadTest {
     ending: Option<Ending>,
 }
 
-/// What is known of a test.
+/// A load test's progress or result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoadReport {
     /// How many requests are wanted, and how many are answered or have failed.
@@ -46,17 +45,17 @@ pub struct LoadReport {
     /// How much virtual time has passed.
     pub lasted: Span,
     pub digest: Digest,
-    /// Why it ended; none while it goes on, and where all requests are settled.
+    /// Why it ended early; `None` while it runs, or if all requests completed.
     pub cut_off: Option<Ending>,
     pub figures: Vec<Figure>,
-    /// When faults struck, in their order.
+    /// When faults were injected, in order.
     pub faults: Vec<Instant>,
-    /// Nothing while it goes on.
+    /// Empty until the test ends.
     pub charts: Vec<Chart>,
 }
 
 impl LoadTest {
-    /// Whether the scenario can be put under load: its protocol has one that can be of any size, and times give the order.
+    /// Whether the scenario is timed and its protocol has a scalable workload.
     pub fn is_possible(scenario: &Scenario) -> bool {
         let protocol = scenario.protocol;
         scenario.schedule.is_none()
@@ -64,7 +63,7 @@ impl LoadTest {
             && protocol.under_load(&scenario.values, REQUESTS_MAX).is_some()
     }
 
-    /// The scenario under so many requests, from 1 to [`REQUESTS_MAX`]; none if it cannot be put under load.
+    /// The scenario under this many requests, from 1 to [`REQUESTS_MAX`]; none if it cannot be put under load.
     pub fn new(scenario: &Scenario, requests: u32) -> Option<LoadTest> {
         if !LoadTest::is_possible(scenario) {
             return None;
@@ -92,7 +91,7 @@ impl LoadTest {
         })
     }
 
-    /// Goes on for so many actions; says whether all requests are settled, or no more of them will be.
+    /// Advances by this many actions; returns whether all requests are settled, or no more of them will be.
     pub fn go_on(&mut self, actions: u32) -> bool {
         for _ in 0..actions {
             if self.is_over() {
@@ -127,7 +126,7 @@ impl LoadTest {
 }
 
 impl LoadReport {
-    /// What it came to, or how far it is, in a sentence.
+    /// The result or progress, in one sentence.
     pub fn sentence(&self) -> Text {
         let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
         match self.cut_off {
@@ -149,7 +148,7 @@ impl LoadReport {
         }
     }
 
-    /// Where it stood when it was stopped.
+    /// The summary of a cancelled test.
     pub fn stopped(&self) -> Text {
         let (settled, requests) = (grouped(self.settled.into()), grouped(self.requests.into()));
         say!(
@@ -159,10 +158,10 @@ impl LoadReport {
     }
 }
 
-/// Shows every step to the protocol's charting, with the message or timer that it is about, and forgets both after that.
+/// Feeds each step to the protocol's charts, keeping messages and timers only while they are pending.
 struct Gathering {
     charting: Box<dyn Charting>,
-    /// Under way, with how often they will still end: a doubled one arrives twice.
+    /// In-flight messages, each with its remaining deliveries: a duplicated one arrives twice.
     messages: BTreeMap<MessageIndex, (Message, u32)>,
     timers: BTreeMap<LocalIndex, Local>,
     struck: Vec<Option<Instant>>,
@@ -196,7 +195,7 @@ impl Recorder for Gathering {
             }
             StepKind::Set(index) => show(None, self.timers.get(&index)),
             StepKind::Fire(index) | StepKind::Cancel(index) => show(None, self.timers.remove(&index).as_ref()),
-            // A record is no timer: nothing is told of it.
+            // Charts see timers, but not disk records.
             StepKind::Write(index) => {
                 self.timers.remove(&index);
                 show(None, None);
@@ -205,7 +204,7 @@ impl Recorder for Gathering {
         }
     }
 
-    /// The message was sent just now. Delayed or doubled, it may end twice; what never comes is kept for nothing, once a fault.
+    /// The fault applies to the message just sent, which may now end twice. This leaks at most one entry per fault.
     fn struck(&mut self, fault: FaultIndex) {
         self.meets(fault);
         if let Some(mut last) = self.messages.last_entry() {
@@ -248,9 +247,9 @@ mod tests {
         test.report()
     }
 
-    /// The run that a player would play of it, as far as the test goes: until the last request is settled.
+    /// A load test matches the player's run up to the last completed request.
     #[test]
-    fn it_is_the_run_that_is_played() {
+    fn a_load_test_matches_the_played_run() {
         let mut tried = 0;
         for (id, played) in possible() {
             let Some((values, lasting)) = played.protocol.under_load(&played.values, 40) else { continue };
@@ -282,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_over_when_the_last_request_is_settled_or_none_more_will_be() {
+    fn it_ends_when_all_requests_complete_or_it_is_cut_off() {
         for (id, scenario) in possible() {
             let report = ended(&scenario, 300);
             assert!(report.settled == 300 || report.cut_off.is_some(), "{id}: {report:?}");
@@ -291,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn cut_into_whatever_slices_it_comes_to_the_same() {
+    fn the_report_is_independent_of_slice_size() {
         let scenario = scenario("load-balancer-ring-loses-a-provider");
         let report = ended(&scenario, 2_000);
         let mut whole = LoadTest::new(&scenario, 2_000).unwrap();
@@ -312,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_is_asked_for_is_bounded() {
+    fn the_request_count_is_capped() {
         let test = LoadTest::new(&scenario("load-balancer-random"), u32::MAX).unwrap();
         assert_eq!(test.report().requests, REQUESTS_MAX);
         assert!(LoadTest::new(&scenario("2pc-all-yes"), 10).is_none(), "that one has no load");

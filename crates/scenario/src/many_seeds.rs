@@ -1,6 +1,6 @@
-//! One scenario under thousands of seeds: how its measured costs are distributed, and how often each property failed.
+//! Seed sweep: the distribution of each measure, and how often each property is violated, over many seeds.
 //!
-//! Every run is one that the player would play; only what was measured is kept of it.
+//! Each run is the one that the player would show; only its measures and verdicts are kept.
 
 use super::Scenario;
 use super::fault_search::grouped;
@@ -16,13 +16,13 @@ use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
 
-/// The most seeds that one sampling tries.
+/// The maximum number of seeds in a sweep.
 pub const SEEDS_MAX: u32 = 100_000;
 
 /// The most bars of a histogram.
 const BARS_MAX: u64 = 24;
 
-/// A sampling under way: [`Sampling::go_on`] takes it further a slice at a time.
+/// A seed sweep in progress. [`Sampling::go_on`] advances it in slices.
 pub struct Sampling {
     scenario: Scenario,
     seeds: u32,
@@ -35,7 +35,7 @@ pub struct Sampling {
     timeline: Option<(u64, Timeline)>,
 }
 
-/// What one measure came to in each run.
+/// One measure's value in each run.
 struct Cost {
     id: String,
     name: Text,
@@ -46,13 +46,13 @@ struct Cost {
     for_ever: u32,
 }
 
-/// What was measured over all runs so far.
+/// The results of a seed sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Survey {
     /// How many seeds are wanted, from the scenario's own upwards, and how many are done.
     pub seeds: u32,
     pub done: u32,
-    /// How long each run was watched, and how many were still going on then.
+    /// The window of each run, and how many runs it truncated.
     pub until: Span,
     pub cut: u32,
     /// The events of all runs together.
@@ -70,8 +70,8 @@ pub struct Spread {
     pub id: String,
     pub name: Text,
     pub unit: Unit,
-    /// How many runs have a value; in how many of these it still grew when the run stopped; how many have none because it
-    /// lasts for ever. In the rest it does not apply.
+    /// The runs with a value; those in which it was still growing at the end; and those with none because it is
+    /// unbounded. It does not apply to the rest.
     pub count: u32,
     pub goes_on: u32,
     pub for_ever: u32,
@@ -83,7 +83,7 @@ pub struct Spread {
     pub bars: Vec<Bar>,
 }
 
-/// Values that a share of the runs does not exceed (nearest rank).
+/// Nearest-rank quantiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quantiles {
     pub least: u64,
@@ -105,13 +105,13 @@ pub struct Bar {
     pub count: u32,
 }
 
-/// How a property stood at the ends of the runs.
+/// A property's verdict counts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
-    /// The property's id.
+    /// The property's ID.
     pub id: String,
     pub title: Text,
-    /// Whether it is only possible rather than claimed: then it never fails.
+    /// Whether it is a reachability property, which cannot be violated.
     pub only_possible: bool,
     pub holds: u32,
     pub violated: u32,
@@ -119,12 +119,12 @@ pub struct Tally {
     pub not_seen: u32,
     /// The first seed under which it was violated.
     pub violated_first: Option<u64>,
-    /// The first seed under which it was not kept by the end.
+    /// The first seed under which it was still pending at the end.
     pub not_yet_first: Option<u64>,
 }
 
 impl Sampling {
-    /// The scenario under so many seeds, at most [`SEEDS_MAX`], from its own upwards.
+    /// The scenario under this many seeds, at most [`SEEDS_MAX`], from its own upwards.
     pub fn new(scenario: Scenario, seeds: u32) -> Sampling {
         let tally = |property: &faultline_check::Property| Tally {
             id: property.id.to_owned(),
@@ -155,7 +155,7 @@ impl Sampling {
         Scenario { seed: self.scenario.seed.wrapping_add(u64::from(n)), ..self.scenario.clone() }
     }
 
-    /// Goes on for about so many actions of runs; says whether every seed is done.
+    /// Advances by about this many actions of runs; returns whether every seed is done.
     pub fn go_on(&mut self, actions: u32) -> bool {
         let mut left = actions;
         while left > 0 && self.done < self.seeds {
@@ -208,7 +208,7 @@ impl Sampling {
         }
     }
 
-    /// What was measured so far.
+    /// The results so far.
     pub fn survey(&self) -> Survey {
         Survey {
             seeds: self.seeds,
@@ -224,7 +224,7 @@ impl Sampling {
 }
 
 impl Survey {
-    /// What it came to, or how far it is, in a sentence.
+    /// The result or progress, in one sentence.
     pub fn sentence(&self) -> Text {
         let (done, seeds) = (grouped(self.done.into()), grouped(self.seeds.into()));
         let worst = self.properties.iter().filter(|tally| tally.violated > 0).max_by_key(|tally| tally.violated);
@@ -255,39 +255,43 @@ impl Survey {
             };
         };
         let (title, share) = (&worst.title, worst.share_failed());
-        say!("{so_far}: “{title}” was violated in {share} of the runs", "{so_far_zh}：{share} 的运行违反了“{}”", title.zh)
+        say!(
+            "{so_far}: “{title}” was violated in {share} of the runs",
+            "{so_far_zh}：{share} 的运行违反了“{}”",
+            title.zh
+        )
     }
 }
 
 impl Spread {
-    /// What stands before the median of so many runs: “≥ ” where most were cut while it went on.
+    /// The median's prefix: “≥ ” if the value was still growing at the end of most runs.
     pub fn bound(&self, runs: u32) -> &'static str {
         if self.goes_on * 2 > runs { "≥ " } else { "" }
     }
 
-    /// Whether it lasts for ever in most of so many runs: then there is no median of it.
+    /// Whether it is unbounded in most runs, and so has no median.
     pub fn is_for_ever(&self, runs: u32) -> bool {
         self.for_ever * 2 > runs
     }
 }
 
 impl Tally {
-    /// In how many runs it was judged.
+    /// In how many runs it was checked.
     pub fn runs(&self) -> u32 {
         self.holds + self.violated + self.not_yet + self.not_seen
     }
 
-    /// In how many runs it was broken, or not kept by the end.
+    /// The number of runs in which it was violated or still pending.
     pub fn broken(&self) -> u32 {
         self.violated + self.not_yet
     }
 
-    /// The first seed under which it was.
+    /// The first seed under which it was violated or still pending.
     pub fn broken_first(&self) -> Option<u64> {
         self.violated_first.into_iter().chain(self.not_yet_first).min()
     }
 
-    /// The share of the runs in which it failed, as people read it: "2.3 %"; never 0 or 100 unless it is so exactly.
+    /// The violation rate as text: "2.3 %". Never rounded to 0 or 100.
     pub fn share_failed(&self) -> String {
         share(self.violated, self.runs())
     }
@@ -405,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn a_survey_is_the_same_in_whatever_slices_and_counts_every_seed() {
+    fn a_sweep_is_independent_of_slice_size_and_counts_every_seed() {
         let link = "1/2pc?latency-model=long-tailed&drop=c:commit.1:p1&until=20s";
         let whole = survey(link, 40, u32::MAX);
         assert_eq!(survey(link, 40, 7), whole);
@@ -422,7 +426,7 @@ mod tests {
 
     /// A mistake that only some latencies show: its seeds are found, and the first of them shows it.
     #[test]
-    fn the_share_of_failures_is_told_with_a_seed_that_fails() {
+    fn violations_are_reported_with_a_reproducing_seed() {
         let link = "1/2pc?latency-model=long-tailed&refuse=p2&mistake=reopen-after-abort&until=5s";
         let survey = survey(link, 200, u32::MAX);
         let irrevocable = survey.properties.iter().find(|tally| tally.id == "irrevocable").expect("a property");

@@ -1,4 +1,4 @@
-//! The searched table of a comparison: for each way and situation, whether any order of events breaks a property.
+//! A comparison's model-checked table: for each strategy and situation, whether any interleaving violates a property.
 
 use super::catalogue::Catalogue;
 use super::fault_search::{counted, grouped};
@@ -13,7 +13,7 @@ use faultline_sim::time::Span;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// Every cell, way by way.
+/// Every cell, grouped by strategy.
 pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static Way, &'static Situation)> {
     let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);
     comparison.ways.iter().flat_map(move |way| situations.iter().map(move |situation| (way, situation)))
@@ -32,17 +32,17 @@ pub fn question(searched: &Searched, way: &Way, situation: &Situation) -> Questi
     }
 }
 
-/// What the search of a cell came to.
+/// The result for one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// None if the search ended before it could tell.
     pub breaks: Option<bool>,
     pub states: u64,
-    /// What was found or covered.
+    /// The result in one sentence.
     pub sentence: Text,
-    /// The run that was found.
+    /// The counterexample.
     pub link: Option<String>,
-    /// For how long the property is broken in that run.
+    /// For how long the property is violated in that run.
     pub lasting: Option<Measure>,
 }
 

@@ -47,7 +47,7 @@ impl Findings {
         }
     }
 
-    /// Confirms and minimises what a run violates. Returns the steps that this cost beyond the run's own.
+    /// Confirms and shrinks what a run violates. Returns the steps that this cost beyond the run's own.
     pub fn examine(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution, is_new: bool) -> u64 {
         for (index, at) in &run.violated {
             self.confirm(setup, scope, added, *index, *at);

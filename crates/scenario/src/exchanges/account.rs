@@ -1,4 +1,4 @@
-//! How such a search stands, in the words of a search for faults.
+//! The report of a random-walk search, in the fault search's format.
 
 use super::Search;
 use crate::fault_search::{Account, Break, Standing, counted, grouped};
@@ -7,7 +7,7 @@ use faultline_text::say;
 use std::collections::BTreeSet;
 
 impl Search {
-    /// How it stands now.
+    /// The current report.
     pub fn account(&self) -> Account {
         Account {
             standing: self.standing,
@@ -31,7 +31,7 @@ impl Search {
     }
 }
 
-/// What so many walks have come to, if they have found nothing or something.
+/// The result in one sentence.
 pub(super) fn sentence(standing: Standing, walks: u64, is_nothing: bool) -> Text {
     let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
     match (standing, is_nothing) {
@@ -45,7 +45,10 @@ pub(super) fn sentence(standing: Standing, walks: u64, is_nothing: bool) -> Text
             } else {
                 ("No further violation", "未发现其他违反")
             };
-            say!("{what} in {counted}; not a proof for other runs", "随机游走 {walks} 次，{what_zh}；对其他运行不作保证")
+            say!(
+                "{what} in {counted}; not a proof for other runs",
+                "随机游走 {walks} 次，{what_zh}；对其他运行不作保证"
+            )
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Small changes of a run, drawn at random. Most of them spoil it; [`super::shorten`] keeps the others.
+//! Random mutations of a walk. [`super::shrink`] keeps those that preserve the violation.
 
 use super::context::{Context, Draws};
 use super::step::{Cause, Extent, Step};
@@ -6,33 +6,32 @@ use super::walk::Walk;
 use super::walker::timers;
 
 #[derive(Clone, Copy)]
-enum Change {
-    LeaveOut,
-    /// Another step stands in the place of one.
+enum Mutation {
+    Remove,
     Replace,
     Insert,
     /// A few steps come sooner or later.
     Move,
-    /// Two nodes take each other's parts, for a while or to the end.
+    /// Two nodes swap roles, for a few steps or to the end.
     Swap,
-    /// A step goes further, or less far.
+    /// A step's extent changes.
     Extend,
 }
 
-/// Follows these steps with up to three changes.
-pub(super) fn follow_changed(walk: &mut Walk, steps: &[Step], context: &Context, draws: &mut Draws) {
-    use Change::{Extend, Insert, LeaveOut, Move, Replace, Swap};
+/// Replays these steps with up to three mutations.
+pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context, draws: &mut Draws) {
+    use Mutation::{Extend, Insert, Move, Remove, Replace, Swap};
     let last = steps.iter().map(|step| step.number).max().unwrap_or(0);
     let mut steps = steps.to_vec();
-    // What can happen in a place is known only when the walk is there.
+    // The enabled steps at a position are known only once the replay reaches it.
     let mut gaps = Vec::new();
     for _ in 0..draws.among("changes", &[1, 1, 2, 2, 3]) {
         if steps.is_empty() {
             break;
         }
         let place = draws.place("place of a change", steps.len());
-        match draws.among("change", &[LeaveOut, LeaveOut, Replace, Replace, Insert, Insert, Move, Move, Swap, Extend]) {
-            LeaveOut => drop(steps.drain(place..steps.len().min(place + draws.among("left out", &[1, 1, 2])))),
+        match draws.among("change", &[Remove, Remove, Replace, Replace, Insert, Insert, Move, Move, Swap, Extend]) {
+            Remove => drop(steps.drain(place..steps.len().min(place + draws.among("left out", &[1, 1, 2])))),
             Replace => {
                 steps.remove(place);
                 gaps.push(place);
@@ -76,7 +75,7 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
             draws.asking(request, &context.nodes)
         }
         2..5 => timers(walk).into_iter().map(|(_, timer)| timer).collect(),
-        _ => walk.under_way().filter_map(|message| walk.arrival(message)).collect(),
+        _ => walk.in_flight().filter_map(|message| walk.arrival(message)).collect(),
     };
     let first = draws.place("which step", causes.len().max(1));
     causes.rotate_left(first);
@@ -84,8 +83,8 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
     causes.into_iter().find_map(|cause| walk.take(Step { number, exchange: number, cause, extent }));
 }
 
-/// If an answer arrives in that place, it arrives with its question instead.
-pub(super) fn answer_at_once(steps: &mut Vec<Step>, place: usize) {
+/// Merges the response at this index into the step of its request.
+pub(super) fn merge_response(steps: &mut Vec<Step>, place: usize) {
     let Some(&Step { number, cause: Cause::Arrives { by, name }, .. }) = steps.get(place) else { return };
     let asks = |step: &&mut Step| {
         let is_question = matches!(step.cause, Cause::Arrives { name: question, .. } if question.from == name.to);
@@ -102,16 +101,16 @@ pub(super) fn answer_at_once(steps: &mut Vec<Step>, place: usize) {
     }
 }
 
-/// The answer to the question in that place does not arrive.
-pub(super) fn leave_unanswered(steps: &mut [Step], place: usize) {
+/// Drops the response to the request at this index.
+pub(super) fn drop_response(steps: &mut [Step], place: usize) {
     if let Some(step) = steps.get_mut(place) {
         step.extent = step.extent.min(Extent::Durable);
     }
 }
 
-/// The last argument of the request in that place is one less: of three servers, “2 to 5” are “2 to 3”.
+/// Decrements the request's last argument, so that with three servers “2 to 5” shrinks to “2 to 3”.
 pub(super) fn lower_argument(steps: &mut [Step], place: usize, context: &Context) {
-    if let Some(Step { cause: Cause::IsAsked { key, arguments, .. }, .. }) = steps.get_mut(place)
+    if let Some(Step { cause: Cause::Requested { key, arguments, .. }, .. }) = steps.get_mut(place)
         && let Some(request) = context.requests.iter().find(|request| request.key == *key)
         && let Some((value, argument)) = arguments.last_mut().zip(request.arguments.last())
     {

@@ -1,4 +1,4 @@
-//! What all walks of a search have in common, and how each draws its way.
+//! The state shared by all walks, and each walk's random values.
 
 use super::step::Cause;
 use super::walk::Walk;
@@ -16,7 +16,7 @@ pub(super) struct Context {
     topology: Topology,
     pub seed: u64,
     pub nodes: Vec<NodeId>,
-    /// What nodes can be asked to do.
+    /// The operations that can be requested of a node.
     pub requests: Vec<&'static Intervention>,
 }
 
@@ -40,8 +40,8 @@ pub(super) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static st
     all.filter(|(key, mistake)| scenario.values.get(key) == Some(Value::Choice(mistake.key)))
 }
 
-/// The protocol's ordinary work. With a deliberate mistake only that with which its scenarios show it: a change of members fills
-/// a slot as well as a client's command does, and would be taken for a part of the mistake.
+/// The protocol's operations. With a deliberate mistake, only those that its scenarios use: a membership change fills a
+/// slot just as a client command does, and would look like part of the mistake.
 fn requests(scenario: &Scenario) -> Vec<&'static Intervention> {
     let protocol = scenario.protocol;
     let shows = |entry: &&Entry| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
@@ -55,7 +55,7 @@ fn requests(scenario: &Scenario) -> Vec<&'static Intervention> {
     protocol.interventions().iter().filter(is_offered).collect()
 }
 
-/// Draws that depend on a seed and a walk's number alone.
+/// Random values that depend only on the seed and the walk number.
 pub(super) struct Draws {
     seed: u64,
     walk: u64,
@@ -67,13 +67,13 @@ impl Draws {
         Draws { seed, walk, count: 0 }
     }
 
-    /// Other draws, for a part of this walk.
+    /// An independent stream for part of this walk.
     pub fn branch(&mut self) -> Draws {
         self.count += 1;
         Draws::new(draw(self.seed, "branch", &[self.walk]), self.count)
     }
 
-    /// One of so many places.
+    /// An index below `of`.
     pub fn place(&mut self, purpose: &str, of: usize) -> usize {
         self.count += 1;
         one_of(draw(self.seed, purpose, &[self.walk, self.count]), of as u64) as usize
@@ -83,17 +83,17 @@ impl Draws {
         choices[self.place(purpose, choices.len())]
     }
 
-    /// True so often of a hundred times.
+    /// True with this probability, in percent.
     pub fn chance(&mut self, purpose: &str, percent: u64) -> bool {
         percent > 0 && (self.place(purpose, 100) as u64) < percent
     }
 
-    /// How much this walk likes that kind of beginning: always the same.
-    pub fn liking(&self, kind: &str) -> usize {
+    /// This walk's fixed weight for a kind of trigger.
+    pub fn weight(&self, kind: &str) -> usize {
         [1, 3, 6][one_of(draw(self.seed, kind, &[self.walk]), 3) as usize]
     }
 
-    /// The same work for every node, from any of them on: whoever can do it first does it.
+    /// The same request for every node, starting at a random one. The first that accepts it executes it.
     pub fn asking(&mut self, request: &Intervention, nodes: &[NodeId]) -> Vec<Cause> {
         let first = self.place("who is asked", nodes.len());
         let arguments = request.arguments.iter().map(|argument| {
@@ -101,7 +101,7 @@ impl Draws {
             argument.minimum + self.place("argument", choices as usize) as u32
         });
         let arguments: Vec<u32> = arguments.collect();
-        let ask = |node: &NodeId| Cause::IsAsked { node: *node, key: request.key, arguments: arguments.clone() };
+        let ask = |node: &NodeId| Cause::Requested { node: *node, key: request.key, arguments: arguments.clone() };
         nodes[first..].iter().chain(&nodes[..first]).map(ask).collect()
     }
 }

@@ -1,5 +1,5 @@
-//! A search for faults as the page orders it. Where the question allows it and they suit, walks by exchanges come first: they soon get to
-//! what takes several elections, where a search for faults takes minutes.
+//! A fault search preceded by random walks, where they apply: walks quickly reach violations that need several
+//! elections, which take the exhaustive search minutes.
 
 use super::context::mistakes;
 use super::{Ask, Search};
@@ -11,10 +11,9 @@ use crate::share::Share;
 use faultline_check::Property;
 use faultline_sim::time::Instant;
 
-/// How many walks look for what a deliberate mistake breaks: with the shortening of what they find, about
-/// [`super::STEPS_MAX`] steps.
+/// The number of walks with a deliberate mistake: about [`super::STEPS_MAX`] steps, including shrinking.
 const WALKS_FOR_MISTAKE: u64 = 11_000;
-/// How many are taken where no such mistake is on: a moment's work, and the search for faults begins.
+/// The number of walks otherwise: a brief attempt before the fault search.
 const WALKS_OTHERWISE: u64 = 200;
 
 pub struct Exploring {
@@ -24,14 +23,14 @@ pub struct Exploring {
 }
 
 impl Exploring {
-    /// A share of it.
+    /// One worker's share of the search.
     pub fn new(question: &Question, share: Share, catalogue: Catalogue) -> Read<Exploring> {
         let ask = question.ask(catalogue)?.shared(share);
         let walks = if question.walks_first { walks(&ask, share) } else { None };
         Ok(Exploring { walks, faults: fault_search::Search::new(ask) })
     }
 
-    /// Goes on for about so many steps; says whether it is done.
+    /// Advances by about this many steps; returns whether it is done.
     pub fn go_on(&mut self, steps: u32) -> bool {
         let Some(walks) = &mut self.walks else { return self.faults.go_on(steps) != Standing::Searching };
         let standing = walks.go_on(steps.into());
@@ -41,14 +40,14 @@ impl Exploring {
         standing == Standing::Found
     }
 
-    /// How it stands now.
+    /// The current report.
     pub fn account(&self) -> Account {
         self.walks.as_ref().map_or_else(|| Account::of(&self.faults), Search::account)
     }
 }
 
-/// The walks that suit a question. They begin at the start and place all faults themselves, so they say nothing of a run that has
-/// begun or has faults of its own.
+/// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
+/// mid-run or to a scenario with faults.
 pub(super) fn walks(ask: &fault_search::Ask, share: Share) -> Option<Search> {
     let fault_search::Ask { scenario, properties, aim, from, .. } = ask;
     walks_for(scenario, properties, *from, Aim::First, share).filter(|_| *aim == Aim::First)
@@ -67,9 +66,9 @@ fn walks_for(
     share: Share,
 ) -> Option<Search> {
     let is_untouched = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
-    let is_judged =
+    let is_checked =
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
-    let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_judged));
+    let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
     let (scenario, properties) = (scenario.clone(), properties.to_vec());
     let ask = Ask { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
     let suits = is_untouched && !ask.properties.is_empty();

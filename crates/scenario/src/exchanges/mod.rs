@@ -1,20 +1,19 @@
-//! Random walks by exchanges, for protocols whose nodes ask again for whatever is not answered. One question with its
-//! answers is one step, so that a walk of twenty steps gets through several elections, where the same run is a hundred
-//! events long. What is not heard may be lost: it will be asked for again.
+//! Random walks over RPC rounds (exchanges), for protocols that retry unanswered requests. A request with its response
+//! is one step, so twenty steps cover several elections that would take a hundred events.
 //!
-//! Walks begin where the protocol does and place their own faults: lost and late messages, losses of power. Timers run out
-//! at any moment, so only what a protocol promises without timing assumptions is judged. What is found is made short and is
-//! a run of an order only, a link like any other. Finding nothing proves nothing.
+//! Walks start in the initial state and inject their own faults: dropped and delayed messages, and power losses. Timers
+//! may fire at any time, so only properties without timing assumptions are checked. A counterexample is shrunk and
+//! replayed as an untimed interleaving. Finding none is not a proof.
 
 mod account;
 mod change;
 mod context;
 mod first;
-mod shorten;
+mod merge;
+mod shrink;
 mod step;
 #[cfg(test)]
 mod tests;
-mod together;
 mod walk;
 mod walker;
 
@@ -28,25 +27,25 @@ use super::share::Share;
 use account::sentence;
 use context::{Context, Draws};
 use faultline_check::Property;
-use shorten::Shortening;
+use shrink::Shrinker;
 
-/// How many steps a search takes where nothing else is said: some ten seconds in a browser with one worker.
+/// The default step budget: about ten seconds in a browser with one worker.
 pub const STEPS_MAX: u64 = 1_500_000;
 
-/// What is asked.
+/// The parameters of a search.
 pub struct Ask {
-    /// Its own faults and schedule are no part of it. Its seed decides the walks.
+    /// Its own faults and schedule are ignored. Its seed determines the walks.
     pub scenario: Scenario,
     pub properties: Vec<&'static Property>,
     pub aim: Aim,
-    /// Events in all walks together. What is found by then is still made short.
+    /// The event budget for all walks. Shrinking may exceed it.
     pub steps_max: u64,
-    /// Which of the walks are taken here.
+    /// This worker's share of the walks.
     pub share: Share,
 }
 
 impl Ask {
-    /// The same without the properties that a run in any order cannot judge.
+    /// Removes the properties that depend on timing.
     #[must_use]
     pub fn judged(mut self) -> Ask {
         let Scenario { protocol, values, .. } = &self.scenario;
@@ -55,13 +54,13 @@ impl Ask {
     }
 }
 
-/// Walks until its aim is met or its steps are used up. [`Search::go_on`] takes it further.
+/// A random-walk search in progress. [`Search::go_on`] advances it in slices.
 pub struct Search {
     ask: Ask,
     context: Context,
     /// The number of the last walk that may be taken.
     walks_max: u64,
-    /// The properties that are not broken yet.
+    /// The properties that are not violated yet.
     open: Vec<&'static Property>,
     standing: Standing,
     /// The number of the latest walk, and how many were taken.
@@ -69,10 +68,10 @@ pub struct Search {
     walks: u64,
     exchanges: u64,
     steps: u64,
-    /// What the latest walk has found, while it is made short.
-    shortening: Option<Shortening>,
+    /// The counterexample that is being shrunk.
+    shrinker: Option<Shrinker>,
     found: Vec<Found>,
-    /// By finding, in which round it was found and by which walk: walks are the first round of a search.
+    /// The iteration and walk number of each counterexample. Walks are iteration 0.
     found_at: Vec<(u8, u64)>,
 }
 
@@ -92,13 +91,13 @@ impl Search {
             walks: 0,
             exchanges: 0,
             steps: 0,
-            shortening: None,
+            shrinker: None,
             found: Vec::new(),
             found_at: Vec::new(),
         }
     }
 
-    /// The same with no walk after that of this number. Unlike a bound on steps, that is the same for every share.
+    /// Limits the walk number. Unlike a step budget, this does not depend on the number of workers.
     #[must_use]
     fn up_to_walk(self, walks_max: u64) -> Search {
         Search { walks_max, ..self }
@@ -122,12 +121,12 @@ impl Search {
         self.steps
     }
 
-    /// Goes on for about so many steps.
+    /// Advances by about this many steps.
     pub fn go_on(&mut self, steps: u64) -> Standing {
         let pause = self.steps.saturating_add(steps);
         while self.standing == Standing::Searching && self.steps < pause {
-            match self.shortening.take() {
-                Some(shortening) => self.shorten(shortening),
+            match self.shrinker.take() {
+                Some(shrinker) => self.shrink(shrinker),
                 None => self.take_walk(),
             }
             let is_met = match self.ask.aim {
@@ -137,7 +136,7 @@ impl Search {
             let is_used_up = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
             if is_met {
                 self.standing = Standing::Found;
-            } else if is_used_up && self.shortening.is_none() {
+            } else if is_used_up && self.shrinker.is_none() {
                 self.standing = Standing::OutOfRuns;
             }
         }
@@ -155,19 +154,19 @@ impl Search {
         self.exchanges += walk.steps.last().map_or(0, |step| step.exchange.into());
         self.steps += walk.events();
         if let Some(property) = walk.broken.first().map(|place| self.open[*place]) {
-            let shortening = Shortening::new(walk, property, draws, &self.context);
-            self.steps += shortening.events;
-            self.shortening = Some(shortening);
+            let shrinker = Shrinker::new(walk, property, draws, &self.context);
+            self.steps += shrinker.events;
+            self.shrinker = Some(shrinker);
         }
     }
 
-    fn shorten(&mut self, mut shortening: Shortening) {
-        let before = shortening.events;
-        let is_done = shortening.go_on(&self.context);
-        self.steps += shortening.events - before;
+    fn shrink(&mut self, mut shrinker: Shrinker) {
+        let before = shrinker.events;
+        let is_done = shrinker.go_on(&self.context);
+        self.steps += shrinker.events - before;
         if !is_done {
-            self.shortening = Some(shortening);
-        } else if let Some(found) = in_order(&self.ask.scenario, &shortening.best.order, shortening.property) {
+            self.shrinker = Some(shrinker);
+        } else if let Some(found) = in_order(&self.ask.scenario, &shrinker.best.order, shrinker.property) {
             self.open.retain(|open| open.id != found.property.id);
             self.found.push(found);
             self.found_at.push((0, self.last));

@@ -1,13 +1,13 @@
-//! What a walk is made of.
+//! The steps of a random walk.
 
 use faultline_sim::name::MessageName;
 use faultline_sim::payload::Subject;
 use faultline_sim::trace::NodeId;
 
-/// Something that happens at one node, with what follows from it at once.
+/// An event at one node, with its immediate consequences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Step {
-    /// No other step of the walk has it.
+    /// Unique within the walk.
     pub number: u32,
     /// The exchange that it belongs to.
     pub exchange: u32,
@@ -17,15 +17,15 @@ pub(super) struct Step {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
-    /// Somebody asks the node for ordinary work.
-    IsAsked { node: NodeId, key: &'static str, arguments: Vec<u32> },
-    /// A timer runs out.
+    /// The node is asked to perform an operation.
+    Requested { node: NodeId, key: &'static str, arguments: Vec<u32> },
+    /// A timer fires.
     Fires { node: NodeId, kind: &'static str, subject: Subject },
-    /// The message arrives that step `by` sent under that name, or the one that is most like it.
+    /// The message that step `by` sent under this name arrives, or else the closest match.
     Arrives { by: u32, name: MessageName },
     /// A slow fsync completes.
     Syncs(NodeId),
-    /// The node loses power, with all that is not durable, and starts again.
+    /// The node loses power and its unsynced writes, and restarts.
     LosesPower(NodeId),
 }
 
@@ -36,7 +36,7 @@ pub(super) enum Extent {
     Begun,
     /// What it has written is durable.
     Durable,
-    /// And whoever asked it has heard the answer.
+    /// The requester has also received the response.
     Answered,
 }
 
@@ -44,13 +44,13 @@ impl Cause {
     /// Where it happens.
     pub fn node(&self) -> NodeId {
         match *self {
-            Cause::IsAsked { node, .. } | Cause::Fires { node, .. } => node,
+            Cause::Requested { node, .. } | Cause::Fires { node, .. } => node,
             Cause::Syncs(node) | Cause::LosesPower(node) => node,
             Cause::Arrives { name, .. } => name.to,
         }
     }
 
-    /// Two nodes take each other's parts.
+    /// Swaps the roles of two nodes.
     pub fn swap(&mut self, one: NodeId, other: NodeId) {
         let swap = |node: &mut NodeId| {
             if *node == one || *node == other {
@@ -58,7 +58,7 @@ impl Cause {
             }
         };
         match self {
-            Cause::IsAsked { node, .. } | Cause::Fires { node, .. } => swap(node),
+            Cause::Requested { node, .. } | Cause::Fires { node, .. } => swap(node),
             Cause::Syncs(node) | Cause::LosesPower(node) => swap(node),
             Cause::Arrives { name, .. } => [&mut name.from, &mut name.to].into_iter().for_each(swap),
         }

@@ -1,5 +1,5 @@
-//! Walks find the mistakes of consensus as the page asks for them, in runs as short as the published ones; what they find opens
-//! and breaks the same.
+//! Tests that random walks find the consensus mistakes, with replayable counterexamples about as short as the published
+//! ones.
 
 mod length;
 
@@ -97,8 +97,8 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
         let (scenario, question) = Question::of_mistake(KNOWN, protocol, parameter, mistake);
         let property = scenario.property(mistake.breaks?).ok()?;
         let name = format!("{}={}", parameter.key, mistake.key).replace("mistake=", "");
-        let is_judged = protocol.holds_without_timing(&scenario.values, property);
-        is_judged.then_some(Case { name, parameter, mistake, scenario, question })
+        let is_checked = protocol.holds_without_timing(&scenario.values, property);
+        is_checked.then_some(Case { name, parameter, mistake, scenario, question })
     })
 }
 
@@ -205,7 +205,7 @@ mod full {
     }
 
     #[test]
-    fn a_correct_protocol_is_not_accused() {
+    fn correct_protocols_yield_no_counterexample() {
         for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
             scenario.values.set(parameter.key, parameter.default());
             let properties = scenario.properties().collect();

@@ -1,5 +1,5 @@
-//! A run as a walk takes it: one step after the other, each called by what leads to it. So the same steps can be followed
-//! again when some of those before them are left out or changed.
+//! A run as a sequence of steps. Each is identified by its cause, so it can be replayed after earlier steps are removed
+//! or changed.
 
 use super::step::{Cause, Extent, Step};
 use crate::fault_search::{Record, Tape, Watch};
@@ -19,8 +19,8 @@ use std::ops::Range;
 struct Origin {
     /// The number of the step that sent it.
     by: u32,
-    /// Whether it goes back to a node that has just asked.
-    is_answer: bool,
+    /// Whether it is a response.
+    is_response: bool,
 }
 
 pub(super) struct Walk {
@@ -30,16 +30,16 @@ pub(super) struct Walk {
     pace: Span,
     record: Record,
     watch: Watch,
-    /// The properties that were broken, by their places among those that are watched.
+    /// The properties that were violated, by their places among those that are watched.
     pub broken: Vec<usize>,
     pub steps: Vec<Step>,
-    /// How many of them count: a time-out that is written down, a request for work, a loss of power, a question with its
-    /// answer, a late answer. A timer that only asks is part of its question, an fsync of what it is for, and what a
-    /// client is told of its command.
+    /// The number of steps that count: a timeout that writes to disk, an operation, a power loss, a request with its
+    /// response, a late response. A timer that only sends belongs to its request, an fsync to its write, and a client's
+    /// response to its command.
     pub length: u32,
     /// By message.
     origins: Vec<Origin>,
-    /// All that has happened, as links name it.
+    /// The interleaving so far, as links name it.
     pub order: Vec<Ordered>,
     /// How many of those are actions, and how many instants were used since the last.
     actions: usize,
@@ -76,30 +76,30 @@ impl Walk {
         self.order.len().max(1) as u64
     }
 
-    /// Takes these steps, without those that cannot happen, until a property is broken.
+    /// Takes these steps, without those that cannot happen, until a property is violated.
     pub fn follow(&mut self, steps: &[Step]) {
         for step in steps {
             self.take(step.clone());
         }
     }
 
-    /// Takes a step, if it can be taken and nothing is broken yet. Gives the messages that leave.
+    /// Takes a step, if it can be taken and nothing is violated yet. Gives the messages that leave.
     pub fn take(&mut self, mut step: Step) -> Option<Range<MessageIndex>> {
         let first = self.record.messages();
         if self.breaks() {
             return None;
         }
-        let mut asker = None;
+        let mut requester = None;
         let has_happened = match &mut step.cause {
-            Cause::IsAsked { node, key, arguments } => self.ask(*node, key, arguments),
+            Cause::Requested { node, key, arguments } => self.ask(*node, key, arguments),
             Cause::Fires { node, kind, subject } => self.act(Action::Fire { node: *node, kind, subject: *subject }),
             Cause::Syncs(node) => self.act(Action::Sync(*node)),
             Cause::LosesPower(node) => self.lose_power(*node),
             Cause::Arrives { by, name } => {
-                let message = self.most_like(*by, *name)?;
+                let message = self.closest_match(*by, *name)?;
                 let origin = self.origins[message as usize];
                 (*by, *name) = (origin.by, self.record.message(message));
-                asker = Some(name.from).filter(|_| !origin.is_answer);
+                requester = Some(name.from).filter(|_| !origin.is_response);
                 self.act(Action::Deliver(message))
             }
         };
@@ -118,8 +118,8 @@ impl Walk {
             self.end_fsyncs(node);
             step.extent = step.extent.max(Extent::Durable);
         }
-        self.note_origins(step.number, asker);
-        if step.extent == Extent::Answered && !asker.is_some_and(|asker| self.answer(asker, first)) {
+        self.note_origins(step.number, requester);
+        if step.extent == Extent::Answered && !requester.is_some_and(|requester| self.answer(requester, first)) {
             step.extent = Extent::Durable;
         }
         self.note_origins(step.number, None);
@@ -127,23 +127,24 @@ impl Walk {
         Some(first..self.record.messages())
     }
 
-    /// The messages that are under way.
-    pub fn under_way(&self) -> impl Iterator<Item = MessageIndex> {
+    /// The messages in flight.
+    pub fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
         (0..self.record.messages()).filter(|message| self.world.message_under_way(*message).is_some())
     }
 
-    /// What the arrival of a message is called; none if it is not under way.
+    /// The cause that delivers a message; `None` if it is not in flight.
     pub fn arrival(&self, message: MessageIndex) -> Option<Cause> {
         let name = self.world.message_under_way(message)?;
         Some(Cause::Arrives { by: self.origins[message as usize].by, name })
     }
 
-    pub fn is_answer(&self, message: MessageIndex) -> bool {
-        self.origins[message as usize].is_answer
+    pub fn is_response(&self, message: MessageIndex) -> bool {
+        self.origins[message as usize].is_response
     }
 
-    /// Of the messages between the same two nodes: one of that kind or of that step, best both, and then the newest.
-    fn most_like(&self, by: u32, name: MessageName) -> Option<MessageIndex> {
+    /// The closest in-flight match between the same two nodes: same kind or same sending step, preferably both, then
+    /// the newest.
+    fn closest_match(&self, by: u32, name: MessageName) -> Option<MessageIndex> {
         let likeness = |message: MessageIndex| {
             let other = Some(self.record.message(message)).filter(|it| (it.from, it.to) == (name.from, name.to))?;
             let (has_kind, has_step) = (other.kind == name.kind, self.origins[message as usize].by == by);
@@ -153,19 +154,19 @@ impl Walk {
         (0..self.record.messages()).filter_map(likeness).max().map(|(.., message)| message)
     }
 
-    /// The latest messages are of that step, in which that node may have asked.
-    fn note_origins(&mut self, by: u32, asker: Option<NodeId>) {
+    /// Attributes new messages to step `by`. Those sent to `asker` are responses.
+    fn note_origins(&mut self, by: u32, requester: Option<NodeId>) {
         for message in self.origins.len() as MessageIndex..self.record.messages() {
-            self.origins.push(Origin { by, is_answer: Some(self.record.message(message).to) == asker });
+            self.origins.push(Origin { by, is_response: Some(self.record.message(message).to) == requester });
         }
     }
 
-    /// The first answer from that message on arrives. Says whether there was one.
-    fn answer(&mut self, asker: NodeId, first: MessageIndex) -> bool {
-        let answer = (first..self.record.messages()).find(|message| self.is_answer(*message));
+    /// Delivers the first response from index `first` on. Returns whether there was one.
+    fn answer(&mut self, requester: NodeId, first: MessageIndex) -> bool {
+        let answer = (first..self.record.messages()).find(|message| self.is_response(*message));
         let is_heard = !self.breaks() && answer.is_some_and(|answer| self.act(Action::Deliver(answer)));
         if is_heard {
-            self.end_fsyncs(asker);
+            self.end_fsyncs(requester);
         }
         is_heard
     }

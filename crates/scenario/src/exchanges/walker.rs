@@ -1,6 +1,6 @@
-//! Who takes a random walk: a timer runs out, some of the others hear what its node says and answer at once, and so on for
-//! some rounds. What is not heard is lost, or arrives later. How likely each of that is, is drawn anew for each walk: what
-//! one mistake needs hides another (Groce et al., *Swarm testing*, 2012).
+//! The random-walk generator. A timer fires, some nodes receive the resulting requests and respond at once, and so on
+//! for a few rounds. Other messages are dropped or delayed. The probabilities differ per walk, because what exposes one
+//! bug hides another (Groce et al., *Swarm testing*, 2012).
 
 use super::context::{Context, Draws};
 use super::step::{Cause, Extent, Step};
@@ -12,22 +12,22 @@ use faultline_sim::world::Action;
 
 /// Rounds of an exchange at most.
 const ROUNDS_MAX: u32 = 12;
-/// A walk is given up after so many events, in case that nodes never stop talking.
+/// The event limit of a walk, in case nodes never stop sending.
 const EVENTS_MAX: u64 = 2_000;
-/// How often power is lost at most: each time costs a fault of the run that is shown.
+/// The most power losses per walk: each adds faults to the counterexample.
 const POWER_LOSSES_MAX: u32 = 2;
 
-/// How a walk goes: of a hundred times, how often …
-struct Habits {
+/// The probability, in percent, that …
+struct Probabilities {
     /// … another node is reached by an exchange;
     reached: u64,
-    /// … instead, just half of those who are asked are reached, or one fewer;
+    /// … instead, exactly half of the recipients are reached, or one fewer;
     barely: u64,
-    /// … a message that is not heard arrives later, instead of being lost;
+    /// … an undelivered message is delayed rather than dropped;
     late: u64,
-    /// … an answer is late although its question was heard;
-    late_answer: u64,
-    /// … those who were asked and answered go on talking;
+    /// … a response is delayed;
+    late_response: u64,
+    /// … the exchange continues for another round;
     goes_on: u64,
     /// … and other nodes are reached then;
     turns: u64,
@@ -45,25 +45,25 @@ struct Walker<'a> {
     walk: Walk,
     context: &'a Context,
     draws: Draws,
-    habits: Habits,
-    /// The numbers of the latest step and of the exchange under way.
+    odds: Probabilities,
+    /// The numbers of the latest step and of the exchange in flight.
     step: u32,
     exchange: u32,
-    /// What may arrive later.
+    /// Delayed messages.
     late: Vec<MessageIndex>,
-    /// Who began the latest exchange.
+    /// The node that began the latest exchange.
     latest: Option<NodeId>,
     power_losses: u32,
     length_max: u32,
 }
 
-/// A walk goes on from where it is: for some exchanges, until it has that length, or until a property is broken.
+/// A walk goes on from where it is: for some exchanges, until it has that length, or until a property is violated.
 pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_max: u32) -> Walk {
-    let habits = Habits {
+    let odds = Probabilities {
         reached: draws.among("reached", &[40, 50, 60, 80]),
         barely: draws.among("barely", &[0, 60, 100]),
         late: draws.among("late", &[0, 0, 10, 30]),
-        late_answer: draws.among("late answer", &[0, 0, 0, 0, 20, 50]),
+        late_response: draws.among("late answer", &[0, 0, 0, 0, 20, 50]),
         goes_on: draws.among("goes on", &[50, 80, 95]),
         turns: draws.among("turns", &[30, 100, 100]),
         another: draws.among("another", &[0, 80]),
@@ -73,9 +73,9 @@ pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_ma
     };
     let exchanges = draws.among("exchanges", &[8, 20, 40, 60]);
     let step = walk.steps.iter().map(|step| step.number).max().unwrap_or(0);
-    let late = walk.under_way().filter(|_| draws.chance("is still to come", 30)).collect();
+    let late = walk.in_flight().filter(|_| draws.chance("is still to come", 30)).collect();
     let mut walker =
-        Walker { walk, context, draws, habits, step, exchange: step, late, latest: None, power_losses: 0, length_max };
+        Walker { walk, context, draws, odds, step, exchange: step, late, latest: None, power_losses: 0, length_max };
     walker.end_fsyncs();
     while walker.exchange < step + exchanges && !walker.is_over() {
         walker.exchange += 1;
@@ -100,23 +100,23 @@ impl Walker<'_> {
 
     fn take_exchange(&mut self) {
         self.late.retain(|message| self.walk.world.message_under_way(*message).is_some());
-        if let Some(node) = self.whose_power() {
+        if let Some(node) = self.power_loss_target() {
             self.restart(node);
         } else if !self.late.is_empty() && self.draws.chance("arrives late", 25) {
             let message = self.late.swap_remove(self.draws.place("which arrives late", self.late.len()));
-            let said = self.hear(message);
-            self.talk(said, NodeSet::MAX);
-        } else if let Some((node, said)) = self.begin() {
+            let sent = self.deliver(message);
+            self.run_rounds(sent, NodeSet::MAX);
+        } else if let Some((node, sent)) = self.begin() {
             self.latest = Some(node);
-            let reached = self.reached(&said);
-            self.talk(said, reached);
+            let reached = self.reached(&sent);
+            self.run_rounds(sent, reached);
         }
         self.end_fsyncs();
     }
 
-    /// The node that loses power now, if any. Before the third exchange too little has happened that could be forgotten.
-    fn whose_power(&mut self) -> Option<NodeId> {
-        if self.exchange <= 2 || !self.loses_power("power loss", self.habits.power_loss) {
+    /// The node that loses power now, if any. Before the third exchange there is too little state to lose.
+    fn power_loss_target(&mut self) -> Option<NodeId> {
+        if self.exchange <= 2 || !self.loses_power("power loss", self.odds.power_loss) {
             return None;
         }
         let writers = self.context.nodes.iter().copied().filter(|node| self.walk.world.has_written(*node));
@@ -130,54 +130,54 @@ impl Walker<'_> {
         self.lose_power(node);
         let timer = timers(&self.walk).into_iter().map(|(_, timer)| timer).find(|timer| timer.node() == node);
         let timer = timer.filter(|_| self.draws.chance("acts at once", 50));
-        let said = timer.and_then(|timer| self.happen(timer)).unwrap_or_default();
-        let reached = self.reached(&said);
-        self.talk(said, reached);
+        let sent = timer.and_then(|timer| self.happen(timer)).unwrap_or_default();
+        let reached = self.reached(&sent);
+        self.run_rounds(sent, reached);
     }
 
-    /// Who takes part when these messages leave.
-    fn reached(&mut self, said: &[MessageIndex]) -> NodeSet {
-        let names = said.iter().filter_map(|message| self.walk.world.message_under_way(*message));
+    /// The nodes that these messages reach.
+    fn reached(&mut self, sent: &[MessageIndex]) -> NodeSet {
+        let names = sent.iter().filter_map(|message| self.walk.world.message_under_way(*message));
         let mut missed: Vec<NodeId> = names.map(|name| name.to).collect();
         missed.sort_unstable();
         missed.dedup();
         if missed.len() == 1 {
-            // Nothing would come of a question to one node that is not heard.
+            // Dropping a request to a single node would waste the exchange.
             missed.clear();
-        } else if self.draws.chance("is barely enough", self.habits.barely) {
+        } else if self.draws.chance("is barely enough", self.odds.barely) {
             let is_too_few = self.draws.chance("is too few", 25);
             for _ in usize::from(is_too_few)..missed.len().div_ceil(2) {
                 missed.swap_remove(self.draws.place("who is reached", missed.len()));
             }
         } else {
-            missed.retain(|_| !self.draws.chance("is reached", self.habits.reached));
+            missed.retain(|_| !self.draws.chance("is reached", self.odds.reached));
         }
         missed.into_iter().fold(NodeSet::MAX, |reached, node| reached & !(1 << node.0))
     }
 
-    /// A timer runs out, or somebody asks for work. First the kind of that is drawn, as some kinds are at many nodes, then
-    /// the node. Gives the node, and what it says.
+    /// Fires a timer or requests an operation. The kind is chosen before the node, because some kinds exist at many
+    /// nodes. Returns the node and the messages that it sends.
     fn begin(&mut self) -> Option<(NodeId, Vec<MessageIndex>)> {
         let mut timers = timers(&self.walk);
         let mut kinds: Vec<&str> = timers.iter().map(|(kind, _)| *kind).collect();
         kinds.sort_unstable();
         kinds.dedup();
         kinds.extend(self.context.requests.iter().map(|request| request.key));
-        let liked = kinds.into_iter().flat_map(|kind| std::iter::repeat_n(kind, self.draws.liking(kind)));
-        let liked: Vec<&str> = liked.collect();
-        if liked.is_empty() {
+        let weighted = kinds.into_iter().flat_map(|kind| std::iter::repeat_n(kind, self.draws.weight(kind)));
+        let weighted: Vec<&str> = weighted.collect();
+        if weighted.is_empty() {
             return None;
         }
-        let kind = self.draws.among("kind of beginning", &liked);
+        let kind = self.draws.among("kind of beginning", &weighted);
         let causes: Vec<Cause> = match self.context.requests.iter().find(|request| request.key == kind) {
-            // Many arguments make no sense here: if nobody can do it, others are drawn.
+            // Many arguments are invalid in this state, so try three sets.
             Some(request) => {
                 [(); 3].into_iter().flat_map(|()| self.draws.asking(request, &self.context.nodes)).collect()
             }
             None => {
                 timers.retain(|(other, _)| *other == kind);
                 let is_another = |(_, timer): &(&str, Cause)| Some(timer.node()) != self.latest;
-                if timers.iter().any(is_another) && self.draws.chance("is another's", self.habits.another) {
+                if timers.iter().any(is_another) && self.draws.chance("is another's", self.odds.another) {
                     timers.retain(is_another);
                 }
                 vec![timers.swap_remove(self.draws.place("whose timer", timers.len())).1]
@@ -186,25 +186,25 @@ impl Walker<'_> {
         causes.into_iter().find_map(|cause| Some((cause.node(), self.happen(cause)?)))
     }
 
-    /// Those who are reached hear what is said and answer, and so on.
-    fn talk(&mut self, mut said: Vec<MessageIndex>, mut reached: NodeSet) {
+    /// Delivers messages among the reached nodes, round by round.
+    fn run_rounds(&mut self, mut sent: Vec<MessageIndex>, mut reached: NodeSet) {
         for round in 0..ROUNDS_MAX {
-            // An answer is always waited for; what follows from it, sometimes.
-            let goes_on = round < 2 || round % 2 == 1 || self.draws.chance("goes on", self.habits.goes_on);
-            // Those who have just answered need not be those who hear what follows.
-            let asks = said.iter().all(|message| !self.walk.is_answer(*message));
-            if round > 0 && asks && self.draws.chance("turns to others", self.habits.turns) {
-                reached = self.reached(&said);
+            // A response is always awaited; a further request only sometimes.
+            let goes_on = round < 2 || round % 2 == 1 || self.draws.chance("goes on", self.odds.goes_on);
+            // The next request may reach different nodes.
+            let asks = sent.iter().all(|message| !self.walk.is_response(*message));
+            if round > 0 && asks && self.draws.chance("turns to others", self.odds.turns) {
+                reached = self.reached(&sent);
             }
             let mut answers = Vec::new();
-            for message in said {
+            for message in sent {
                 let Some(name) = self.walk.world.message_under_way(message) else { continue };
                 let both: NodeSet = 1 << name.from.0 | 1 << name.to.0;
-                if self.walk.is_answer(message) && self.draws.chance("answer is late", self.habits.late_answer) {
+                if self.walk.is_response(message) && self.draws.chance("answer is late", self.odds.late_response) {
                     self.late.push(message);
                 } else if goes_on && reached & both == both && !self.draws.chance("is lost", 3) {
-                    answers.extend(self.hear(message));
-                } else if self.draws.chance("will be late", self.habits.late) {
+                    answers.extend(self.deliver(message));
+                } else if self.draws.chance("will be late", self.odds.late) {
                     self.late.push(message);
                 } else {
                     self.walk.world.lose_now(message, &mut Silent);
@@ -216,24 +216,24 @@ impl Walker<'_> {
             if answers.is_empty() {
                 return;
             }
-            said = answers;
+            sent = answers;
         }
     }
 
-    fn hear(&mut self, message: MessageIndex) -> Vec<MessageIndex> {
+    fn deliver(&mut self, message: MessageIndex) -> Vec<MessageIndex> {
         self.walk.arrival(message).and_then(|arrival| self.happen(arrival)).unwrap_or_default()
     }
 
-    /// Lets something happen at a node, whose disk may be slow or lose power meanwhile. Gives the messages that leave.
+    /// Takes a step, possibly with a slow fsync or a power loss. Returns the messages sent.
     fn happen(&mut self, cause: Cause) -> Option<Vec<MessageIndex>> {
         let node = cause.node();
-        let loses_power = self.loses_power("power loss during an fsync", self.habits.power_loss_in_fsync);
-        let is_slow = loses_power || self.draws.chance("slow disk", self.habits.slow_disk);
-        let said = self.take(cause, if is_slow { Extent::Begun } else { Extent::Durable })?;
+        let loses_power = self.loses_power("power loss during an fsync", self.odds.power_loss_in_fsync);
+        let is_slow = loses_power || self.draws.chance("slow disk", self.odds.slow_disk);
+        let sent = self.take(cause, if is_slow { Extent::Begun } else { Extent::Durable })?;
         if loses_power && self.walk.world.is_syncing(node) {
             self.lose_power(node);
         }
-        Some(said)
+        Some(sent)
     }
 
     fn take(&mut self, cause: Cause, extent: Extent) -> Option<Vec<MessageIndex>> {
@@ -241,7 +241,7 @@ impl Walker<'_> {
         self.walk.take(Step { number: self.step, exchange: self.exchange, cause, extent }).map(Vec::from_iter)
     }
 
-    /// Slow disks are done, unless their nodes lose power first.
+    /// Completes slow fsyncs, unless the node loses power first.
     fn end_fsyncs(&mut self) {
         for node in self.context.nodes.iter().copied() {
             if !self.walk.world.is_syncing(node) {
@@ -250,8 +250,8 @@ impl Walker<'_> {
             if self.loses_power("power loss during a slow fsync", 40) {
                 self.lose_power(node);
             } else {
-                let said = self.take(Cause::Syncs(node), Extent::Durable);
-                self.late.extend(said.into_iter().flatten());
+                let sent = self.take(Cause::Syncs(node), Extent::Durable);
+                self.late.extend(sent.into_iter().flatten());
             }
         }
     }
@@ -262,7 +262,7 @@ impl Walker<'_> {
 
     fn lose_power(&mut self, node: NodeId) {
         self.power_losses += 1;
-        let said = self.take(Cause::LosesPower(node), Extent::Durable);
-        self.late.extend(said.into_iter().flatten());
+        let sent = self.take(Cause::LosesPower(node), Extent::Durable);
+        self.late.extend(sent.into_iter().flatten());
     }
 }

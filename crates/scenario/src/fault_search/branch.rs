@@ -1,8 +1,8 @@
-//! A run in the middle of a search, which branches where a fault may fall.
+//! A node of the search tree: a run that forks at each injection point.
 
-use super::budget::{Kind, Left};
-use super::places::{MOMENT, Places, Subjects};
-use super::rounds::{self, Rounds};
+use super::budget::{Kind, Remaining};
+use super::cycles::{self, CycleDetector};
+use super::places::{Places, Subjects, TICK};
 use super::watch::{Mark, Record, Tape, Watch};
 use faultline_sim::driver::{Act, Driver, Next};
 use faultline_sim::fault::{Fault, Place};
@@ -14,57 +14,56 @@ use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, FaultIndex, NodeId};
 use std::collections::VecDeque;
 
-/// What can be tried at a place.
+/// A choice at an injection point.
 #[derive(Clone, Debug)]
 pub(super) enum Candidate {
-    Strike(Fault),
-    /// The end of something that lasts; it is part of the fault and costs nothing.
+    Inject(Fault),
+    /// The end of an open fault. It costs no budget.
     End(FaultIndex, Instant),
 }
 
-/// A fault that lasts, or keeps a message back, and whose end is not chosen yet.
+/// A pause, partition or held message whose end is not chosen yet.
 #[derive(Clone, Copy)]
-struct Lasting {
+struct OpenFault {
     fault: FaultIndex,
-    /// For a message: when it would have arrived, or the start while it has not left. From then on it may arrive between any two
-    /// instants: what an idle receiver does with it may meet what other nodes have done meanwhile.
+    /// A held message's normal arrival time, or the start until it is sent. After that it may arrive between any two
+    /// instants: even an idle receiver's reaction can race with other nodes.
     due: Option<Instant>,
 }
 
-/// How far a branch is with its next step.
+/// The phase of a branch's next step.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
-    /// It is about to find out what comes next.
+    /// About to look up the next action.
     Between,
-    /// It is about to reach the next thing that happens.
+    /// About to collect the faults that can precede it.
     Before,
-    /// Everything was tried before it.
-    Doing,
+    /// About to execute it.
+    Executing,
 }
 
-/// What a branch came to.
-pub(super) enum Came {
-    /// It goes on.
-    On,
-    /// To the gap between two instants: whoever keeps the states that were seen may leave it here.
-    ToAnInstant,
-    ToItsEnd(Ending),
+/// The result of advancing a branch.
+pub(super) enum Advance {
+    Continued,
+    /// Between two instants, where the caller may prune a visited state.
+    BetweenInstants,
+    Ended(Ending),
 }
 
-/// See the module's own words.
+/// A run, with its remaining budget and untried candidates.
 pub(super) struct Branch {
     pub driver: Driver,
     pub watch: Watch,
-    pub left: Left,
+    pub left: Remaining,
     pub untried: VecDeque<Candidate>,
-    /// How long the record was where it branched off.
+    /// The length of the record at the fork.
     pub mark: Mark,
-    pub rounds: Rounds,
+    pub cycles: CycleDetector,
     stage: Stage,
     next: Next,
-    /// Nodes in a gap of whose run nothing was tried yet.
+    /// Nodes with no fault tried since their last step.
     gaps: NodeSet,
-    lasting: Vec<Lasting>,
+    lasting: Vec<OpenFault>,
     /// Whether the instant after which faults may be added has passed.
     live: bool,
 }
@@ -73,7 +72,7 @@ fn bit(node: NodeId) -> NodeSet {
     1 << node.0
 }
 
-/// What a fault does while it lasts, whenever it began.
+/// Hashes an open fault's effect, ignoring when it began.
 fn hash_lasting(fault: &Fault, hasher: &mut Hasher) {
     match fault {
         Fault::Pause { node, .. } => hash_into(&(1, node), hasher),
@@ -84,7 +83,7 @@ fn hash_lasting(fault: &Fault, hasher: &mut Hasher) {
 
 impl Branch {
     /// The scenario's own run, before anything has happened.
-    pub fn root(driver: Driver, watch: Watch, left: Left) -> Branch {
+    pub fn root(driver: Driver, watch: Watch, left: Remaining) -> Branch {
         Branch {
             next: driver.next(),
             driver,
@@ -92,7 +91,7 @@ impl Branch {
             left,
             untried: VecDeque::new(),
             mark: Mark::default(),
-            rounds: Rounds::default(),
+            cycles: CycleDetector::default(),
             stage: Stage::Between,
             gaps: 0,
             lasting: Vec::new(),
@@ -100,10 +99,10 @@ impl Branch {
         }
     }
 
-    /// The same run from here on with one candidate more; none if the budget does not allow it.
+    /// Forks the run with one more candidate; `None` if the budget does not allow it.
     pub fn with(&mut self, candidate: Candidate, places: &Places, unsettled: &[bool], mark: Mark) -> Option<Branch> {
         let left = match &candidate {
-            Candidate::Strike(fault) => self.left.after(fault, &places.budget)?,
+            Candidate::Inject(fault) => self.left.after(fault, &places.budget)?,
             Candidate::End(..) => self.left.clone(),
         };
         let mut driver = self.driver.snapshot();
@@ -116,19 +115,17 @@ impl Branch {
                 }
                 lasting.retain(|other| other.fault != fault);
             }
-            Candidate::Strike(fault) => {
-                let begun = |due| Lasting { fault: driver.faults().len() as FaultIndex, due };
+            Candidate::Inject(fault) => {
+                let begun = |due| OpenFault { fault: driver.faults().len() as FaultIndex, due };
                 match &fault {
                     Fault::Pause { .. } | Fault::Partition { .. } => lasting.push(begun(None)),
-                    Fault::Delay { by: span, .. } | Fault::Duplicate { after: span, .. }
-                        if *span == places.for_ever =>
-                    {
+                    Fault::Delay { by: span, .. } | Fault::Duplicate { after: span, .. } if *span == places.forever => {
                         lasting.push(begun(Some(Instant::START)));
                     }
                     _ => {}
                 }
                 if fault.message().is_some() {
-                    stage = Stage::Doing;
+                    stage = Stage::Executing;
                 }
                 driver.add(fault);
             }
@@ -140,7 +137,7 @@ impl Branch {
             left,
             untried: VecDeque::new(),
             mark,
-            rounds: Rounds::default(),
+            cycles: CycleDetector::default(),
             stage,
             gaps: self.gaps,
             lasting,
@@ -148,19 +145,19 @@ impl Branch {
         })
     }
 
-    /// Whether nothing can be tried on it any more.
+    /// Whether no further fault or recovery is possible.
     fn is_closed(&self) -> bool {
         self.left.in_all == 0 && self.lasting.is_empty()
     }
 
-    /// Goes on to the next place.
+    /// Advances to the next injection point.
     pub fn go_on(
         &mut self,
         places: &Places,
         from: Option<Instant>,
         record: &mut Record,
         broken: &mut Vec<usize>,
-    ) -> Came {
+    ) -> Advance {
         match self.stage {
             Stage::Between => {
                 self.next = self.driver.next();
@@ -173,29 +170,29 @@ impl Branch {
                 }
                 match self.next {
                     Next::End(_) => {
-                        self.come_alive();
-                        Came::ToAnInstant
+                        self.enable_injection();
+                        Advance::BetweenInstants
                     }
                     Next::Fault { at, .. } | Next::Act(Act { at, .. }) if at > now || first => {
                         if from.is_none_or(|from| at > from) {
-                            self.come_alive();
+                            self.enable_injection();
                         }
-                        Came::ToAnInstant
+                        Advance::BetweenInstants
                     }
-                    _ => Came::On,
+                    _ => Advance::Continued,
                 }
             }
             Stage::Before => {
                 if let Next::End(ending) = self.next {
-                    return Came::ToItsEnd(ending);
+                    return Advance::Ended(ending);
                 }
-                self.stage = Stage::Doing;
+                self.stage = Stage::Executing;
                 if let Next::Act(act) = self.next {
                     self.before(act, places, record);
                 }
-                Came::On
+                Advance::Continued
             }
-            Stage::Doing => {
+            Stage::Executing => {
                 let next = self.next;
                 let running = |driver: &Driver, node| driver.world().status(node) == Status::Running;
                 let ran = match next {
@@ -214,20 +211,20 @@ impl Branch {
                     }
                     _ => {}
                 }
-                self.know_what_is_kept_back(places);
-                ending.map_or(Came::On, Came::ToItsEnd)
+                self.resolve_held_messages(places);
+                ending.map_or(Advance::Continued, Advance::Ended)
             }
         }
     }
 
-    /// From here on faults may be added, at first in the gap that each node is in.
-    fn come_alive(&mut self) {
+    /// Enables fault injection, starting with each node's current gap.
+    fn enable_injection(&mut self) {
         if !std::mem::replace(&mut self.live, true) {
             self.gaps = NodeSet::MAX;
         }
     }
 
-    /// What can be tried between two instants.
+    /// Queues the candidates between two instants.
     pub fn between_instants(&mut self, places: &Places, from: Option<Instant>, record: &Record) {
         if !self.live || self.is_closed() {
             return;
@@ -238,9 +235,9 @@ impl Branch {
             Next::End(_) => (self.driver.until(), true),
         };
         let early = match from {
-            Some(from) => now.max(from) + MOMENT,
+            Some(from) => now.max(from) + TICK,
             None if self.driver.steps() == 0 => now,
-            None => now + MOMENT,
+            None => now + TICK,
         };
         if early > self.driver.until() {
             return;
@@ -258,13 +255,13 @@ impl Branch {
         let gaps = std::mem::take(&mut self.gaps);
         for node in (0..self.driver.nodes().len() as u8).map(NodeId).filter(|node| gaps & bit(*node) != 0) {
             let faults = places.at_node(node, Place::At(early), &self.driver, &self.left, &subjects);
-            self.untried.extend(faults.into_iter().map(Candidate::Strike));
+            self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
         let faults = places.between(early, late, &self.driver, &self.left);
-        self.untried.extend(faults.into_iter().map(Candidate::Strike));
+        self.untried.extend(faults.into_iter().map(Candidate::Inject));
     }
 
-    /// What can be tried just before an action.
+    /// Queues the candidates just before an action.
     fn before(&mut self, act: Act, places: &Places, record: &Record) {
         if !self.live || self.left.in_all == 0 {
             return;
@@ -274,15 +271,15 @@ impl Branch {
             self.gaps &= !bit(act.node);
             let subjects = self.subjects(places, record);
             let faults = places.at_node(act.node, Place::Before(moment), &self.driver, &self.left, &subjects);
-            self.untried.extend(faults.into_iter().map(Candidate::Strike));
+            self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
         if let Moment::Sends(message) = moment {
-            let faults = places.on_the_way(message, act.connected, &self.driver, &self.left);
-            self.untried.extend(faults.into_iter().map(Candidate::Strike));
+            let faults = places.on_message(message, act.connected, &self.driver, &self.left);
+            self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
     }
 
-    /// What can be tried just after an action.
+    /// Queues the candidates just after an action.
     fn after(&mut self, act: Act, places: &Places, record: &Record) {
         let Some(moment) = act.moment.filter(|_| self.live) else {
             self.gaps |= bit(act.node);
@@ -292,19 +289,19 @@ impl Branch {
         if self.left.in_all > 0 {
             let subjects = self.subjects(places, record);
             let faults = places.at_node(act.node, Place::After(moment), &self.driver, &self.left, &subjects);
-            self.untried.extend(faults.into_iter().map(Candidate::Strike));
+            self.untried.extend(faults.into_iter().map(Candidate::Inject));
         }
     }
 
-    /// Once a message that is kept back has left: when it would have arrived.
-    fn know_what_is_kept_back(&mut self, places: &Places) {
+    /// Records the normal arrival time of each held message that has been sent.
+    fn resolve_held_messages(&mut self, places: &Places) {
         let driver = &self.driver;
         self.lasting.retain_mut(|lasting| {
             let Some(Instant::START) = lasting.due else { return true };
             let fault = &driver.faults()[usize::from(lasting.fault)];
             let Some(due) = fault.message().and_then(|message| driver.world().due_of(&message)) else { return false };
-            // A doubled message's first copy is due as usual.
-            let ahead = if matches!(fault, Fault::Delay { .. }) { places.for_ever } else { Span::ZERO };
+            // A duplicated message's first copy is due as usual.
+            let ahead = if matches!(fault, Fault::Delay { .. }) { places.forever } else { Span::ZERO };
             let plain = due.since(Instant::START) - ahead;
             lasting.due = Some(Instant::START + plain);
             true
@@ -315,7 +312,7 @@ impl Branch {
         if self.left.has(Kind::Intervention, &places.budget) { record.subjects() } else { Subjects::default() }
     }
 
-    /// The hash of everything that can shape what is still to be tried, at this instant.
+    /// Hashes everything that determines the rest of this subtree.
     pub fn state(&self, shape: u64) -> u64 {
         let mut hasher = Hasher::keyed(5);
         hasher.number(shape).number(self.driver.now().as_micros());
@@ -330,13 +327,13 @@ impl Branch {
         hasher.finish()
     }
 
-    /// See [`rounds::shape`].
+    /// See [`cycles::shape`].
     pub fn shape(&self) -> u64 {
-        rounds::shape(&self.driver, &self.watch)
+        cycles::shape(&self.driver, &self.watch)
     }
 
-    /// See [`rounds::can_repeat`].
+    /// See [`cycles::can_repeat`].
     pub fn can_repeat(&self) -> bool {
-        self.lasting.is_empty() && rounds::can_repeat(&self.driver)
+        self.lasting.is_empty() && cycles::can_repeat(&self.driver)
     }
 }

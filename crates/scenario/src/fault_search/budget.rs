@@ -1,5 +1,4 @@
-//! Which faults a search may use, and how many of each: `crash=1,drop=2`; only where they touch a node: `crash:c=1`; one
-//! of the protocol's own interventions: `do.lose=1`.
+//! Fault budgets: `crash=1,drop=2`; restricted to a node, `crash:c=1`; for a protocol-specific fault, `do.lose=1`.
 
 use crate::parsing::{Piece, Read};
 use faultline_protocol::Protocol;
@@ -9,7 +8,7 @@ use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// A kind of fault that a search can place.
+/// A kind of fault that a search can inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     Crash,
@@ -25,7 +24,7 @@ pub enum Kind {
     Intervention,
 }
 
-/// What a kind is called.
+/// The names of a kind.
 struct Words {
     /// As links write it.
     key: &'static str,
@@ -36,7 +35,7 @@ struct Words {
 }
 
 impl Kind {
-    /// Every kind, those that are simplest to think about first: a search tries them in this order.
+    /// Every kind, simplest first, which is the search order.
     pub const ALL: [Kind; 11] = [
         Kind::Crash,
         Kind::Restart,
@@ -51,7 +50,7 @@ impl Kind {
         Kind::Intervention,
     ];
 
-    /// The kinds of faults that a search never places: they take effect by degrees.
+    /// The kinds that this search never injects: their magnitude is continuous.
     pub const NOT_SEARCHED: [(&'static str, Text); 2] =
         [("slow", Text::new("slow links", "慢链路")), ("rate", Text::new("clock drift", "时钟漂移"))];
 
@@ -92,8 +91,8 @@ impl Kind {
         }
     }
 
-    /// What is tried where nobody chooses: crashes, lost messages and what these faults are; and how many together. What
-    /// lasts may end anywhere, so that two of those would take minutes.
+    /// The default kinds (crashes, drops and the kinds of `faults`) and faults per run. A fault with a duration may end
+    /// anywhere, so two of those would take minutes.
     pub fn usual<'a>(faults: impl IntoIterator<Item = &'a Fault>) -> (Vec<Kind>, u8) {
         let mut kinds = vec![Kind::Crash, Kind::Drop];
         kinds.extend(faults.into_iter().filter_map(Kind::of));
@@ -122,11 +121,11 @@ impl Kind {
     }
 }
 
-/// So many faults of one kind, anywhere or only where they touch one node.
+/// A limit on the faults of one kind, optionally restricted to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Allowance {
     pub kind: Kind,
-    /// For a node fault the node struck, for a message fault either end, for a partition a node cut off alone.
+    /// The faulty node, either end of a message, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For interventions: only this one.
     pub intervention: Option<&'static str>,
@@ -135,7 +134,7 @@ pub struct Allowance {
 }
 
 impl Allowance {
-    /// Up to so many of a kind, anywhere.
+    /// Up to `most` faults of a kind, on any node.
     pub fn of(kind: Kind, most: u8) -> Allowance {
         Allowance { kind, node: None, intervention: None, most }
     }
@@ -144,23 +143,23 @@ impl Allowance {
 /// The most faults that a search may put into one run.
 pub const FAULTS_IN_ALL_MAX: u8 = 9;
 
-/// Which faults a search may use.
+/// The fault budget of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// The most particular first, so that they are spent first.
+    /// The most specific first, so that they are spent first.
     allowances: Vec<Allowance>,
     in_all: u8,
 }
 
-/// What is left of a budget.
+/// The unspent part of a budget.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Left {
+pub(super) struct Remaining {
     each: Vec<u8>,
     pub in_all: u8,
 }
 
-impl Left {
-    /// Nothing more may happen.
+impl Remaining {
+    /// Allows no further fault.
     pub fn spend(&mut self) {
         self.in_all = 0;
         self.each.fill(0);
@@ -168,19 +167,19 @@ impl Left {
 }
 
 impl Budget {
-    /// These faults, and no more than `in_all` of them together.
+    /// These allowances, with at most `in_all` faults per run.
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Budget {
         allowances.sort_by_key(|a| (a.node.is_none(), a.intervention.is_none(), a.node, a.kind, a.intervention));
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
         Budget { allowances, in_all: in_all.min(sum).min(FAULTS_IN_ALL_MAX) }
     }
 
-    /// Up to so many faults of these kinds, in any mixture.
+    /// Up to `in_all` faults of these kinds, in any combination.
     pub fn up_to(in_all: u8, kinds: &[Kind]) -> Budget {
         Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, in_all)).collect(), in_all)
     }
 
-    /// Exactly as many of each kind as there are in a list of faults; none if a search does not place one of them.
+    /// Exactly as many of each kind as there are in a list of faults; none if a search does not inject one of them.
     pub fn of_faults(faults: &[Fault]) -> Option<Budget> {
         let kinds: Vec<Kind> = faults.iter().map(Kind::of).collect::<Option<_>>()?;
         let many =
@@ -189,13 +188,13 @@ impl Budget {
         Some(Budget::new(used.map(|kind| Allowance::of(kind, many(kind))).collect(), FAULTS_IN_ALL_MAX))
     }
 
-    /// The same kinds of faults, up to so many of each and together.
+    /// The same kinds, with `in_all` as the limit for each kind and for the total.
     pub fn with_in_all(&self, in_all: u8) -> Budget {
         Budget::new(self.allowances.iter().map(|allowance| Allowance { most: in_all, ..*allowance }).collect(), in_all)
     }
 
-    /// No more than so many faults together.
-    pub(super) fn held_to(self, in_all: usize) -> Budget {
+    /// Caps the total.
+    pub(super) fn capped_at(self, in_all: usize) -> Budget {
         Budget { in_all: self.in_all.min(in_all.min(FAULTS_IN_ALL_MAX.into()) as u8), ..self }
     }
 
@@ -203,13 +202,13 @@ impl Budget {
         &self.allowances
     }
 
-    /// The most faults together.
+    /// The maximum number of faults per run.
     pub fn in_all(&self) -> u8 {
         self.in_all
     }
 
-    /// Reads `crash=1,drop=2`, `crash:c=1`. A kind without a number is held only by `in_all`, which without a value is
-    /// the sum of the numbers, or 2 where a kind has none.
+    /// Parses `crash=1,drop=2` or `crash:c=1`. A kind without a count is limited only by `in_all`, which defaults to
+    /// the sum of the counts, or to 2 if a kind has none.
     pub fn read(text: &str, in_all: Option<u8>, protocol: &'static dyn Protocol, topology: &Topology) -> Read<Budget> {
         let mut allowances: Vec<Allowance> = Vec::new();
         let mut counted = true;
@@ -219,13 +218,10 @@ impl Budget {
             let (kind, intervention) = kind.split('.').map_or((kind, None), |(kind, key)| (kind, Some(key)));
             let known = Kind::ALL.map(Kind::key).join(", ");
             let kind = Kind::of_key(kind.text()).ok_or_else(|| {
-                let by_degrees = Kind::NOT_SEARCHED.into_iter().find(|(key, _)| *key == kind.text());
-                let no_kind = match by_degrees {
+                let continuous = Kind::NOT_SEARCHED.into_iter().find(|(key, _)| *key == kind.text());
+                let no_kind = match continuous {
                     Some((_, Text { en, zh })) => {
-                        say!(
-                            "this search cannot enumerate {en}",
-                            "这种搜索无法穷举{zh}"
-                        )
+                        say!("this search cannot enumerate {en}", "这种搜索无法穷举{zh}")
                     }
                     None => say!("unknown fault kind", "未知的故障类型"),
                 };
@@ -266,7 +262,7 @@ impl Budget {
         Ok(Budget::new(allowances, in_all.unwrap_or(if counted { sum } else { IN_ALL_DEFAULT })))
     }
 
-    /// As it is read: `crash:c=1,drop=2`.
+    /// The inverse of [`Budget::read`]: `crash:c=1,drop=2`.
     pub fn write(&self, topology: &Topology) -> String {
         let one = |allowance: &Allowance| {
             let node = allowance.node.map_or_else(String::new, |node| format!(":{}", topology.name(node)));
@@ -276,16 +272,16 @@ impl Budget {
         self.allowances.iter().map(one).collect::<Vec<_>>().join(",")
     }
 
-    /// All of it, but no more than so many faults together.
-    pub(super) fn left(&self, in_all: u8) -> Left {
-        Left { each: self.allowances.iter().map(|allowance| allowance.most).collect(), in_all }
+    /// The whole budget, capped at `in_all` faults.
+    pub(super) fn left(&self, in_all: u8) -> Remaining {
+        Remaining { each: self.allowances.iter().map(|allowance| allowance.most).collect(), in_all }
     }
 }
 
-/// How many faults together, where nothing else says.
+/// The default number of faults per run.
 pub const IN_ALL_DEFAULT: u8 = 2;
 
-impl Left {
+impl Remaining {
     /// Whether any fault of the kind is left.
     pub fn has(&self, kind: Kind, budget: &Budget) -> bool {
         let some = |(allowance, left): (&Allowance, &u8)| allowance.kind == kind && *left > 0;
@@ -293,7 +289,7 @@ impl Left {
     }
 
     /// What is left after this fault; none if it may not be used.
-    pub fn after(&self, fault: &Fault, budget: &Budget) -> Option<Left> {
+    pub fn after(&self, fault: &Fault, budget: &Budget) -> Option<Remaining> {
         let kind = Kind::of(fault)?;
         let in_all = self.in_all.checked_sub(1)?;
         let fits = |(allowance, left): (&Allowance, &u8)| {
@@ -305,10 +301,10 @@ impl Left {
         let place = budget.allowances.iter().zip(&self.each).position(fits)?;
         let mut each = self.each.clone();
         each[place] -= 1;
-        Some(Left { each, in_all })
+        Some(Remaining { each, in_all })
     }
 
-    /// As one number for each allowance; what cannot be spent any more counts as nothing.
+    /// The remaining count of each allowance, capped at the remaining total so that equivalent budgets hash equally.
     pub fn numbers(&self) -> impl Iterator<Item = u8> {
         let in_all = self.in_all;
         self.each.iter().map(move |left| (*left).min(in_all)).chain([in_all])

@@ -1,8 +1,8 @@
-//! A break that was found, made as small and plain as it goes: no fault can be left out, places are named rather than
-//! timed where they can be, times are round.
+//! Counterexamples and their shrinking: redundant faults are removed, instants become named events, and times are
+//! rounded.
 
 use super::Ask;
-use super::rounds::{self, Rounds};
+use super::cycles::{self, CycleDetector};
 use super::watch::{Record, Tape, Watch};
 use crate::Scenario;
 use crate::link::Link;
@@ -17,17 +17,17 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
 use faultline_text::Text;
 
-/// A property broken by the fewest faults.
+/// A minimal counterexample.
 #[derive(Clone)]
 pub struct Found {
     pub property: &'static Property,
-    /// The scenario asked about, with the faults that break the property behind its own.
+    /// The scenario asked about, with the faults that violate the property behind its own.
     pub scenario: Scenario,
-    /// Those that were added; none if the scenario breaks the property by itself.
+    /// Those that were added; none if the scenario violates the property by itself.
     pub added: Vec<Fault>,
-    /// When the first of those struck.
+    /// When the first added fault was injected.
     pub begins: Option<Instant>,
-    /// The event by which it is broken, and why.
+    /// The violating event.
     pub at: EventIndex,
     pub instant: Instant,
     pub why: Text,
@@ -35,8 +35,8 @@ pub struct Found {
 }
 
 impl Found {
-    /// What a run shows of a property, in which these faults, its last, were added; none if it does not break it.
-    /// It is enough if what should happen has not by the run's end.
+    /// The counterexample in a run whose last faults are `added`, if it violates the property. A liveness property that
+    /// is pending at the end counts as violated.
     pub(crate) fn of(run: Run, property: &'static Property, added: Vec<Fault>) -> Option<Found> {
         let verdict = run.verdicts.iter().find(|judged| judged.property.id == property.id)?.verdict.clone();
         let (at, why) = match verdict {
@@ -50,33 +50,33 @@ impl Found {
         Some(Found { property, added, begins, at, instant, why, digest: run.digest, scenario: run.scenario })
     }
 
-    /// Whether it is a run of an order only, not of times.
+    /// Whether it is an untimed interleaving.
     pub fn is_order_only(&self) -> bool {
         self.scenario.schedule.is_some()
     }
 
-    /// The link that opens it paused where the property is broken.
+    /// The link that opens it paused where the property is violated.
     pub fn link(&self) -> Link {
         Link { at: Some(self.instant), digest: Some(self.digest.short()), ..Link::of(self.scenario.clone()) }
     }
 }
 
-/// The units to which times are rounded, in microseconds, the plainest first.
+/// Rounding units in microseconds, coarsest first.
 const UNITS_MICROS: [u64; 9] = [60_000_000, 10_000_000, 1_000_000, 100_000, 10_000, 1_000, 500, 100, 10];
 
-/// Runs lists of faults to see whether they break a property.
+/// Replays and shrinks fault lists.
 pub(crate) struct Trial {
     scenario: Scenario,
     topology: Topology,
     from: Option<Instant>,
-    /// The window of the run that was asked about: what breaks within it is shown in it.
+    /// The original run's window, in which a counterexample is shown if it fits.
     window: Span,
-    /// Whether it is enough that what should happen has not by the run's end.
+    /// Whether a liveness property that is pending at the end counts as violated.
     never: bool,
     is_allowed: Box<Filter>,
 }
 
-/// Says whether minimising may use a list of faults.
+/// Says whether shrinking may use a list of faults.
 type Filter = dyn Fn(&[Fault]) -> bool + Send + Sync;
 
 impl Trial {
@@ -92,12 +92,12 @@ impl Trial {
         }
     }
 
-    /// Where it is known that what should happen never does, a run is content with its not having happened by the end.
+    /// Counts a pending liveness property as violated, for callers that have already found a cycle.
     pub fn content_with_never(self, never: bool) -> Trial {
         Trial { never, ..self }
     }
 
-    /// Minimises only within the lists of faults that pass this filter.
+    /// Shrinks only within the lists of faults that pass this filter.
     pub fn allowing(self, is_allowed: impl Fn(&[Fault]) -> bool + Send + Sync + 'static) -> Trial {
         Trial { is_allowed: Box::new(is_allowed), ..self }
     }
@@ -110,7 +110,7 @@ impl Trial {
         Instant::START + self.scenario.until
     }
 
-    /// Whether these faults besides the scenario's own break the property.
+    /// Whether these faults besides the scenario's own violate the property.
     fn breaks(&self, added: &[Fault], property: &'static Property) -> bool {
         if !(self.is_allowed)(added) {
             return false;
@@ -119,7 +119,7 @@ impl Trial {
         let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, self.until(), Limits::default())
             .following(self.scenario.schedule.clone(), &self.topology);
         let (mut record, mut watch, mut broken) = (Record::default(), Watch::new(&[property]), Vec::new());
-        let (may_go_round, mut rounds) = (property.kind == PropertyKind::Eventually, Rounds::default());
+        let (may_cycle, mut cycles) = (property.kind == PropertyKind::Eventually, CycleDetector::default());
         loop {
             let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
             let ending = driver.advance(&mut tape);
@@ -129,8 +129,8 @@ impl Trial {
             if let Some(ending) = ending {
                 return (self.never || ending == Ending::Quiescent) && !watch.pending_since(usize::MAX).is_empty();
             }
-            if may_go_round && rounds::can_repeat(&driver) && rounds::is_between_instants(&driver) {
-                let again = rounds.again(rounds::shape(&driver, &watch), record.steps());
+            if may_cycle && cycles::can_repeat(&driver) && cycles::is_between_instants(&driver) {
+                let again = cycles.again(cycles::shape(&driver, &watch), record.steps());
                 if let Some(since) = again {
                     return !watch.pending_since(since).is_empty();
                 }
@@ -138,28 +138,28 @@ impl Trial {
         }
     }
 
-    /// The break that these faults make, made smaller; none if they do not break the property after all.
+    /// The shrunk counterexample; `None` if these faults do not violate the property.
     pub fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
         if !self.breaks(&added, property) {
             return None;
         }
         let mut best = added;
-        self.leave_out(&mut best, property);
+        self.remove_redundant(&mut best, property);
         for place in 0..best.len() {
-            self.name_the_place(&mut best, place, property);
+            self.anchor_to_event(&mut best, place, property);
             self.round(&mut best, place, property);
         }
-        self.leave_out(&mut best, property);
+        self.remove_redundant(&mut best, property);
         let scenario = Scenario { faults: [&self.scenario.faults[..], &best].concat(), ..self.scenario.clone() };
-        // That it never happens is known from here on, however long the run is shown.
+        // A liveness violation is already established, so the run may be shown in a shorter window.
         let shown = |scenario| Found::of(Run::of(scenario), property, best.clone());
         let plain = Scenario { until: self.window, ..scenario.clone() };
         let shorter = if self.window < self.scenario.until { shown(long_enough(plain)) } else { None };
         shorter.or_else(|| shown(scenario))
     }
 
-    /// Leaves out every fault without which the property is broken all the same.
-    fn leave_out(&self, best: &mut Vec<Fault>, property: &'static Property) {
+    /// Removes every fault that the violation does not need.
+    fn remove_redundant(&self, best: &mut Vec<Fault>, property: &'static Property) {
         let mut place = 0;
         while place < best.len() {
             let mut fewer = best.clone();
@@ -172,7 +172,7 @@ impl Trial {
         }
     }
 
-    /// Puts another fault in its place, if that breaks the property too.
+    /// Replaces a fault if the property is still violated.
     fn replace(&self, best: &mut [Fault], place: usize, fault: Fault, property: &'static Property) -> bool {
         if best[place] == fault {
             return false;
@@ -185,8 +185,8 @@ impl Trial {
         fits
     }
 
-    /// Says "after it sends commit" instead of an instant, if a fault strikes a node that is up.
-    fn name_the_place(&self, best: &mut [Fault], place: usize, property: &'static Property) {
+    /// Replaces an instant with a named event ("after it sends commit"), for a fault on a running node.
+    fn anchor_to_event(&self, best: &mut [Fault], place: usize, property: &'static Property) {
         let fault = best[place].clone();
         let (Some(node), Some(Place::At(at))) = (fault.node(), fault.place()) else { return };
         if matches!(fault, Fault::Restart { .. }) {
@@ -206,18 +206,18 @@ impl Trial {
         }
     }
 
-    /// Rounds what a fault says of time.
+    /// Rounds a fault's instant and duration.
     fn round(&self, best: &mut [Fault], place: usize, property: &'static Property) {
         if let Fault::Pause { .. } | Fault::Partition { lasting: Some(_), .. } = &best[place] {
             let ever = Span::micros(self.scenario.until.as_micros());
-            let for_ever = match best[place].clone() {
+            let forever = match best[place].clone() {
                 Fault::Partition { groups, one_way, at, .. } => Fault::Partition { groups, one_way, at, lasting: None },
                 Fault::Pause { node, place, .. } => Fault::Pause { node, place, lasting: ever },
                 other => other,
             };
-            // A partition that need not heal is plainer than one that must; a pause always says how long.
-            if matches!(for_ever, Fault::Partition { .. }) {
-                self.replace(best, place, for_ever, property);
+            // A permanent partition is simpler than one that heals. A pause always needs a duration.
+            if matches!(forever, Fault::Partition { .. }) {
+                self.replace(best, place, forever, property);
             }
         }
         for (read, write) in TIMES {
@@ -227,12 +227,12 @@ impl Trial {
                 let down = micros / unit * unit;
                 [down, down + unit * micros.signum()]
             });
-            for plainer in rounded {
-                if plainer == micros {
+            for rounder in rounded {
+                if rounder == micros {
                     break;
                 }
                 let mut fault = best[place].clone();
-                write(&mut fault, plainer);
+                write(&mut fault, rounder);
                 let too_early =
                     |from: Instant| fault.place().is_some_and(|place| matches!(place, Place::At(at) if at <= from));
                 if !self.from.is_some_and(too_early) && self.replace(best, place, fault, property) {

@@ -1,24 +1,22 @@
-//! The search for faults: the fewest faults, of the kinds and within the budget chosen, that break a property of a
-//! scenario; or the word that all of them were tried.
+//! Bounded exhaustive fault search: the fewest faults within a fault budget that violate a property.
 //!
-//! It runs what is played. From the scenario's own run it branches at every place where a fault may fall (see
-//! [`places`]), and from each faulted run again, with the places of that run. First it tries every single fault, then
-//! every pair, and so on: what is found first is smallest. A run that comes, at the same instant, to the same world and
-//! the same state of its driver as one before it, with as much of the budget left, goes on as that one did and is left.
+//! It branches from the scenario's own run at every injection point (see [`places`]), and again from each faulted run.
+//! Iterative deepening on the number of faults makes the first counterexample minimal. A run is pruned if an earlier
+//! one reached the same state at the same instant with the same remaining budget.
 //!
-//! A found list of faults is minimised, is run as any scenario is, and so is an ordinary link.
+//! A counterexample is shrunk and replayed as an ordinary scenario, so it has an ordinary link.
 
 mod branch;
 mod budget;
+mod cycles;
 mod found;
 mod places;
 mod question;
 mod reach;
-mod rounds;
 mod search;
+mod summary;
 #[cfg(test)]
 mod tests;
-mod told;
 mod watch;
 mod words;
 
@@ -30,7 +28,7 @@ pub use question::{Account, BY_ORDER, Break, Question};
 pub(crate) use question::{breakable, timed};
 pub use reach::{Reach, Reached};
 pub use search::Search;
-pub use told::{in_words, kinds_of, memory};
+pub use summary::{in_words, kinds_of, memory};
 pub(crate) use watch::{Record, Tape, Watch};
 pub use words::{counted, grouped};
 
@@ -43,41 +41,40 @@ use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// What is asked of a search.
+/// The parameters of a search.
 #[derive(Clone)]
 pub struct Ask {
-    /// Its faults stand; the search adds others.
+    /// Its own faults stay; the search adds others.
     pub scenario: Scenario,
     /// Faults are added only after this instant; without it anywhere.
     pub from: Option<Instant>,
-    /// The last instant at which they are; without it as long as the runs are watched.
+    /// The last instant at which faults are added; by default, the end of the run.
     pub to: Option<Instant>,
-    /// What may be broken: safety and liveness properties of the protocol.
+    /// The safety and liveness properties to check.
     pub properties: Vec<&'static Property>,
     pub budget: Budget,
     pub aim: Aim,
     pub bounds: Bounds,
-    /// Whether runs that come to the same state are followed once only. Without it the answer is the same and takes
-    /// longer: for tests.
+    /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
     pub merging: bool,
-    /// Which of the first faults are tried here.
+    /// This worker's share of the first faults.
     pub share: Share,
 }
 
-/// When a search is content.
+/// The stopping condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Aim {
-    /// With the first property broken.
+    /// Stop at the first violation.
     First,
-    /// When every property is broken or the budget is covered.
+    /// Stop when every property is violated or the fault budget is exhausted.
     Each,
 }
 
-/// How much a search may do before it gives up.
+/// Resource limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bounds {
     pub runs_max: u64,
-    /// By estimate.
+    /// An estimate.
     pub memory_bytes_max: u64,
 }
 
@@ -88,7 +85,7 @@ impl Default for Bounds {
 }
 
 impl Ask {
-    /// Whether any safety property can be broken by one fault or two: crashes or lost messages.
+    /// Checks all safety properties against up to two crashes or dropped messages.
     pub fn of(scenario: Scenario) -> Ask {
         Ask {
             properties: scenario.properties().filter(|property| property.kind == PropertyKind::Always).collect(),
@@ -105,7 +102,7 @@ impl Ask {
 }
 
 impl Ask {
-    /// One worker's share of the question, with its share of what a search may do.
+    /// One worker's share of the search and of its resource limits.
     #[must_use]
     pub fn shared(self, share: Share) -> Ask {
         let Bounds { runs_max, memory_bytes_max } = self.bounds;
@@ -114,8 +111,8 @@ impl Ask {
         Ask { share, bounds, ..self }
     }
 
-    /// The same question with faults as long as anything happens that matters, and with runs that are watched until what
-    /// these faults set off has come to pass.
+    /// Extends the injection window to cover the scenario's activity, and each run until the faults have had their
+    /// effect.
     #[must_use]
     pub fn watched_out(self) -> Ask {
         let scenario = long_enough(self.scenario);
@@ -125,48 +122,48 @@ impl Ask {
     }
 }
 
-/// How a search stands.
+/// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Standing {
     Searching,
-    /// It found what it aims at.
+    /// The stopping condition is met.
     Found,
-    /// Every place was tried, within the budget.
+    /// Every injection point was tried within the fault budget.
     Covered,
     OutOfRuns,
     OutOfMemory,
 }
 
-/// What a search has done so far.
+/// Search statistics.
 #[derive(Clone, Debug)]
 pub struct Progress {
     pub standing: Standing,
-    /// Runs that were begun, each with a list of faults of its own.
+    /// Runs started, each with its own fault list.
     pub runs: u64,
-    /// Of these, how many were left because they had come to the state of an earlier one.
+    /// Runs pruned at a visited state.
     pub merged: u64,
-    /// Of these, how many were left because they repeat themselves for ever.
+    /// Runs stopped at a cycle.
     pub repeating: u64,
-    /// Of these, how many were still going on when their window closed.
+    /// Runs truncated at the end of their window.
     pub cut: u64,
-    /// The properties of which something had not happened yet in one of those, by their places in the question.
+    /// The indices of the liveness properties still pending in a truncated run.
     pub open: BTreeSet<usize>,
-    /// Faults, and ends of lasting faults, that were tried at a place.
+    /// Faults and recoveries tried.
     pub candidates: u64,
     /// Steps taken: effects and events.
     pub steps: u64,
-    /// States that were remembered.
+    /// Visited states.
     pub states: u64,
-    /// How many faults together are being tried.
+    /// The number of faults per run in this iteration.
     pub depth: u8,
-    /// Which of the first faults is being tried, of all that come before further ones.
+    /// The index of the current first fault.
     pub place: u64,
-    /// With up to how many faults together every run was tried; none if not even the run without any is done.
+    /// The largest number of faults that is fully covered; `None` until the base run has finished.
     pub covered: Option<u8>,
     /// The faults being tried.
     pub trying: Vec<Fault>,
-    /// By estimate.
+    /// An estimate.
     pub memory_bytes: u64,
-    /// Breaks that no list of faults replays: always 0 but for a mistake in the search.
+    /// Violations that failed to replay. Anything but 0 is a bug in the search.
     pub not_replayed: u64,
 }

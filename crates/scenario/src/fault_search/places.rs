@@ -1,7 +1,6 @@
-//! Where a search lets faults strike: in the gaps between what a node does, and between the instants at which anything
-//! happens.
+//! Injection points: between a node's steps, and between the instants at which anything happens.
 
-use super::budget::{Budget, Kind, Left};
+use super::budget::{Budget, Kind, Remaining};
 use faultline_protocol::Protocol;
 use faultline_protocol::protocol::{Argument, ArgumentKind};
 use faultline_sim::cuts::{self, Sides};
@@ -14,16 +13,16 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use std::collections::BTreeSet;
 
-/// How many of the instants at which something is due a clock jump or a delayed connection aims at, the nearest first.
-const DUES_MAX: usize = 8;
+/// How many upcoming deadlines a clock jump or a delayed connection targets.
+const DEADLINES_MAX: usize = 8;
 
 /// A jump of the wall clock that passes every lease: one hour, in microseconds.
 const FAR_JUMP_MICROS: i64 = 3_600_000_000;
 
-/// The shortest time there is.
-pub(super) const MOMENT: Span = Span::micros(1);
+/// The smallest unit of virtual time.
+pub(super) const TICK: Span = Span::micros(1);
 
-/// What a search may try at the places that a run passes.
+/// The generator of candidate faults.
 pub(super) struct Places {
     protocol: &'static dyn Protocol,
     topology: Topology,
@@ -32,8 +31,8 @@ pub(super) struct Places {
     one_way_cuts: Vec<Sides>,
     /// After this instant no fault begins.
     pub to: Instant,
-    /// Longer than any run: how long what has no end yet lasts.
-    pub for_ever: Span,
+    /// Longer than any run: the placeholder duration of an open fault.
+    pub forever: Span,
 }
 
 impl Places {
@@ -46,11 +45,18 @@ impl Places {
     ) -> Places {
         let count = topology.nodes.len();
         let (cuts, one_way_cuts) = (cuts::both_ways(count), cuts::one_way(count));
-        Places { protocol, topology, budget, cuts, one_way_cuts, to, for_ever: until + Span::seconds(1) }
+        Places { protocol, topology, budget, cuts, one_way_cuts, to, forever: until + Span::seconds(1) }
     }
 
-    /// What can strike the node at a place in its run, or in the gap there.
-    pub fn at_node(&self, node: NodeId, place: Place, driver: &Driver, left: &Left, subjects: &Subjects) -> Vec<Fault> {
+    /// The faults that can be injected into a node at this point.
+    pub fn at_node(
+        &self,
+        node: NodeId,
+        place: Place,
+        driver: &Driver,
+        left: &Remaining,
+        subjects: &Subjects,
+    ) -> Vec<Fault> {
         let may = |kind| left.has(kind, &self.budget);
         let world = driver.world();
         let status = world.status(node);
@@ -65,7 +71,7 @@ impl Places {
             }
         }
         if status == Status::Running && may(Kind::Pause) {
-            faults.push(Fault::Pause { node, place, lasting: self.for_ever });
+            faults.push(Fault::Pause { node, place, lasting: self.forever });
         }
         if status == Status::Running && may(Kind::ClockJump) {
             faults.extend(jumps(driver).into_iter().map(|by_micros| Fault::ClockJump { node, place, by_micros }));
@@ -78,9 +84,8 @@ impl Places {
         faults
     }
 
-    /// What can happen to the network, and to nodes that are down, between two instants: `early`, just after the one,
-    /// and `late`, just before the other, if these differ.
-    pub fn between(&self, early: Instant, late: Option<Instant>, driver: &Driver, left: &Left) -> Vec<Fault> {
+    /// Partitions and restarts between two instants: `early` is just after the first, `late` just before the second.
+    pub fn between(&self, early: Instant, late: Option<Instant>, driver: &Driver, left: &Remaining) -> Vec<Fault> {
         let may = |kind| left.has(kind, &self.budget);
         let mut faults = Vec::new();
         if may(Kind::Restart) {
@@ -101,30 +106,30 @@ impl Places {
         faults
     }
 
-    /// What can happen to a message that is about to leave.
-    pub fn on_the_way(&self, message: MessageName, connected: bool, driver: &Driver, left: &Left) -> Vec<Fault> {
+    /// The faults for a message that is about to be sent.
+    pub fn on_message(&self, message: MessageName, connected: bool, driver: &Driver, left: &Remaining) -> Vec<Fault> {
         let may = |kind| left.has(kind, &self.budget);
         let mut faults = Vec::new();
         if may(Kind::Drop) && !connected {
             faults.push(Fault::Drop { message });
         }
         if may(Kind::Duplicate) && !connected {
-            faults.push(Fault::Duplicate { message, after: self.for_ever });
+            faults.push(Fault::Duplicate { message, after: self.forever });
         }
         if may(Kind::Delay) {
             if connected {
-                // What follows on the connection waits too: how long must be said when the first is sent.
-                let past = |at: &Instant| Fault::Delay { message, by: at.since(driver.now()) + MOMENT };
+                // Later messages on the connection queue behind it, so the delay must be fixed at send time.
+                let past = |at: &Instant| Fault::Delay { message, by: at.since(driver.now()) + TICK };
                 faults.extend(dues(driver).iter().map(past));
             } else {
-                faults.push(Fault::Delay { message, by: self.for_ever });
+                faults.push(Fault::Delay { message, by: self.forever });
             }
         }
         faults
     }
 }
 
-/// What a protocol lets happen at a node, with arguments about the subjects of a run.
+/// The protocol-specific faults at a node, with arguments taken from a run's subjects.
 pub(crate) fn interventions(
     protocol: &'static dyn Protocol,
     topology: &Topology,
@@ -145,15 +150,15 @@ pub(crate) fn interventions(
     found
 }
 
-/// The instants to come at which something is due, the nearest first.
+/// Upcoming deadlines, nearest first.
 fn dues(driver: &Driver) -> Vec<Instant> {
     let mut dues: Vec<Instant> = driver.world().dues().filter(|at| *at > driver.now()).collect();
     dues.dedup();
-    dues.truncate(DUES_MAX);
+    dues.truncate(DEADLINES_MAX);
     dues
 }
 
-/// Jumps that bring the wall clock just before and just after what is due, or take it as far back, or far away.
+/// Clock jumps to just before and after each deadline, as far backwards, and far in both directions.
 fn jumps(driver: &Driver) -> Vec<i64> {
     let mut jumps: Vec<i64> = vec![FAR_JUMP_MICROS, -FAR_JUMP_MICROS];
     for due in dues(driver) {
@@ -164,7 +169,7 @@ fn jumps(driver: &Driver) -> Vec<i64> {
     jumps
 }
 
-/// What the messages and records of the run so far were about.
+/// The subjects of the run's messages and records so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Subjects(pub BTreeSet<u32>);
 

@@ -1,4 +1,4 @@
-//! A search as the page orders it from the worker, and as the worker reports on it: plain words that cross between them.
+//! The serialisable request and report that the page and the worker exchange.
 
 use super::{Aim, Ask, Bounds, Budget, Found, Progress, Search, Standing};
 use crate::Scenario;
@@ -14,31 +14,31 @@ use faultline_text::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Why a run of an order only is not searched.
+/// The error for a fault search on an untimed interleaving.
 pub const BY_ORDER: Text = Text::new(
     "a fault search needs a timed run, but this run is an untimed interleaving",
     "故障搜索需要带时间的运行，而这次运行只是不计时间的事件交错",
 );
 
-/// What is asked.
+/// A search request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     /// The scenario; faults are added only after its instant, if it has one.
     pub link: String,
-    /// The properties by their ids; every safety property if there are none.
+    /// Property IDs; all safety properties if empty.
     pub properties: Vec<String>,
-    /// As [`Budget::read`] has it; crashes and lost messages if it is empty.
+    /// In the syntax of [`Budget::read`]; crashes and dropped messages if empty.
     pub faults: String,
-    /// The most faults together; as [`Budget::read`] has it if there is no number.
+    /// The maximum number of faults per run; see [`Budget::read`] for the default.
     pub at_most: Option<u8>,
     pub aim: Aim,
     pub bounds: Bounds,
-    /// Whether random walks by exchanges come first, where they suit the question; see [`crate::exchanges`].
+    /// Whether to try random walks first, where they apply; see [`crate::exchanges`].
     pub walks_first: bool,
 }
 
 impl Question {
-    /// Any safety property, crashes and lost messages, one fault, then two.
+    /// Any safety property, crashes and dropped messages, one fault, then two.
     pub fn of(link: &Link) -> Question {
         Question {
             link: link.to_string(),
@@ -51,7 +51,7 @@ impl Question {
         }
     }
 
-    /// What a search understands by it.
+    /// Parses and validates the request.
     pub fn ask(&self, catalogue: Catalogue) -> Read<Ask> {
         let link = timed(&self.link, catalogue)?;
         let mut ask = Ask { from: link.at, aim: self.aim, bounds: self.bounds, ..Ask::of(link.scenario) };
@@ -91,7 +91,7 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
     })
 }
 
-/// How a search stands: to be shown while it goes on, and when it is done.
+/// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
     pub standing: Standing,
@@ -108,24 +108,24 @@ pub struct Account {
     pub memory_bytes: u64,
     /// The faults being tried, as links write them.
     pub trying: Vec<String>,
-    /// What was covered, or how far it is, in a sentence.
+    /// Coverage or progress, in one sentence.
     pub sentence: Text,
     pub breaks: Vec<Break>,
-    /// How far the search is: its rounds so far, and the place within this one. Where each break was found, likewise.
+    /// The current iteration and the position within it; `found_at` has the same for each counterexample.
     pub at: (u8, u64),
     pub found_at: Vec<(u8, u64)>,
 }
 
-/// A break that was found.
+/// A counterexample.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Break {
-    /// The property's id.
+    /// The property's ID.
     pub property: String,
-    /// The run, paused where the property is broken; its last faults are those that were added.
+    /// The run, paused where the property is violated; its last faults are those that were added.
     pub link: String,
-    /// The faults that were added, as links write them; none if the scenario breaks the property by itself.
+    /// The faults that were added, as links write them; none if the scenario violates the property by itself.
     pub added: Vec<String>,
-    /// How many actions its order names, if it is a run of an order only.
+    /// The length of its schedule, if it is an untimed interleaving.
     pub order: Option<u32>,
     pub at: EventIndex,
     pub instant: Instant,
@@ -133,7 +133,7 @@ pub struct Break {
 }
 
 impl Account {
-    /// How the search stands now.
+    /// The search's current report.
     pub fn of(search: &Search) -> Account {
         let breaks = search.found().iter().map(Break::of).collect();
         Account { found_at: search.found_at().to_vec(), ..Account::new(&search.progress(), search.ask(), breaks) }
@@ -168,7 +168,7 @@ impl Account {
 }
 
 impl Break {
-    /// A break as it is told.
+    /// The serialisable form of a counterexample.
     pub fn of(found: &Found) -> Break {
         let Scenario { protocol, values, .. } = &found.scenario;
         let topology = protocol.topology(values);

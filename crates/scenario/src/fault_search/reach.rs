@@ -1,26 +1,27 @@
-//! How few faults suffice from each of several instants on: what the strip under the scrubber shows.
+//! The minimum number of faults that violate a property after each of several instants, for the strip under the
+//! scrubber.
 //!
-//! The later the instant, the fewer places are left for faults, so the fewer breaks. A break whose first fault strikes at
-//! some instant serves every earlier one as well, and few searches answer for all instants.
+//! A counterexample whose first fault comes at some instant also serves every earlier instant, so a few searches cover
+//! them all.
 
 use super::{Aim, Ask, Search, Standing};
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
-/// What is known of one instant.
+/// The result for one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reached {
-    /// It is being searched, or its turn is to come.
+    /// Not decided yet.
     NotYet,
-    /// So many faults after it break a property, and fewer do not; 0 if the run breaks it by itself.
+    /// The minimum number of later faults that violate a property; 0 if the run already does.
     Breaks(u8),
-    /// Every run within the budget was tried, and nothing broke.
+    /// No violation in any run within the fault budget.
     Stands,
-    /// The search used up its bounds.
+    /// The search reached a resource limit.
     NotJudged,
 }
 
-/// A search from each of several instants, under way: [`Reach::go_on`] takes it further a slice at a time.
+/// One search per instant. [`Reach::go_on`] advances it in slices.
 pub struct Reach {
     ask: Ask,
     /// In order.
@@ -30,26 +31,26 @@ pub struct Reach {
 }
 
 impl Reach {
-    /// The question from each instant on; the instant and the aim in it are not looked at.
+    /// Ignores the `from` and `aim` of `ask`.
     pub fn new(ask: Ask, mut instants: Vec<Instant>) -> Reach {
         instants.sort_unstable();
         instants.dedup();
         Reach { ask, reached: vec![Reached::NotYet; instants.len()], instants, search: None }
     }
 
-    /// What is known so far, by instant.
+    /// The results so far, by instant.
     pub fn reached(&self) -> impl Iterator<Item = (Instant, Reached)> {
         self.instants.iter().copied().zip(self.reached.iter().copied())
     }
 
-    /// Goes on for about so many steps of runs; says whether everything is known.
+    /// Advances by about this many steps of runs; returns whether everything is known.
     pub fn go_on(&mut self, steps: u32) -> bool {
         let Some(place) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
         let from = self.instants[place];
         let ask = || Ask { from: Some(from), aim: Aim::First, ..self.ask.clone() };
         let search = self.search.get_or_insert_with(|| Search::new(ask()));
         let standing = search.go_on(steps);
-        // A run that breaks by itself needs no fault, whatever else one would break.
+        // A run that already violates a property needs no fault, so the search can stop.
         if standing == Standing::Searching && search.found().is_empty() {
             return false;
         }
@@ -63,7 +64,7 @@ impl Reach {
                     }
                 }
             }
-            // What stands from here stands from every later instant.
+            // Later instants have a subset of these injection points.
             (Standing::Covered, None) => self.reached[place..].fill(Reached::Stands),
             (_, None) => self.reached[place] = Reached::NotJudged,
         }

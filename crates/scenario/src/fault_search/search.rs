@@ -1,6 +1,6 @@
-//! The search itself: depth first over the places of a run, with one fault more at every round.
+//! The search loop: depth-first, with iterative deepening on the number of faults.
 
-use super::branch::{Branch, Came};
+use super::branch::{Advance, Branch};
 use super::found::{Found, Trial};
 use super::places::Places;
 use super::watch::{Mark, Record, Watch};
@@ -11,11 +11,11 @@ use faultline_sim::trace::Ending;
 use std::collections::{BTreeSet, HashSet};
 use std::hash::{BuildHasherDefault, Hasher};
 
-/// A hash is its own hash.
+/// The keys are already hashes.
 #[derive(Default)]
-struct Itself(u64);
+struct IdentityHasher(u64);
 
-impl Hasher for Itself {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
@@ -28,28 +28,27 @@ impl Hasher for Itself {
 /// About how much memory a branch takes, in bytes.
 const BRANCH_BYTES: u64 = 16 * 1024;
 
-/// A search under way: [`Search::go_on`] takes it further a slice at a time, so that whoever runs it can report and
-/// stop whenever it likes.
+/// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
 pub struct Search {
     ask: Ask,
     places: Places,
     trial: Trial,
-    /// The run being followed, on top of those that it branched off from.
+    /// The depth-first stack; the current run is last.
     branches: Vec<Branch>,
     record: Record,
-    seen: HashSet<u64, BuildHasherDefault<Itself>>,
+    seen: HashSet<u64, BuildHasherDefault<IdentityHasher>>,
     /// For each property, whether it is still searched for.
     unsettled: Vec<bool>,
     found: Vec<Found>,
-    /// In which round each was found (that without faults is the first), and in which place of it.
+    /// The iteration (1 for no faults) and position of each counterexample.
     found_at: Vec<(u8, u64)>,
     progress: Progress,
 }
 
 impl Search {
-    /// The budget is cut to what a scenario can hold besides its own faults.
+    /// Caps the budget at the number of faults that the scenario can still hold.
     pub fn new(mut ask: Ask) -> Search {
-        ask.budget = ask.budget.held_to(FAULTS_MAX.saturating_sub(ask.scenario.faults.len()));
+        ask.budget = ask.budget.capped_at(FAULTS_MAX.saturating_sub(ask.scenario.faults.len()));
         let protocol = ask.scenario.protocol;
         let topology = protocol.topology(&ask.scenario.values);
         let trial = Trial::new(&ask, topology.clone());
@@ -83,21 +82,21 @@ impl Search {
             places,
             ask,
         };
-        search.begin_round();
+        search.begin_iteration();
         search
     }
 
-    /// What is asked.
+    /// The search's parameters.
     pub fn ask(&self) -> &Ask {
         &self.ask
     }
 
-    /// The breaks found so far, one for each property at most, each with the fewest faults that suffice.
+    /// The minimal counterexamples so far, at most one per property.
     pub fn found(&self) -> &[Found] {
         &self.found
     }
 
-    /// By finding, in which round it was found, and in which place of it.
+    /// The iteration and position of each counterexample.
     pub fn found_at(&self) -> &[(u8, u64)] {
         &self.found_at
     }
@@ -119,7 +118,7 @@ impl Search {
         (self.progress(), self.found)
     }
 
-    /// Goes on for about so many steps of runs.
+    /// Advances by about this many steps of runs.
     pub fn go_on(&mut self, steps: u32) -> Standing {
         for _ in 0..steps {
             if self.progress.standing != Standing::Searching {
@@ -130,7 +129,7 @@ impl Search {
         self.progress.standing
     }
 
-    fn begin_round(&mut self) {
+    fn begin_iteration(&mut self) {
         let ask = &self.ask;
         let scenario = &ask.scenario;
         let driver =
@@ -146,7 +145,7 @@ impl Search {
     fn step(&mut self) {
         let is_first = self.branches.len() == 1;
         let Some(branch) = self.branches.last_mut() else {
-            self.end_round();
+            self.end_iteration();
             return;
         };
         if let Some(candidate) = branch.untried.pop_front() {
@@ -161,67 +160,67 @@ impl Search {
                 self.progress.candidates += 1;
                 self.progress.runs += 1;
                 self.branches.push(next);
-                self.hold_bounds();
+                self.enforce_bounds();
             }
             return;
         }
         let mut broken = Vec::new();
         let before = branch.driver.steps();
-        let came = branch.go_on(&self.places, self.ask.from, &mut self.record, &mut broken);
+        let advance = branch.go_on(&self.places, self.ask.from, &mut self.record, &mut broken);
         self.progress.steps += u64::from(branch.driver.steps() - before);
         for place in broken {
-            self.break_found(place);
+            self.on_violation(place);
         }
-        match came {
-            Came::On => {}
-            Came::ToAnInstant => self.come_to_an_instant(),
-            Came::ToItsEnd(ending) => self.come_to_its_end(ending),
+        match advance {
+            Advance::Continued => {}
+            Advance::BetweenInstants => self.on_instant_boundary(),
+            Advance::Ended(ending) => self.on_run_end(ending),
         }
     }
 
-    fn come_to_an_instant(&mut self) {
+    fn on_instant_boundary(&mut self) {
         let Some(branch) = self.branches.last_mut() else { return };
         if self.ask.merging {
             let shape = branch.shape();
             if !self.seen.insert(branch.state(shape)) {
                 self.progress.merged += 1;
-                self.leave();
+                self.backtrack();
                 return;
             }
-            let again = if branch.can_repeat() { branch.rounds.again(shape, self.record.steps()) } else { None };
+            let again = if branch.can_repeat() { branch.cycles.again(shape, self.record.steps()) } else { None };
             if let Some(since) = again {
                 self.progress.repeating += 1;
                 for place in branch.watch.pending_since(since) {
-                    self.break_found(place);
+                    self.on_violation(place);
                 }
-                self.leave();
+                self.backtrack();
                 return;
             }
         }
         branch.between_instants(&self.places, self.ask.from, &self.record);
     }
 
-    fn come_to_its_end(&mut self, ending: Ending) {
+    fn on_run_end(&mut self, ending: Ending) {
         let pending = self.branches.last().map_or_else(Vec::new, |branch| branch.watch.pending_since(usize::MAX));
         if ending == Ending::Quiescent {
             for place in pending {
-                self.break_found(place);
+                self.on_violation(place);
             }
         } else {
             self.progress.cut += 1;
             self.progress.open.extend(pending);
         }
-        self.leave();
+        self.backtrack();
     }
 
-    /// The run on top is done.
-    fn leave(&mut self) {
+    /// Backtracks from the current run.
+    fn backtrack(&mut self) {
         if let Some(branch) = self.branches.pop() {
             self.record.cut_back(branch.mark);
         }
     }
 
-    fn end_round(&mut self) {
+    fn end_iteration(&mut self) {
         if self.progress.standing != Standing::Searching {
             return;
         }
@@ -230,12 +229,12 @@ impl Search {
             self.progress.standing = Standing::Covered;
         } else {
             self.progress.depth += 1;
-            self.begin_round();
+            self.begin_iteration();
         }
     }
 
-    /// The run on top breaks a property that is searched for.
-    fn break_found(&mut self, place: usize) {
+    /// Shrinks and records a violation in the current run.
+    fn on_violation(&mut self, place: usize) {
         let Some(branch) = self.branches.last_mut() else { return };
         branch.watch.forget(place);
         if !self.unsettled[place] {
@@ -245,7 +244,7 @@ impl Search {
         match self.trial.minimised(added, self.ask.properties[place]) {
             None => self.progress.not_replayed += 1,
             Some(found) => {
-                // A run that is broken already is no finding: what else would break is looked for.
+                // A violation that needs no added fault does not end the search.
                 let content = self.ask.aim == Aim::First && !found.added.is_empty();
                 self.found.push(found);
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
@@ -262,7 +261,7 @@ impl Search {
         states + self.branches.len() as u64 * BRANCH_BYTES + self.record.bytes()
     }
 
-    fn hold_bounds(&mut self) {
+    fn enforce_bounds(&mut self) {
         if self.progress.runs > self.ask.bounds.runs_max {
             self.progress.standing = Standing::OutOfRuns;
         } else if self.progress.runs.is_multiple_of(256) && self.memory_bytes() > self.ask.bounds.memory_bytes_max {
@@ -280,7 +279,7 @@ mod tests {
     use faultline_catalogue::CATALOGUE;
     use faultline_sim::recorder::Silent;
 
-    /// Every run of a search, whatever its faults, is to the last step the run of its list of faults.
+    /// A forked run equals a fresh run of the same fault list, step for step.
     #[test]
     fn every_run_is_the_run_of_its_faults() {
         for (link, kinds, in_all) in [

@@ -1,5 +1,4 @@
-//! What the search finds by itself, and where it finds nothing: what breaks each protocol by its sources, each with its
-//! budget.
+//! Tests of the fault search. Protocol tests state their fault budget and follow the published results.
 
 mod balancing;
 mod locks;
@@ -31,7 +30,7 @@ fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> Ask {
     ask
 }
 
-/// Where a run breaks a property, and why: what should happen and has not by its end is broken there.
+/// Where and why a run violates a property. A pending liveness property counts as violated at the end.
 fn broken(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
     match &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a property").verdict {
         Verdict::Violated { at, why } => Some((*at, why.clone())),
@@ -40,7 +39,7 @@ fn broken(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
     }
 }
 
-/// What must be so of every break that is found: its link replays to it, and no fault can be left out.
+/// Checks that a counterexample replays from its link and is minimal.
 fn holds_what_it_says(found: &Found) {
     let link = Link::read(&found.link().to_string(), KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     assert_eq!(link.scenario, found.scenario);
@@ -56,7 +55,7 @@ fn holds_what_it_says(found: &Found) {
     }
 }
 
-/// The search breaks the property, with exactly so many faults.
+/// The search violates the property, with exactly this many faults.
 fn breaks(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
     let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
     assert_eq!(progress.not_replayed, 0);
@@ -66,7 +65,7 @@ fn breaks(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) 
     found.clone()
 }
 
-/// The search tries everything within the budget and breaks nothing.
+/// Asserts that there is no violation within the fault budget.
 fn stands(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
@@ -74,8 +73,8 @@ fn stands(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     progress
 }
 
-/// The longest search for what the catalogue shows, in steps: the heartbeats of an ensemble and the polls of a lock make so many
-/// places for faults that some would take minutes. What is left open is not judged.
+/// The longest search for what the catalogue shows, in steps: the heartbeats of an ensemble and the polls of a lock
+/// make this many places for faults that some would take minutes. What is left open is not checked.
 const SEARCHED_STEPS_MAX: u32 = 200_000;
 
 /// What a search gives, without what it cost.
@@ -84,7 +83,7 @@ fn answer(found: &[Found]) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn the_same_question_has_the_same_answer_in_whatever_slices() {
+fn the_result_is_independent_of_slice_size() {
     let ask = || Ask { aim: Aim::Each, ..ask("1/3pc?termination=on&until=20s", "", "crash,cut", 1) };
     let (whole, found) = Search::new(ask()).finish();
     for slice in [1, 7, 1_000] {
@@ -124,7 +123,7 @@ fn from_an_instant_faults_come_only_after_it() {
     // Once every pre-commit has left, the coordinator may die.
     stands("1/3pc?t=5ms", "agreement", "crash:c=1", 1);
     stands("1/3pc?t=5.1ms", "agreement", "drop:p1,crash:p1", 1);
-    // What was broken before that instant is broken without more faults.
+    // What was violated before that instant is violated without more faults.
     breaks("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
     // Nothing can be added after the run's end.
     let (progress, found) = Search::new(ask("1/3pc?t=200s", "agreement", "crash", 2)).finish();
@@ -132,7 +131,7 @@ fn from_an_instant_faults_come_only_after_it() {
 }
 
 #[test]
-fn the_scenarios_own_faults_stand() {
+fn the_scenarios_own_faults_are_kept() {
     let found = breaks("1/3pc?decision-retry=10s&drop=c:pre-commit.1:p2", "agreement", "drop", 1, 1);
     assert_eq!(found.scenario.faults.len(), 2);
     assert!(found.link().to_string().contains("drop=c:pre-commit.1:p2&drop=c:abort.1:p"), "{}", found.link());
@@ -147,7 +146,10 @@ fn a_search_keeps_within_its_bounds() {
     assert_eq!((small.standing, small.covered), (Standing::OutOfMemory, Some(1)));
     let asked = ask("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
-    assert!(sentence.en.contains("reached its memory limit") && sentence.en.contains("at most 1 crash or dropped message were"));
+    assert!(
+        sentence.en.contains("reached its memory limit")
+            && sentence.en.contains("at most 1 crash or dropped message were")
+    );
     assert!(sentence.zh.contains("最多 1 次宕机或消息丢失的情形都已试过"), "{}", sentence.zh);
 }
 
@@ -189,7 +191,7 @@ fn what_a_run_is_about_is_tried_without_being_chosen() {
 }
 
 #[test]
-fn a_question_crosses_to_the_worker_and_its_account_back() {
+fn requests_and_reports_survive_serialisation() {
     let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let question = Question { faults: "crash:c=1".to_owned(), ..Question::of(&link) };
     let bytes = postcard::to_allocvec(&question).expect("plain data");
@@ -259,7 +261,7 @@ mod full {
             let run = Run::of(shown.clone());
             let Some(budget) = Budget::of_faults(&shown.faults) else { continue };
             for judged in run.verdicts.iter().filter(|judged| judged.property.kind == PropertyKind::Always) {
-                // What random walks look for first stands in the tests of `exchanges`.
+                // The tests of `exchanges` cover these.
                 let has_walks = listed.protocol.holds_without_timing(&shown.values, judged.property);
                 if has_walks || shown.faults.len() > 3 || broken(&run, judged.property).is_none() {
                     continue;

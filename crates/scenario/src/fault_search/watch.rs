@@ -1,4 +1,4 @@
-//! The monitors of a search, and the record that they look at: kept as one for all runs, cut back where a run branches.
+//! Property monitors and their trace. All runs share one trace, which is truncated on backtracking.
 
 use super::places::Subjects;
 use faultline_check::{Judgement, Monitor, Property, PropertyKind, View};
@@ -11,13 +11,13 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepIndex, Trace};
 use std::sync::Arc;
 
-/// A property that is searched for, watched on one run.
+/// One property's monitor on one run.
 struct Watched {
-    /// Its place in the list of those that are searched for.
+    /// Its index in the search's properties.
     place: usize,
     kind: PropertyKind,
     monitor: Box<dyn Monitor>,
-    /// Since which step something that should happen has not.
+    /// The step since which the property has been pending.
     pending: Option<usize>,
 }
 
@@ -47,12 +47,12 @@ impl Watch {
         Watch(wanted.map(again).collect())
     }
 
-    /// Looks for it no more on this run.
+    /// Stops checking a property on this run.
     pub fn forget(&mut self, place: usize) {
         self.0.retain(|watched| watched.place != place);
     }
 
-    /// The properties of which something should happen, and has not since this step of the run or longer.
+    /// The liveness properties that have been pending since `step` or earlier.
     pub fn pending_since(&self, step: usize) -> Vec<usize> {
         let is_pending = |watched: &&Watched| {
             watched.kind == PropertyKind::Eventually && watched.pending.is_some_and(|since| since <= step)
@@ -82,7 +82,7 @@ impl Watch {
     }
 }
 
-/// How long the record is at a place.
+/// A position in the record to backtrack to.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Mark {
     messages: usize,
@@ -92,7 +92,7 @@ pub(crate) struct Mark {
     clocks: usize,
 }
 
-/// As much of a trace as monitors look at.
+/// The part of a trace that monitors need.
 #[derive(Default)]
 pub(crate) struct Record(Trace);
 
@@ -120,7 +120,7 @@ impl Record {
         &self.0
     }
 
-    /// What the messages, records and timers so far were about.
+    /// The subjects of the messages, records and timers so far.
     pub fn subjects(&self) -> Subjects {
         let messages = self.0.messages.iter().map(|message| message.name.subject);
         let locals = self.0.locals.iter().map(|local| local.name.subject);
@@ -152,7 +152,7 @@ impl Record {
 pub(crate) struct Tape<'a> {
     pub record: &'a mut Record,
     pub watch: &'a mut Watch,
-    /// The properties that were broken.
+    /// The properties that were violated.
     pub broken: &'a mut Vec<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! How a search stands, in words.
+//! The status and coverage of a search as text.
 
 use super::budget::{Budget, Kind};
 use super::{Ask, Progress, Standing};
@@ -7,7 +7,7 @@ use faultline_sim::time::Instant;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// A number as people write it: 48,210.
+/// A number with thousands separators: 48,210.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
@@ -20,7 +20,7 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
-/// So many of what a word says in English: "1 run", "48,210 runs".
+/// A count with its English noun: "1 run", "48,210 runs".
 pub fn counted(number: u64, one: &str) -> String {
     let several = if number == 1 { "" } else { "s" };
     format!("{} {one}{several}", grouped(number))
@@ -44,7 +44,7 @@ impl Budget {
         self.allowances().iter().any(|allowance| allowance.kind == kind)
     }
 
-    /// What may happen at most: "2 crashes, restarts or dropped messages".
+    /// The fault budget as text: "2 crashes, restarts or dropped messages".
     pub fn at_most(&self, number: u8) -> Text {
         let kinds =
             Kind::ALL.into_iter().filter(|kind| self.uses(*kind)).map(|kind| kind.name(number)).collect::<Vec<_>>();
@@ -75,7 +75,7 @@ fn listed<'a>(names: &'a [Text], language: fn(&'a Text) -> &'a str, comma: &str,
 }
 
 impl Progress {
-    /// For how long each run was watched, and where faults struck.
+    /// The injection window and the duration of each run.
     fn watched(&self, ask: &Ask) -> Text {
         let until = ask.scenario.until;
         let window = span(until);
@@ -96,7 +96,7 @@ impl Progress {
         }
     }
 
-    /// What was covered, in one sentence or two, when so many properties were broken.
+    /// Coverage or progress as a sentence, given the number of violated properties.
     pub fn sentence(&self, ask: &Ask, broken: usize) -> Text {
         let budget = &ask.budget;
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
@@ -134,9 +134,7 @@ impl Progress {
                             format!("最多 {}的情形都已试过", covered.zh),
                         )
                     }
-                    None => {
-                        ("the original run did not finish".to_owned(), "原始运行尚未完成".to_owned())
-                    }
+                    None => ("the original run did not finish".to_owned(), "原始运行尚未完成".to_owned()),
                 };
                 say!(
                     "Incomplete: the search reached its {what} limit after {counted}; {en}",

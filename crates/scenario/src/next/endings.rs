@@ -1,4 +1,4 @@
-//! How each of several things would end that may come next: the runs are made one after the other, a slice at a time.
+//! The outcome of each possible next event, computed incrementally.
 
 use super::Prospect;
 use crate::Scenario;
@@ -9,13 +9,13 @@ use faultline_sim::fault::Fault;
 use faultline_sim::trace::Ending;
 use faultline_text::Text;
 
-/// A run that is longer than this is not judged in passing.
+/// Longer runs get no outcome.
 const EVENTS_MAX: u32 = 20_000;
 
-/// How a run ends: what it is asked about, and the sentence for that. None where the run is too long, or nothing is judged.
+/// The headline property's verdict and its sentence. `None` if the run is too long or no property is checked.
 pub type End = Option<(Judged, &'static Text)>;
 
-/// The ends of what may come next, as far as they are known.
+/// The outcomes computed so far.
 pub struct Endings {
     scenario: Scenario,
     faults: Vec<Option<Fault>>,
@@ -24,13 +24,12 @@ pub struct Endings {
 }
 
 impl Endings {
-    /// Nothing is known yet.
     pub fn new(run: &Run, prospects: &[Prospect]) -> Endings {
         let faults = prospects.iter().map(|prospect| prospect.fault.clone()).collect();
         Endings { scenario: run.scenario.clone(), faults, ends: Vec::new(), making: None }
     }
 
-    /// Goes on for so many actions of a run; says whether all ends are known.
+    /// Advances by this many actions of a run; returns whether all ends are known.
     pub fn go_on(&mut self, actions: u32) -> bool {
         let Some(fault) = self.faults.get(self.ends.len()) else { return true };
         let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
@@ -50,7 +49,7 @@ impl Endings {
         self.ends.len() == self.faults.len()
     }
 
-    /// The ends that are known, in the order of what was asked about.
+    /// The outcomes so far, in the order of the events.
     pub fn known(&self) -> &[End] {
         &self.ends
     }

@@ -1,9 +1,8 @@
-//! What may come next at an instant of a run, for whoever wants to choose: what is under way, the timers that are set, and
-//! a few faults. Each is a fault more in the scenario's list, and nothing else: so it is part of the link, and what is
-//! taken out again leaves the very run that was there before.
+//! The events that can happen next in a run: in-flight messages, timers and a few faults. Each choice is stored as one
+//! more fault, so it is part of the link, and removing it restores the original run.
 
 mod endings;
-mod strikes;
+mod faults;
 #[cfg(test)]
 mod tests;
 mod trail;
@@ -19,10 +18,10 @@ use faultline_sim::schedule::Scheduled;
 use faultline_sim::trace::{EventIndex, Loss, StepKind};
 use faultline_text::Text;
 
-/// How many things that are under way or set are listed at most, the first in time: as many as one reads.
+/// The maximum number of messages and timers listed, earliest first.
 const LISTED_MAX: usize = 12;
 
-/// Where something that may come next stands in the list.
+/// The section of the list that an event belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     UnderWay,
@@ -30,28 +29,27 @@ pub enum Group {
     Faults,
 }
 
-/// Something that may come next.
+/// A possible next event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prospect {
     pub group: Group,
-    /// "p1 gets commit 1 from c"
+    /// The event's label.
     pub name: Text,
-    /// What the scenario's list has to have besides for it to come next. None for what happens by itself and cannot be
-    /// put off, such as the scenario's own faults.
+    /// The fault to add to make it happen next. `None` if it cannot be postponed, like the scenario's own faults.
     pub fault: Option<Fault>,
 }
 
-/// The list.
+/// The possible next events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
     /// The first is what the run itself does next, if it does anything. A group stands together.
     pub prospects: Vec<Prospect>,
-    /// How many that come later still were left out.
+    /// The number of later events omitted.
     pub left_out: usize,
 }
 
 impl Next {
-    /// What may come just after an event. None if the run was made elsewhere.
+    /// The events that can follow `event`. `None` if the run was computed elsewhere.
     pub fn after(run: &Run, event: EventIndex) -> Option<Next> {
         if run.scenario.schedule.is_some() {
             return Some(Next::default());
@@ -61,14 +59,14 @@ impl Next {
         let choices = driver.choices();
         let left_out = choices.len().saturating_sub(LISTED_MAX);
         let listed = &choices[..choices.len().min(LISTED_MAX)];
-        let own = by_itself(run, event, choices.first(), &words);
+        let own = forced_next(run, event, choices.first(), &words);
         let mut prospects: Vec<Prospect> = own.into_iter().collect();
         prospects.extend(listed.iter().map(|choice| Prospect {
             group: group(&choice.action),
             name: words.action(&choice.action),
             fault: Some(choice.fault()),
         }));
-        prospects.extend(strikes::telling(run, &driver, listed).into_iter().map(|fault| Prospect {
+        prospects.extend(faults::suggested(run, &driver, listed).into_iter().map(|fault| Prospect {
             group: Group::Faults,
             name: words.step(&fault),
             fault: Some(fault),
@@ -87,8 +85,8 @@ fn group(action: &Scheduled) -> Group {
     }
 }
 
-/// What the run does next, where that is nothing that one could choose.
-fn by_itself(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Words) -> Option<Prospect> {
+/// The run's own next event, if it is not one of the choices.
+fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Words) -> Option<Prospect> {
     let trace = &run.trace;
     let step = trace.steps[*trace.events.get(event as usize + 1)? as usize];
     let faults = &run.scenario.faults;

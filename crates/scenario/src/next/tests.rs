@@ -55,7 +55,7 @@ fn looked_at(run: &Run) -> impl Iterator<Item = EventIndex> {
 }
 
 #[test]
-fn what_is_chosen_comes_next_and_nothing_before_it_changes() {
+fn a_choice_happens_next_and_preserves_the_prefix() {
     for link in RUNS {
         let run = Run::of(scenario(link));
         for event in looked_at(&run) {
@@ -75,11 +75,8 @@ fn what_is_chosen_comes_next_and_nothing_before_it_changes() {
                     }
                     Fault::Drop { .. } => assert!(other.trace.applied(run.scenario.faults.len() as u16), "{what}"),
                     _ => {
-                        let strikes = StepKind::Strike(run.scenario.faults.len() as u16);
-                        assert!(
-                            next.is_some_and(|next| next.kind == strikes),
-                            "{link} after {event}: {what}: {next:?}"
-                        );
+                        let faults = StepKind::Strike(run.scenario.faults.len() as u16);
+                        assert!(next.is_some_and(|next| next.kind == faults), "{link} after {event}: {what}: {next:?}");
                     }
                 }
             }
@@ -88,7 +85,7 @@ fn what_is_chosen_comes_next_and_nothing_before_it_changes() {
 }
 
 #[test]
-fn number_one_is_what_the_run_does_by_itself() {
+fn the_first_choice_is_the_default_event() {
     for link in RUNS {
         let run = Run::of(scenario(link));
         for event in looked_at(&run).filter(|event| event + 1 < run.len()) {
@@ -103,10 +100,10 @@ fn number_one_is_what_the_run_does_by_itself() {
     }
 }
 
-/// Two clients hold a lock by their own belief, and what each has written is under way to the same store.
+/// Two clients hold a lock by their own belief, and what each has written is in flight to the same store.
 const TWO_WRITES: &str = "1/redis-lock-pause?seed=18&retry=45s&pause=c1@before:write.1:r+31807ms";
 
-/// The run, the first event after which both writes are under way, and the two.
+/// The run, the first event after which both writes are in flight, and the two.
 fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
     let run = Run::of(scenario(TWO_WRITES));
     let is_write = |prospect: &Prospect| matches!(&prospect.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
@@ -121,7 +118,7 @@ fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
 }
 
 #[test]
-fn whose_write_comes_first_decides_whose_data_stays() {
+fn write_order_decides_the_final_value() {
     let (run, _, [first, second]) = two_writes();
     let last = |run: &Run| {
         let mut writes = run.trace.steps.iter().filter_map(|step| match step.kind {
@@ -135,7 +132,7 @@ fn whose_write_comes_first_decides_whose_data_stays() {
 }
 
 #[test]
-fn what_is_taken_back_leaves_the_same_run() {
+fn undoing_a_choice_restores_the_run() {
     let (run, event, [_, second]) = two_writes();
     let mut other = chosen(&run, &second);
     // A second choice on top of the first, and both taken back.
@@ -153,7 +150,7 @@ fn what_is_taken_back_leaves_the_same_run() {
 }
 
 #[test]
-fn whoever_goes_back_and_chooses_anew_gives_up_what_was_chosen_for_later() {
+fn choosing_again_discards_later_choices() {
     let (run, event, [first, second]) = two_writes();
     let before = Before::of(&run.scenario);
     let other = Run::of(Trail { run: &run, before, event }.and_then(second));
@@ -163,7 +160,7 @@ fn whoever_goes_back_and_chooses_anew_gives_up_what_was_chosen_for_later() {
 }
 
 #[test]
-fn each_ends_as_its_own_run_does() {
+fn each_outcome_matches_its_full_run() {
     let (run, event, _) = two_writes();
     let prospects = Next::after(&run, event).unwrap().prospects;
     let mut endings = Endings::new(&run, &prospects);

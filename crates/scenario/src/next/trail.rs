@@ -1,5 +1,5 @@
-//! What was chosen so far: the faults of the list from some place on, as far as they have come to pass at the pen. Whoever
-//! goes back and chooses anew, or takes a choice back, gives up what was chosen for later.
+//! The history of choices up to the playhead. Choosing again from an earlier point, or undoing a choice, discards later
+//! choices.
 
 use crate::Scenario;
 use crate::run::Run;
@@ -8,17 +8,17 @@ use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex};
 
-/// What a scenario was before anything was chosen.
+/// The scenario's extent before any choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Before {
     /// How many faults its list had.
     faults: usize,
-    /// For how long it was watched.
+    /// Its window.
     until: Span,
 }
 
 impl Before {
-    /// As far as the scenario itself tells it: choices begin with the first that says what comes first.
+    /// Inferred from the scenario: choices begin at its first [`Fault::First`].
     pub fn of(scenario: &Scenario) -> Before {
         let first = scenario.faults.iter().position(|fault| matches!(fault, Fault::First { .. }));
         Before { faults: first.unwrap_or(scenario.faults.len()), until: scenario.until }
@@ -34,7 +34,7 @@ pub struct Trail<'a> {
 }
 
 impl<'a> Trail<'a> {
-    /// The choices that have come to pass, each with the event at which it did.
+    /// The choices that have taken effect, each with its event.
     pub fn chosen(&self) -> impl DoubleEndedIterator<Item = (EventIndex, &'a Fault)> {
         let Trail { run, before, event } = *self;
         let later = run.scenario.faults.iter().enumerate().skip(before.faults);
@@ -42,7 +42,7 @@ impl<'a> Trail<'a> {
         struck.filter(move |(struck, _)| *struck <= event)
     }
 
-    /// The scenario in which this comes next; what was chosen for later is given up.
+    /// The scenario in which this fault comes next. Later choices are discarded.
     pub fn and_then(&self, fault: Fault) -> Scenario {
         let chosen = self.chosen().map(|(_, fault)| fault.clone()).chain([fault]);
         self.with(chosen.collect())
@@ -68,7 +68,7 @@ impl<'a> Trail<'a> {
     }
 }
 
-/// The event at which a fault of the list struck first.
+/// The event at which a fault first took effect.
 pub fn struck_at(run: &Run, fault: FaultIndex) -> Option<EventIndex> {
     let step = run.trace.struck.get(usize::from(fault))?.first()?;
     Some(run.trace.event_of(*step))

@@ -1,4 +1,4 @@
-//! How a search without time stands, and what it found, in words that cross from the worker to the page.
+//! The model checker's serialisable report.
 
 use super::search::OrderSearch;
 use crate::fault_search::{Break, Budget, counted, grouped, memory};
@@ -8,10 +8,10 @@ use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
 
-/// How the search stands: to be shown while it goes on, and when it is done.
+/// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
-    /// Why it ended; none while it searches, or makes the runs that show what it found.
+    /// Why it ended; `None` while it searches or builds counterexamples.
     pub end: Option<End>,
     /// Distinct states.
     pub states: u64,
@@ -22,21 +22,21 @@ pub struct Account {
     /// States that are seen and not expanded.
     pub frontier: u64,
     pub memory_bytes: u64,
-    /// What was covered, or how far it is, in a sentence.
+    /// Coverage or progress, in one sentence.
     pub sentence: Text,
-    /// How sure it is that two states were never taken for one, in a sentence, once the search has ended.
+    /// The risk of a fingerprint collision, once the search has ended.
     pub identity: Option<Text>,
-    /// What became of each property that was asked for, once the search has ended.
+    /// The verdict on each property, once the search has ended.
     pub verdicts: Vec<Verdict>,
 }
 
-/// What became of a property over all runs.
+/// A property's verdict over all runs searched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
-    /// The property's id.
+    /// The property's ID.
     pub property: String,
     pub judged: Judged,
-    /// The run that breaks it, if it is broken and a run shows it.
+    /// The counterexample, if there is one and it replays.
     pub opens: Option<Break>,
 }
 
@@ -44,9 +44,9 @@ pub struct Verdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Judged {
     Holds,
-    /// In a run of so many steps.
+    /// With the counterexample's length in steps.
     Violated(u32),
-    /// What is only possible happens, in a run of so many steps.
+    /// A reachability property, with its witness's length in steps.
     Seen(u32),
     NotSeen,
     /// The search ended before it could tell.
@@ -54,18 +54,19 @@ pub enum Judged {
 }
 
 impl Account {
-    /// How the search stands now.
+    /// The search's current report.
     pub fn of(checking: &OrderSearch) -> Account {
         let progress = checking.progress;
         let report = checking.report.as_ref().filter(|report| checking.found.len() >= report.findings.len());
         let verdicts: Vec<Verdict> = report.map_or_else(Vec::new, |report| {
-            let told = report.findings.iter().zip(&checking.found);
-            told.map(|(finding, found)| Verdict {
-                property: finding.id.to_owned(),
-                judged: Judged::of(&finding.outcome),
-                opens: found.as_ref().map(Break::of),
-            })
-            .collect()
+            let findings = report.findings.iter().zip(&checking.found);
+            findings
+                .map(|(finding, found)| Verdict {
+                    property: finding.id.to_owned(),
+                    judged: Judged::of(&finding.outcome),
+                    opens: found.as_ref().map(Break::of),
+                })
+                .collect()
         });
         let identity = report.map(|report| match report.identity {
             Identity::Exact => Text::new("States were compared exactly", "状态经过精确比较，不存在哈希冲突"),
@@ -87,21 +88,19 @@ impl Account {
         };
         let topology = checking.scenario.protocol.topology(&checking.scenario.values);
         account.sentence = match account.end {
-            None if checking.report.is_some() => {
-                Text::new("Building the counterexample", "正在生成反例")
-            }
-            None => account.under_way(),
+            None if checking.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
+            None => account.progress_sentence(),
             Some(end) => account.covered(end, topology.nodes.len(), &checking.budget),
         };
         account
     }
 
-    /// The first property that is broken.
+    /// The first property that is violated.
     pub fn broken(&self) -> Option<&Verdict> {
         self.verdicts.iter().find(|verdict| matches!(verdict.judged, Judged::Violated(_)))
     }
 
-    /// The figures of a search that has taken so many microseconds, each with its name.
+    /// Labelled statistics, given the elapsed time.
     pub fn figures(&self, took_micros: u64) -> [(Text, String); 5] {
         let per_second = u128::from(self.states) * 1_000_000 / u128::from(took_micros.max(1));
         [
@@ -113,7 +112,7 @@ impl Account {
         ]
     }
 
-    fn under_way(&self) -> Text {
+    fn progress_sentence(&self) -> Text {
         let (depth, states, frontier) = (self.depth, grouped(self.states), grouped(self.frontier));
         say!(
             "Searching at depth {depth}: {states} states so far, {frontier} in the frontier",
@@ -171,7 +170,7 @@ impl Judged {
         }
     }
 
-    /// In words; a property of that kind.
+    /// The verdict as text, for a property of this kind.
     pub fn words(self, kind: PropertyKind) -> Text {
         let counted = match self {
             Judged::Violated(steps) | Judged::Seen(steps) => counted(steps.into(), "step"),

@@ -1,5 +1,5 @@
-//! What a search without time has found, made a run to look at: in time, by faults alone, where that is possible; else
-//! in the order found, one action after the other.
+//! Model checking of a scenario: all interleavings within a fault budget. A counterexample is replayed as a timed run
+//! if faults alone can reproduce it, and otherwise as a schedule.
 
 mod account;
 mod question;
@@ -28,11 +28,10 @@ use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// How far a fault search looks for the same break, where following the order in time does not lead to it.
+/// The run limit of the fallback fault search, used when steering does not reproduce a counterexample.
 const RUNS_MAX: u64 = 4_000;
 
-/// All runs of a scenario's nodes. The scenario's own faults and schedule are no part of it: a search without time places
-/// faults itself.
+/// The state space of a scenario. Its own faults and schedule are ignored: the model checker injects faults itself.
 pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: TimerRule, budget: Faults) -> Worlds {
     let topology = scenario.protocol.topology(&scenario.values);
     let intervenes = budget.allowances().iter().any(|allowance| allowance.allowed == Allowed::Intervention);
@@ -40,7 +39,7 @@ pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: Tim
     Worlds::new(topology, scenario.seed, properties, rule, budget).with_interventions(interventions)
 }
 
-/// Everything that the protocol lets happen at any node, about what its run without faults is about.
+/// Every protocol-specific fault at every node, on the subjects of the fault-free run.
 fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
     let run = Run::of(plain(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
@@ -59,7 +58,7 @@ fn plain(scenario: &Scenario) -> Scenario {
     Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() }
 }
 
-/// Whether a search without time can place faults of that kind.
+/// Whether the model checker can inject faults of that kind.
 pub fn places(kind: Kind) -> bool {
     allowed(kind).is_ok()
 }
@@ -73,7 +72,7 @@ pub fn timer_conflict(scenario: &Scenario, rule: TimerRule) -> Option<Text> {
     ))
 }
 
-/// A kind of fault as a search without time understands it; the error says why it means nothing there.
+/// Converts a fault kind for the model checker, or explains why it does not apply.
 fn allowed(kind: Kind) -> Result<Allowed, Text> {
     Ok(match kind {
         Kind::Crash => Allowed::Crash,
@@ -100,7 +99,7 @@ fn allowed(kind: Kind) -> Result<Allowed, Text> {
     })
 }
 
-/// A budget as a search without time understands it; the error says which kind of fault means nothing there.
+/// Converts a fault budget for the model checker, or explains which kind does not apply.
 pub fn faults(budget: &Budget) -> Result<Faults, Text> {
     let allowance = |allowance: &fault_search::Allowance| {
         let fault_search::Allowance { kind, node, intervention, most } = *allowance;
@@ -111,23 +110,22 @@ pub fn faults(budget: &Budget) -> Result<Faults, Text> {
         .ok_or_else(|| say!("more than {ALLOWANCES_MAX} kinds of faults", "故障种类超过 {ALLOWANCES_MAX} 种"))
 }
 
-/// A run that breaks the property of a finding as the search says; none if the finding is of no broken property, or if no
-/// run shows it (its nodes read clocks, say). Its scenario has a schedule if it is of an order only: then there is no
-/// list of faults that brings it about in time, or none was found.
+/// A replayable counterexample for a finding; `None` if it is not a violation or does not replay (for example, because
+/// nodes read clocks). It has a schedule if no fault list was found that reproduces it in a timed run.
 pub fn shown(scenario: &Scenario, worlds: &Worlds, finding: &Finding<WorldState>) -> Option<Found> {
     let Outcome::Violated { path, trapped_among } = &finding.outcome else { return None };
     let property = worlds.properties().iter().find(|property| property.id == finding.id)?;
     let order = worlds.ordered(path)?;
     let plain = plain(scenario);
-    let goes_round = trapped_among.is_some_and(|size| size > 1);
-    in_time(&plain, &order, property, goes_round).or_else(|| in_order(&plain, &order, property))
+    let has_cycle = trapped_among.is_some_and(|size| size > 1);
+    as_timed_run(&plain, &order, property, has_cycle).or_else(|| in_order(&plain, &order, property))
 }
 
-/// By faults alone.
-fn in_time(plain: &Scenario, order: &[Ordered], property: &'static Property, goes_round: bool) -> Option<Found> {
+/// Reproduces an interleaving as a timed run, using only faults.
+fn as_timed_run(plain: &Scenario, order: &[Ordered], property: &'static Property, has_cycle: bool) -> Option<Found> {
     let ask = Ask { properties: vec![property], ..Ask::of(plain.clone()) };
     let topology = plain.protocol.topology(&plain.values);
-    let trial = Trial::new(&ask, topology.clone()).content_with_never(goes_round);
+    let trial = Trial::new(&ask, topology.clone()).content_with_never(has_cycle);
     let (faults, _) = apart(order);
     let steered = steering::steered(plain, &topology, order);
     let found =
@@ -140,7 +138,7 @@ fn in_time(plain: &Scenario, order: &[Ordered], property: &'static Property, goe
     })
 }
 
-/// In the order found.
+/// Replays an interleaving as a schedule.
 pub(crate) fn in_order(plain: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
     let (faults, schedule) = apart(order);
     if faults.len() > FAULTS_MAX || schedule.actions.len() > SCHEDULE_MAX {

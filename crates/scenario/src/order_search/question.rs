@@ -1,4 +1,4 @@
-//! A search without time as the page orders it from the worker: plain words that cross between them.
+//! The serialisable model-checking request.
 
 use super::{faults, worlds};
 use crate::Scenario;
@@ -13,23 +13,23 @@ use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
 
-/// What is asked.
+/// A model-checking request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// The scenario; its own faults are no part of it.
+    /// The scenario; its own faults are ignored.
     pub link: String,
-    /// The properties by their ids; every safety property if there are none.
+    /// Property IDs; all safety properties if empty.
     pub properties: Vec<String>,
-    /// As [`Budget::read`] has it; no faults if it is empty.
+    /// In the syntax of [`Budget::read`]; no faults if empty.
     pub faults: String,
-    /// The most faults together; as [`Budget::read`] has it if there is no number.
+    /// The maximum number of faults per run; see [`Budget::read`] for the default.
     pub at_most: Option<u8>,
     /// Check a user's choice with [`super::timer_conflict`] first.
     pub timers: TimerRule,
     pub bounds: Bounds,
 }
 
-/// How far such a search may go before it gives up.
+/// Resource limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bounds {
     /// Distinct states.
@@ -45,7 +45,7 @@ impl Default for Bounds {
     }
 }
 
-/// What a search understands by a question.
+/// A parsed and validated request.
 pub struct Ask {
     pub scenario: Scenario,
     pub worlds: Worlds,

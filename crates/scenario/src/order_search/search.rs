@@ -1,5 +1,5 @@
-//! A search without time under way, a slice at a time: first through the states, then, one finding after the other, for
-//! the run that shows it. It is content with the first property broken.
+//! Incremental model checking: explores states up to the first violation, then builds a counterexample for each
+//! finding.
 
 use super::question::Ask;
 use super::shown;
@@ -9,7 +9,7 @@ use faultline_check::search::{Progress, Report, Search};
 use faultline_check::worlds::{WorldState, Worlds};
 use std::sync::Arc;
 
-/// See the module's own words. [`OrderSearch::go_on`] takes it further.
+/// A model check in progress. [`OrderSearch::go_on`] advances it in slices.
 pub struct OrderSearch {
     pub(super) scenario: Scenario,
     pub(super) worlds: Arc<Worlds>,
@@ -17,9 +17,9 @@ pub struct OrderSearch {
     /// None once it is over.
     search: Option<Search<'static, Worlds>>,
     pub(super) progress: Progress,
-    /// What the search came to, once it is over.
+    /// The result, once the search is over.
     pub(super) report: Option<Report<WorldState>>,
-    /// Of so many findings, in order, the run that shows it, if there is one.
+    /// The counterexample, if any, of each finding processed so far.
     pub(super) found: Vec<Option<Found>>,
 }
 
@@ -38,7 +38,7 @@ impl OrderSearch {
         }
     }
 
-    /// Goes on by one batch of states, or one finding; says whether everything is known.
+    /// Goes on by one batch of states, or one finding; returns whether everything is known.
     pub fn go_on(&mut self) -> bool {
         if let Some(search) = &mut self.search {
             let searches = search.advance() && !search.has_broken();

@@ -1,6 +1,6 @@
-//! An order followed in time: every datagram is kept back until it is its turn at its receiver, faults strike when it is
-//! theirs. Timers and disks keep their own time; where these do not fit the order, it is not followed, and whoever tries
-//! the faults will notice.
+//! Steering of a timed run into a given interleaving. Each datagram is held until its turn at the receiver, and each
+//! fault is injected in its turn. Timers and disks keep their own timing, so steering can fail: the caller must replay
+//! the result.
 
 use crate::Scenario;
 use faultline_check::worlds::{Ordered, apart};
@@ -16,28 +16,28 @@ use faultline_sim::trace::{FaultIndex, Local, LocalIndex, Message, MessageIndex,
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// An order is given up after so many actions of the driver.
+/// Steering gives up after this many driver actions.
 const ACTIONS_MAX: u32 = 100_000;
-const MOMENT: Span = Span::micros(1);
+const TICK: Span = Span::micros(1);
 
-/// What a node has to do next.
+/// A node's next step in the interleaving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Task {
     Action(Scheduled),
-    /// The fault in this place of the order's faults strikes; for a partition, once every node has come to it.
+    /// Inject the fault with this index. A partition waits until every node has reached it.
     Fault(usize),
-    /// It is over.
+    /// End the fault with this index.
     End(usize),
 }
 
-/// A datagram that is kept back.
-struct Kept {
-    /// The fault that keeps it, and the one that doubles it, in the driver's list.
+/// A held datagram.
+struct Held {
+    /// The driver's indices of the faults that delay and duplicate it.
     by: FaultIndex,
-    doubled: Option<FaultIndex>,
+    duplicated: Option<FaultIndex>,
     /// When it would have arrived.
     plain: Instant,
-    /// When it, and its copy if it has one, were let go.
+    /// When it and its duplicate, if any, were released.
     released: Vec<Instant>,
 }
 
@@ -46,30 +46,30 @@ struct Plan {
     nodes: Vec<VecDeque<Task>>,
     /// How often each message has arrived in its turn.
     arrived: BTreeMap<MessageName, usize>,
-    /// What the steps so far speak of.
+    /// The messages and timers that steps refer to.
     names: Trace,
 }
 
-/// An order being followed.
+/// A run that is being steered.
 struct Steering {
     driver: Driver,
     plan: Plan,
-    /// The order's faults, and the place of each in the driver's list once it stands there.
+    /// The interleaving's faults, and the driver's index of each once it is added.
     faults: Vec<Fault>,
     known: Vec<Option<FaultIndex>>,
-    kept: BTreeMap<MessageName, Kept>,
+    held: BTreeMap<MessageName, Held>,
     /// Longer than the run.
-    for_ever: Span,
+    forever: Span,
 }
 
-/// The faults that bring the order about, as far as faults can; none if it comes to nothing.
+/// Faults that reproduce the interleaving; `None` if steering fails.
 pub(super) fn steered(scenario: &Scenario, topology: &Topology, order: &[Ordered]) -> Option<Vec<Fault>> {
     let mut steering = Steering::new(scenario, topology, order);
     for _ in 0..ACTIONS_MAX {
         if steering.plan.is_done() {
             return Some(steering.faults());
         }
-        steering.let_go();
+        steering.release_next();
         if !steering.advance() {
             break;
         }
@@ -79,16 +79,16 @@ pub(super) fn steered(scenario: &Scenario, topology: &Topology, order: &[Ordered
 
 impl Steering {
     fn new(scenario: &Scenario, topology: &Topology, order: &[Ordered]) -> Steering {
-        let for_ever = scenario.until + Span::seconds(1);
+        let forever = scenario.until + Span::seconds(1);
         let (mut faults, _) = apart(order);
         for fault in &mut faults {
             match fault {
-                Fault::Duplicate { after: lasting, .. } | Fault::Pause { lasting, .. } => *lasting = for_ever,
+                Fault::Duplicate { after: lasting, .. } | Fault::Pause { lasting, .. } => *lasting = forever,
                 Fault::Partition { lasting, .. } => *lasting = None,
                 _ => {}
             }
         }
-        // Faults with a name of their own, or of their message, strike by themselves.
+        // Faults tied to an event or a message trigger by themselves.
         let by_themselves = |fault: &Fault| !matches!(fault.place(), Some(Place::At(_)));
         let mut places = 0..;
         let known = faults.iter().map(|fault| by_themselves(fault).then(|| places.next().unwrap_or(0))).collect();
@@ -99,29 +99,29 @@ impl Steering {
             plan: Plan::new(order, &faults, topology.nodes.len()),
             faults,
             known,
-            kept: BTreeMap::new(),
-            for_ever,
+            held: BTreeMap::new(),
+            forever,
         }
     }
 
-    /// What is next at each node is let go, strikes, or ends.
-    fn let_go(&mut self) {
-        let at = self.driver.now() + MOMENT;
+    /// Releases each node's next message, or injects or ends its next fault.
+    fn release_next(&mut self) {
+        let at = self.driver.now() + TICK;
         for node in 0..self.plan.nodes.len() {
             match self.plan.nodes[node].front().copied() {
                 Some(Task::Action(Scheduled::Arrives(message))) => self.release(message, at),
-                Some(Task::Fault(place)) if self.plan.all_come_to(Task::Fault(place), &self.faults[place]) => {
+                Some(Task::Fault(place)) if self.plan.all_reached(Task::Fault(place), &self.faults[place]) => {
                     self.plan.pass(Task::Fault(place));
                     if self.known[place].is_none() {
                         let fault = &self.faults[place];
-                        // One that strikes with its message strikes there.
+                        // A message fault keeps its own trigger.
                         let fault = fault.at_place(Place::At(at)).unwrap_or_else(|| fault.clone());
                         self.known[place] = Some(self.driver.add(fault));
                     }
                 }
                 // A fault that waits for its place has not begun: its end waits too.
                 Some(Task::End(place))
-                    if self.plan.all_come_to(Task::End(place), &self.faults[place])
+                    if self.plan.all_reached(Task::End(place), &self.faults[place])
                         && self.known[place].is_some_and(|fault| self.driver.conclude(fault, at)) =>
                 {
                     self.plan.pass(Task::End(place));
@@ -132,19 +132,19 @@ impl Steering {
     }
 
     fn release(&mut self, message: MessageName, at: Instant) {
-        let Some(kept) = self.kept.get_mut(&message) else { return };
-        let copy = kept.released.len();
+        let Some(held) = self.held.get_mut(&message) else { return };
+        let copy = held.released.len();
         if self.plan.arrived.get(&message).copied().unwrap_or(0) < copy {
             return;
         }
-        let fault = if copy == 0 { Some(kept.by) } else { kept.doubled };
-        let at = kept.plain.max(at);
+        let fault = if copy == 0 { Some(held.by) } else { held.duplicated };
+        let at = held.plain.max(at);
         if fault.is_some_and(|fault| self.driver.conclude(fault, at)) {
-            kept.released.push(at);
+            held.released.push(at);
         }
     }
 
-    /// Lets the driver do one thing; a datagram about to leave is kept back. Says whether there was anything to do.
+    /// Advances the driver by one action, holding any datagram that it sends. Returns whether the run continues.
     fn advance(&mut self) -> bool {
         let mut leaves = None;
         if let Next::Act(act) = self.driver.next()
@@ -152,37 +152,38 @@ impl Steering {
             && !act.connected
             && !self.faults.contains(&Fault::Drop { message })
         {
-            leaves = Some((message, self.driver.add(Fault::Delay { message, by: self.for_ever })));
+            leaves = Some((message, self.driver.add(Fault::Delay { message, by: self.forever })));
         }
         let ending = self.driver.advance(&mut self.plan);
         if let Some((message, by)) = leaves
             && let Some(due) = self.driver.world().due_of(&message)
         {
-            let plain = Instant::START + (due.since(Instant::START) - self.for_ever);
-            let doubles = |fault: &Fault| matches!(fault, Fault::Duplicate { message: other, .. } if *other == message);
-            let doubled = self.faults.iter().position(doubles).and_then(|place| self.known[place]);
-            self.kept.insert(message, Kept { by, doubled, plain, released: Vec::new() });
+            let plain = Instant::START + (due.since(Instant::START) - self.forever);
+            let duplicates =
+                |fault: &Fault| matches!(fault, Fault::Duplicate { message: other, .. } if *other == message);
+            let duplicated = self.faults.iter().position(duplicates).and_then(|place| self.known[place]);
+            self.held.insert(message, Held { by, duplicated, plain, released: Vec::new() });
         }
         ending.is_none()
     }
 
-    /// The delays that it took, and then the order's faults as they came about: what is left out first is a delay.
+    /// The added delays, then the interleaving's faults, so that shrinking removes delays first.
     fn faults(self) -> Vec<Fault> {
         let end = self.driver.now();
         let mut faults: Vec<Fault> =
             self.known.iter().flatten().map(|place| self.driver.faults()[usize::from(*place)].clone()).collect();
         let mut delays = Vec::new();
-        for (message, Kept { plain, released, .. }) in self.kept {
-            // What was not let go stays away as long as the order goes on.
-            let by = released.first().map_or(end.since(plain) + MOMENT, |at| at.since(plain));
+        for (message, Held { plain, released, .. }) in self.held {
+            // A message that was never released is delayed past the end.
+            let by = released.first().map_or(end.since(plain) + TICK, |at| at.since(plain));
             if by > Span::ZERO {
                 delays.push(Fault::Delay { message, by });
             }
             for fault in &mut faults {
-                if let Fault::Duplicate { message: doubled, after } = fault
-                    && *doubled == message
+                if let Fault::Duplicate { message: duplicated, after } = fault
+                    && *duplicated == message
                 {
-                    *after = released.get(1).map_or(MOMENT, |at| at.since(released[0]));
+                    *after = released.get(1).map_or(TICK, |at| at.since(released[0]));
                 }
             }
         }
@@ -210,7 +211,7 @@ impl Plan {
         plan
     }
 
-    /// What concerns a node waits for that node only; what concerns the network, for all.
+    /// A node fault waits for that node; a network fault waits for all nodes.
     fn add(&mut self, task: Task, fault: &Fault) {
         match fault.node() {
             Some(node) => self.nodes[node.index()].push_back(task),
@@ -218,7 +219,7 @@ impl Plan {
         }
     }
 
-    fn all_come_to(&self, task: Task, fault: &Fault) -> bool {
+    fn all_reached(&self, task: Task, fault: &Fault) -> bool {
         fault.node().is_some() || self.nodes.iter().all(|tasks| tasks.front() == Some(&task))
     }
 
@@ -252,7 +253,7 @@ impl Recorder for Plan {
         self.names.locals.push(local);
     }
 
-    /// What is next at a node is done once it happens.
+    /// Completes a node's next task when it happens.
     fn step(&mut self, step: Step, _nodes: &[Arc<dyn Node>]) {
         let tasks = &mut self.nodes[step.node.index()];
         let Some(Task::Action(next)) = tasks.front() else { return };

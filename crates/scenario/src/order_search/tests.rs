@@ -1,4 +1,4 @@
-//! What searches find opens, replays, and breaks what they say; in time and by order.
+//! Tests that counterexamples replay, both as timed runs and as schedules.
 
 use super::*;
 use crate::catalogue::Catalogue;
@@ -55,7 +55,7 @@ fn worlds_of((link, property, rule, faults): Case) -> (Scenario, Worlds) {
     (scenario, worlds)
 }
 
-/// The link opens the run that was found, and that run breaks the property.
+/// The link opens the run that was found, and that run violates the property.
 #[track_caller]
 fn opens(found: &Found) -> Run {
     let text = found.link().to_string();
@@ -70,7 +70,7 @@ fn opens(found: &Found) -> Run {
 }
 
 #[test]
-fn what_a_search_finds_opens_in_time() {
+fn counterexamples_replay_as_timed_runs() {
     for case in CASES {
         let (scenario, worlds) = worlds_of(case);
         let found = shown(&scenario, &worlds, &finding(&worlds)).unwrap_or_else(|| panic!("{case:?}"));
@@ -88,7 +88,7 @@ fn what_a_search_finds_opens_in_time() {
 }
 
 #[test]
-fn what_a_search_finds_opens_by_order() {
+fn counterexamples_replay_as_schedules() {
     for case in CASES {
         let (scenario, worlds) = worlds_of(case);
         let finding = finding(&worlds);
@@ -107,7 +107,7 @@ fn what_a_search_finds_opens_by_order() {
 }
 
 #[test]
-fn only_what_is_broken_is_shown() {
+fn only_violations_have_counterexamples() {
     let (scenario, worlds) = worlds_of(("1/2pc?participants=2", SAFE, TimerRule::Patient, &[]));
     let finding = finding(&worlds);
     assert_eq!(finding.outcome, Outcome::Holds);
@@ -133,7 +133,7 @@ fn asked(link: &str, faults: &str) -> Question {
 }
 
 #[test]
-fn a_search_in_slices_covers_what_one_at_once_does_and_says_what_that_is() {
+fn a_sliced_search_has_the_same_coverage_and_reports_it() {
     let question = asked("1/2pc?participants=2", "crash=1");
     let account = account(&question);
     let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
@@ -153,7 +153,7 @@ fn a_search_in_slices_covers_what_one_at_once_does_and_says_what_that_is() {
 }
 
 #[test]
-fn what_a_search_in_slices_finds_comes_with_the_link_that_opens_it() {
+fn a_sliced_search_links_to_its_counterexample() {
     let account = account(&asked("1/3pc?participants=2", "crash=1"));
     let broken = account.broken().expect("a broken property");
     let opens = broken.opens.as_ref().expect("a run that shows it");
@@ -165,7 +165,7 @@ fn what_a_search_in_slices_finds_comes_with_the_link_that_opens_it() {
 }
 
 #[test]
-fn bounds_that_are_used_up_are_named() {
+fn the_report_names_the_limit_reached() {
     let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
     let account = account(&Question { bounds, ..asked("1/2pc?participants=2", "crash=2,drop=2") });
     assert_eq!(account.end, Some(End::States));
@@ -178,7 +178,7 @@ fn bounds_that_are_used_up_are_named() {
 }
 
 #[test]
-fn what_means_nothing_without_time_is_refused() {
+fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
         assert!(asked("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
     }

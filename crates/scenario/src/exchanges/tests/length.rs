@@ -6,13 +6,13 @@ use faultline_sim::name::MessageName;
 use faultline_sim::schedule::Scheduled;
 use std::collections::BTreeSet;
 
-/// The timers that are time-outs. All others only send what the tables let a server send at any time.
+/// The timers that are timeouts. All others only send what the tables let a server send at any time.
 const TIME_OUTS: [&str; 2] = ["election", "new-round"];
 const ANSWERS: [&str; 8] = ["pre-voted", "voted", "appended", "refused", "promise", "refuse", "accepted", "following"];
 /// The tables have no clients: a command is one step, with whatever its client is told.
 const TO_CLIENTS: [&str; 2] = ["value", "elsewhere"];
 
-/// A step is one time-out, one command, one restart, one exchange of a request and its answer, or one late message.
+/// A step is one timeout, one command, one restart, one exchange of a request and its answer, or one late message.
 pub fn length(scenario: &Scenario) -> usize {
     let is_step = |fault: &&Fault| matches!(fault, Fault::Restart { .. } | Fault::Intervention { .. });
     let mut steps = scenario.faults.iter().filter(is_step).count();

@@ -23,9 +23,10 @@ fn stands(link: &str, property: &str, faults: &str, at_most: u8) {
     assert!(steps <= SEARCHED_STEPS_MAX.into(), "{link}: {steps} steps");
 }
 
-/// Who hashes on a ring, or ranks, moves only the keys of whoever is gone. Budget: one crash, or one lost check.
+/// Consistent and rendezvous hashing move only the failed provider's keys. Budget: one crash, or one dropped health
+/// check.
 #[test]
-fn one_death_or_lost_check_moves_nobody_elses_keys() {
+fn one_failure_moves_only_the_failed_providers_keys() {
     for algorithm in ["dubbo-ring", "rendezvous", "ip-hash"] {
         stands(&checked(algorithm), "keys-stay", CRASH_AND_DROP, 1);
     }
@@ -33,25 +34,25 @@ fn one_death_or_lost_check_moves_nobody_elses_keys() {
 
 /// The remainder moves most keys, and of jump hash's buckets only the last may go. Budget: one crash.
 #[test]
-fn one_death_moves_other_keys_by_the_remainder() {
+fn modulo_hashing_remaps_other_keys_after_a_crash() {
     for algorithm in ["modulo", "jump"] {
         let found = breaks(&few(algorithm), "keys-stay", "crash=1", 1, 1);
         assert!(matches!(found.added[0], Fault::Crash { .. }), "{}", found.link());
     }
 }
 
-/// Whoever dies leaves the rotation, and the others' turns go on exactly. Budget: one crash, or one lost check.
+/// A failed provider leaves the rotation, which stays exact. Budget: one crash, or one dropped health check.
 #[test]
-fn a_rotation_stays_exact_whoever_dies() {
+fn round_robin_stays_exact_after_any_crash() {
     for algorithm in ["round-robin", "naive-weighted"] {
         stands(&checked(algorithm), "exact-cycles", CRASH_AND_DROP, 1);
     }
 }
 
-/// Least active is judged by the balancer's own view, whatever becomes of that. Budget: two crashes; one crash, or one lost
-/// check. With counts that are read at checks only it needs no fault.
+/// Least active is checked by the balancer's own view, whatever becomes of that. Budget: two crashes; one crash, or one
+/// lost check. With counts that are read at checks only it needs no fault.
 #[test]
-fn the_least_busy_by_ones_own_view_is_picked_whatever_happens() {
+fn least_active_follows_the_local_view_under_faults() {
     stands(&few("least-active"), "least-busy", "crash=2", 2);
     stands(&checked("least-active"), "least-busy", CRASH_AND_DROP, 1);
     breaks(&format!("{}&every=5ms&mistake=stale-counts", few("least-active")), "least-busy", CRASH_AND_DROP, 1, 0);
@@ -65,10 +66,10 @@ fn a_bound_holds_whatever_happens() {
     breaks(&format!("{hot}&mistake=stale-counts"), "bounded-load", CRASH_AND_DROP, 1, 0);
 }
 
-/// Whoever is known to be dead gets nothing, and a retry counts once. Budget: one crash, or one lost check; with either
-/// mistake one of them is enough.
+/// A provider marked down gets no requests, and a retry counts once. Budget: one crash, or one dropped health check;
+/// either exposes both mistakes.
 #[test]
-fn whoever_is_known_dead_gets_nothing_and_what_failed_is_not_counted() {
+fn down_providers_get_no_requests_and_retries_count_once() {
     let checked = checked("round-robin");
     for property in ["dead-get-nothing", "counted-once"] {
         stands(&checked, property, CRASH_AND_DROP, 1);

@@ -1,7 +1,6 @@
-//! How few faults give each lock to two clients, and what a fencing token is worth, each with its budget.
+//! The fewest faults that violate each lock's mutual exclusion, with and without fencing tokens.
 //!
-//! Leases are short here and waiters few, so that all places can be tried: how many faults it takes does not depend on
-//! that.
+//! Short leases and few waiters keep the search exhaustive; they do not affect the number of faults.
 
 use super::*;
 
@@ -19,16 +18,16 @@ mod memcached_lock {
 
     /// A cache may forget the lock, and a holder may sleep past its lease. Budget: one eviction; one pause of a client.
     #[test]
-    fn one_fault_gives_it_to_two() {
+    fn one_fault_violates_mutual_exclusion() {
         let found = breaks(LOCK, ONE_HOLDER, "do.evict=1", 1, 1);
         assert!(matches!(&found.added[0], Fault::Intervention { key: "evict", .. }));
         breaks(LOCK, ONE_HOLDER, "pause:c1=1", 1, 1);
     }
 
     /// memcached has nothing on disk. Budget: one crash and one restart; one of them alone does not suffice, nor do two
-    /// lost messages.
+    /// dropped messages.
     #[test]
-    fn a_restart_gives_it_to_two() {
+    fn a_restart_violates_mutual_exclusion() {
         breaks(LOCK, ONE_HOLDER, "crash:m1=1,restart:m1=1", 2, 2);
         stands(LOCK, ONE_HOLDER, "crash", 1);
         stands(LOCK, ONE_HOLDER, "drop", 2);
@@ -36,28 +35,28 @@ mod memcached_lock {
 
     /// A client that takes the server for dead asks another one. Budget: one partition, or one crash of the server.
     #[test]
-    fn with_two_servers_a_partition_or_a_crash_gives_it_to_two() {
+    fn with_two_servers_a_partition_or_crash_violates_mutual_exclusion() {
         let two = "1/memcached-lock?servers=2&work=3s&think=0ms&retry=500ms&request-timeout=200ms&until=6s";
         breaks(two, ONE_HOLDER, "cut", 1, 1);
         breaks(two, ONE_HOLDER, "crash:m1=1", 1, 1);
     }
 
-    /// A plain delete releases whoever's lock it is. Budget: one pause; gets and cas stand it.
+    /// A plain delete can release another client's lock. Budget: one pause, which gets and cas tolerate.
     #[test]
     fn one_pause_has_it_released_by_another() {
         breaks(&with("release=delete"), "only-the-owner-releases", "pause:c1=1", 1, 1);
         stands(LOCK, "only-the-owner-releases", "pause:c1=1", 1);
     }
 
-    /// A late write is refused by its token alone. Budget: one pause without fencing; with it one pause and one eviction
-    /// break nothing.
+    /// A late write is refused by its token alone. Budget: one pause without fencing; with it one pause and one
+    /// eviction violate nothing.
     #[test]
     fn a_fence_keeps_stale_writes_out() {
         breaks(LOCK, STALE, "pause:c1=1", 1, 1);
         stands(&with("fencing=on"), STALE, "pause:c1=1,do.evict=1", 2);
     }
 
-    /// A token from elsewhere that is drawn, and not looked after, fences nothing. Budget: one pause.
+    /// A token that is fetched separately and not rechecked fences nothing. Budget: one pause.
     #[test]
     fn a_token_drawn_late_lets_them_in() {
         breaks(&with("fencing=on&after-token=go-on"), STALE, "pause:c1=1", 1, 1);
@@ -73,9 +72,9 @@ mod redlock {
         format!("{LOCK}&{more}")
     }
 
-    /// Two majorities have a master in common. Budget: two lost messages; one crash of anybody; one pause.
+    /// Two majorities have a master in common. Budget: two dropped messages; one crash of anybody; one pause.
     #[test]
-    fn stands_losses_and_a_crash_and_a_pause_while_validity_is_heeded() {
+    fn tolerates_drops_a_crash_or_a_pause_if_validity_is_checked() {
         stands(LOCK, ONE_HOLDER, "drop", 2);
         stands(LOCK, ONE_HOLDER, "crash,pause", 1);
     }
@@ -83,7 +82,7 @@ mod redlock {
     /// Redis judges leases by its wall clock. Budget: of three masters one lost request and one clock jump; a jump alone
     /// does not suffice.
     #[test]
-    fn a_clock_jump_gives_it_to_two_where_the_majority_is_narrow() {
+    fn a_clock_jump_violates_mutual_exclusion_with_a_bare_quorum() {
         let found = breaks(LOCK, ONE_HOLDER, "drop:c1=1,jump:m1=1", 2, 2);
         assert!(found.added.iter().any(|fault| matches!(fault, Fault::ClockJump { .. })), "{}", found.link());
         stands(LOCK, ONE_HOLDER, "jump", 1);
@@ -99,9 +98,10 @@ mod redlock {
     }
 
     /// A master that restarts with nothing on disk grants the lock again. Budget: one lost request, one crash and one
-    /// restart; a file that is durable before each answer stands it, and so does a restart that is delayed by the lease.
+    /// restart; a file that is durable before each answer tolerates it, and so does a restart that is delayed by the
+    /// lease.
     #[test]
-    fn a_restart_gives_it_to_two_unless_it_remembers_or_waits() {
+    fn a_restart_is_unsafe_unless_durable_or_delayed() {
         let restart = "drop:c1=1,crash:m1=1,restart:m1=1";
         breaks(LOCK, ONE_HOLDER, restart, 3, 3);
         stands(&with("append-only=always"), ONE_HOLDER, restart, 3);
@@ -111,8 +111,8 @@ mod redlock {
     mod full {
         use super::*;
 
-        /// No number of masters helps a client that sleeps before it writes. Budget: one pause without fencing; with it one
-        /// pause breaks nothing, nor does a jump where the majority is narrow.
+        /// No number of masters helps a client that sleeps before it writes. Budget: one pause without fencing; with it
+        /// one pause violates nothing, nor does a jump where the majority is narrow.
         #[test]
         fn a_pause_after_the_check_takes_a_fence() {
             breaks(LOCK, STALE, "pause:c1=1", 1, 1);
@@ -140,9 +140,9 @@ mod zookeeper_lock {
         breaks(&format!("{LOCK}&suspended=heeded"), "one-holder", "pause:c1=1", 1, 1);
     }
 
-    /// The transaction number of its node is a holder's token. Budget: one crash, pause or partition, of whomever.
+    /// The transaction number of its node is a holder's token. Budget: one crash, pause or partition, of any node.
     #[test]
-    fn fencing_stands_any_single_crash_pause_or_partition() {
+    fn fencing_tolerates_any_single_crash_pause_or_partition() {
         let progress = stands(&format!("{LOCK}&fencing=on"), "no-stale-write", "crash,pause,cut", 1);
         assert!(progress.runs > 1_000, "{progress:?}");
     }

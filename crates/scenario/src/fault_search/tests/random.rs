@@ -1,4 +1,5 @@
-//! Faults drawn at random break nothing that the search, with the same budget, says cannot be broken.
+//! A cross-check: random faults never violate a property for which the search found no violation within the same
+//! budget.
 
 use super::*;
 use faultline_protocol::parameter::{Choice, Value};
@@ -51,7 +52,7 @@ fn somewhere(kind: Kind, run: &Run, name: &[u64]) -> Fault {
     }
 }
 
-/// Draws so many lists of faults within a budget of the kinds, each used once; says how many broke something.
+/// Draws this many lists of faults within a budget of the kinds, each used once; says how many broke something.
 fn as_searched(link: &str, kinds: &[Kind], in_all: u8, lists: u64) -> usize {
     let budget = Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, 1)).collect(), in_all);
     let ask = Ask { aim: Aim::Each, budget, ..ask(link, "", "crash", 1) };
@@ -101,7 +102,8 @@ mod full {
             };
             let faultline_protocol::ParameterKind::Choice(choices) = &mistakes.kind else { panic!("no choice") };
             let values = Scenario::of(protocol).values;
-            // Servers that agree or gossip talk for ever, and loads are long: a search's cost grows with the square of the events.
+            // Servers that agree or gossip talk forever, and loads are long: a search's cost grows with the square of
+            // the events.
             let usual = Run::of(Scenario { until: Span::seconds(3), ..Scenario::of(protocol) });
             let until = if usual.len() > EVENTS_MAX { usual.trace.event(EVENTS_MAX).at.as_micros() } else { 3_000_000 };
             // Some mistakes can be made only in another way than the usual one.

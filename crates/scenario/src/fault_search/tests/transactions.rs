@@ -1,13 +1,13 @@
-//! What breaks transactions, and what does not: as Skeen, Bernstein and others have it, and the authors of Seata and dtm.
+//! Fault tolerance of transaction protocols, as described by Skeen, Bernstein and the authors of Seata and dtm.
 
 use super::*;
 
 mod two_phase_commit {
     use super::*;
 
-    /// No lost, doubled or late message breaks it, no partition, and no crash after which the node comes back.
+    /// No lost, duplicated or late message violates it, no partition, and no crash after which the node comes back.
     #[test]
-    fn stands_two_crashes_restarts_and_losses() {
+    fn tolerates_two_crashes_restarts_or_drops() {
         let progress = stands("1/2pc?until=5s", "", "crash,restart,drop", 2);
         assert!(progress.runs > 1_000, "{progress:?}");
         assert!(progress.repeating > 0, "whoever waits for a dead coordinator asks for ever");
@@ -15,13 +15,13 @@ mod two_phase_commit {
 
     /// The same of its other safety properties.
     #[test]
-    fn stands_any_single_fault_of_the_network_and_any_pause() {
+    fn tolerates_any_single_network_fault_or_pause() {
         stands("1/2pc?participants=2&until=5s", "", "twice,delay,cut,oneway,pause,power", 1);
     }
 
     /// An operator who decides for a prepared database guesses. Budget: one intervention.
     #[test]
-    fn one_operator_breaks_it() {
+    fn one_heuristic_decision_violates_safety() {
         for key in ["do.force-abort", "do.force-abort:p3"] {
             let found = breaks("1/2pc?until=5s", "agreement", key, 2, 1);
             assert!(matches!(&found.added[0], Fault::Intervention { key: "force-abort", .. }));
@@ -29,7 +29,7 @@ mod two_phase_commit {
         stands("1/2pc?until=5s", "agreement", "do.force-commit", 1);
     }
 
-    /// All rests on what is on disk: a promise or a decision that is lost. Budget: one lost record, one crash, one restart.
+    /// Recovery depends on the logged vote and decision. Budget: one lost record, one crash, one restart.
     #[test]
     fn a_lost_record_breaks_it_at_the_next_start() {
         breaks("1/2pc?participants=2&until=5s", "agreement", "do.lose:p2=1,crash:p2=1,restart:p2=1", 3, 3);
@@ -37,10 +37,9 @@ mod two_phase_commit {
         stands("1/2pc?participants=2&until=5s", "agreement", "do.lose=1,crash=1,restart=1", 2);
     }
 
-    /// With the coordinator gone for good, whoever has promised waits for ever, and asks for ever if it may ask. Budget: one
-    /// crash.
+    /// If the coordinator never restarts, prepared participants block forever. Budget: one crash.
     #[test]
-    fn a_dead_coordinator_leaves_everybody_in_doubt() {
+    fn a_coordinator_crash_blocks_participants() {
         for inquiry in ["off", "on"] {
             let link = format!("1/2pc?inquiry={inquiry}&until=3min");
             breaks(&link, "nobody-stays-in-doubt", "crash:c=1", 1, 1);
@@ -76,16 +75,16 @@ mod three_phase_commit {
         stands("1/3pc?decision-retry=10s", "agreement", "drop", 1);
     }
 
-    /// Who commits by a time-out must not be faster than the coordinator. Budget: none, the time-out itself is the mistake.
+    /// A participant's commit timeout must not fire before the coordinator's. Budget: none; the timeout is the mistake.
     #[test]
-    fn impatience_needs_one_late_message() {
+    fn a_short_timeout_fails_with_one_late_message() {
         breaks("1/3pc?mistake=impatient-participants", "agreement", "drop,delay,pause", 1, 1);
     }
 
-    /// Whoever leads brings all to one state before it decides. Budget: one crash of the coordinator and one of any
-    /// participant.
+    /// The backup coordinator aligns all states before it decides. Budget: one coordinator crash and one participant
+    /// crash.
     #[test]
-    fn the_termination_protocol_mends_it() {
+    fn the_termination_protocol_restores_safety() {
         stands("1/3pc?termination=on", "agreement", "crash:c=1,crash:p1=1,crash:p2=1,crash:p3=1", 2);
     }
 }
@@ -95,10 +94,10 @@ mod tcc {
 
     const TWO: &str = "1/tcc?participants=2&until=8s";
 
-    /// Without a fence a repeated call takes effect again. Budget: one doubled message; or one lost, after which it is
-    /// repeated.
+    /// Without a fence a repeated call takes effect again. Budget: one duplicated message; or one lost, after which it
+    /// is repeated.
     #[test]
-    fn without_a_guard_one_doubled_or_lost_message_takes_effect_twice() {
+    fn without_a_guard_one_duplicate_or_drop_applies_twice() {
         breaks("1/tcc?guard=off&until=5s", "no-effect-twice", "twice", 1, 1);
         breaks("1/tcc?guard=off&until=5s", "no-effect-twice", "drop", 1, 1);
     }
@@ -116,8 +115,8 @@ mod tcc {
         assert_eq!(found.added[0].message().expect("a message").kind, "try");
     }
 
-    /// The first late try deletes the mark that refuses it, so that a second one is let in. Over a link that makes the try
-    /// late. Budget: one doubled message; without the mistake it does nothing.
+    /// The first late try deletes the mark that refuses it, so that a second one is let in. Over a link that makes the
+    /// try late. Budget: one duplicated message; without the mistake it does nothing.
     #[test]
     fn deleting_the_fence_row_needs_a_try_that_is_late_and_doubled() {
         let late = "1/tcc?participants=1&until=10s&slow=cl:p1@4ms+10ms~4s";
@@ -126,8 +125,8 @@ mod tcc {
         breaks(&mistaken, "no-effect-after-its-undoing", "twice", 1, 1);
     }
 
-    /// With Seata's fence, and with dtm's barrier, every call may be repeated, late or in vain. Budget: any two crashes,
-    /// restarts or lost messages.
+    /// With Seata's fence, and with dtm's barrier, every call may be repeated, late or in vain. Budget: any two
+    /// crashes, restarts or dropped messages.
     #[test]
     fn behind_a_guard_two_crashes_restarts_and_losses_break_nothing() {
         for guard in ["seata", "dtm"] {
@@ -155,7 +154,7 @@ mod tcc {
 mod saga {
     use super::*;
 
-    /// A step whose answer is lost is called again. Budget: one lost message, or one doubled.
+    /// A step whose answer is lost is called again. Budget: one dropped message, or one duplicated.
     #[test]
     fn without_a_guard_one_lost_answer_does_a_step_twice() {
         breaks("1/saga?guard=off&until=5s", "no-effect-twice", "drop", 1, 1);
@@ -170,8 +169,8 @@ mod saga {
         stands(impatient, "no-effect-after-its-undoing", "delay", 1);
     }
 
-    /// A saga has no isolation: who puts an old value back overwrites what others wrote. Budget: none needed; with a
-    /// countermeasure one crash does not do it either.
+    /// A saga has no isolation: restoring an old value overwrites other writes. Budget: none needed; a countermeasure
+    /// tolerates one crash.
     #[test]
     fn two_sagas_alone_lose_an_update_without_a_countermeasure() {
         let two = "1/saga?participants=2&orders=2&at-once=2&rows=1&refuse=p2&until=5s";
@@ -181,8 +180,8 @@ mod saga {
         }
     }
 
-    /// With the barrier every step and compensation may be repeated, late or in vain. Budget: any two crashes, restarts or
-    /// lost messages.
+    /// With the barrier every step and compensation may be repeated, late or in vain. Budget: any two crashes, restarts
+    /// or dropped messages.
     #[test]
     fn behind_the_barrier_two_crashes_restarts_and_losses_break_nothing() {
         for style in ["orchestrated", "choreographed"] {
@@ -190,8 +189,8 @@ mod saga {
         }
     }
 
-    /// A text message cannot be taken back, so it must not be sent before the pivot. Budget: none needed where a later step
-    /// refuses; where none does, one lost message and little patience. At the end it is true, whatever is lost.
+    /// A text message cannot be taken back, so it must not be sent before the pivot. Budget: none needed where a later
+    /// step refuses; where none does, one dropped message and a short timeout. At the end it is true, whatever is lost.
     #[test]
     fn a_text_message_before_the_end_is_taken_back_in_vain() {
         breaks("1/saga?refuse=p3&text-message=early&until=5s", "nobody-is-told-what-is-taken-back", "drop", 1, 0);
@@ -206,7 +205,7 @@ mod saga {
     /// What is undone first, and whether anything is after the pivot, is up to the code alone. Budget: none needed where a
     /// step refuses. Without them, any single fault of the network and any pause.
     #[test]
-    fn going_back_the_wrong_way_needs_a_refusal_alone() {
+    fn wrong_compensation_needs_only_a_refusal() {
         let refused = "1/saga?refuse=p3&until=5s";
         let wrong = [
             ("mistake=compensate-in-order", "last-step-is-undone-first"),

@@ -1,6 +1,6 @@
-//! What a walk has found, made short. Leaving out steps is not enough for that: a shorter run often has other servers in some
-//! parts, or another order. So the run is changed at random, again and again, and a change is kept if the same property is still
-//! broken and the run is no longer than before; now and then also if it is, to get out of a dead end.
+//! Counterexample shrinking by local search. Removing steps is not enough: a shorter run often needs other roles or
+//! another order. A random mutation is kept if the property is still violated and the run is no longer, and
+//! occasionally even if it is longer, to escape a local minimum.
 
 use super::change;
 use super::context::{Context, Draws};
@@ -9,14 +9,14 @@ use super::walk::Walk;
 use super::walker::walk_on;
 use faultline_check::Property;
 
-/// The most events in all runs that are tried for one finding.
+/// The event budget for shrinking one counterexample.
 const EVENTS_MAX: u64 = 350_000;
-/// It ends sooner when so many events, times the square of the length, have brought nothing shorter.
-const PATIENCE: u64 = 1_500;
-/// By how much the run that is being changed may weigh more than the shortest: three steps.
+/// Shrinking stops after this many events, times the squared length, without improvement.
+const STALL_EVENTS: u64 = 1_500;
+/// How much heavier than the best run the current one may be: three steps.
 const SLACK: u32 = 12;
 
-pub(super) struct Shortening {
+pub(super) struct Shrinker {
     pub property: &'static Property,
     draws: Draws,
     /// The run that is being changed, and its weight.
@@ -26,7 +26,7 @@ pub(super) struct Shortening {
     pub best: Walk,
     /// Events in all runs so far, and until the length of the shortest was reached.
     pub events: u64,
-    shortened_at: u64,
+    improved_at: u64,
 }
 
 /// Steps that do not count weigh a little, so that they do not pile up.
@@ -34,26 +34,26 @@ fn weight(walk: &Walk) -> u32 {
     3 * walk.length + walk.steps.len() as u32
 }
 
-impl Shortening {
-    /// The draws decide all that follows.
-    pub fn new(walk: Walk, property: &'static Property, draws: Draws, context: &Context) -> Shortening {
+impl Shrinker {
+    /// Deterministic, given the random values.
+    pub fn new(walk: Walk, property: &'static Property, draws: Draws, context: &Context) -> Shrinker {
         let (steps, weight) = (walk.steps.clone(), weight(&walk));
-        let mut shortening = Shortening { property, draws, steps, weight, best: walk, events: 0, shortened_at: 0 };
-        shortening.trim(context);
-        shortening
+        let mut shrinker = Shrinker { property, draws, steps, weight, best: walk, events: 0, improved_at: 0 };
+        shrinker.trim(context);
+        shrinker
     }
 
     fn is_done(&self) -> bool {
-        self.events >= EVENTS_MAX || self.events - self.shortened_at >= PATIENCE * u64::from(self.best.length).pow(2)
+        self.events >= EVENTS_MAX || self.events - self.improved_at >= STALL_EVENTS * u64::from(self.best.length).pow(2)
     }
 
     /// Tries one change, and says whether it was the last.
     pub fn go_on(&mut self, context: &Context) -> bool {
         let mut walk = context.start(&[self.property]);
         if self.draws.chance("walks anew", 30) {
-            self.walk_anew(walk, context);
+            self.restart_walk(walk, context);
         } else {
-            change::follow_changed(&mut walk, &self.steps, context, &mut self.draws);
+            change::replay_mutated(&mut walk, &self.steps, context, &mut self.draws);
             let weight_max = if self.draws.chance("may grow", 10) { self.weight_max() } else { self.weight };
             self.consider(walk, weight_max);
         }
@@ -69,7 +69,7 @@ impl Shortening {
     }
 
     /// Keeps the first steps, or none, and walks on at random.
-    fn walk_anew(&mut self, mut walk: Walk, context: &Context) {
+    fn restart_walk(&mut self, mut walk: Walk, context: &Context) {
         if !self.draws.chance("from the start", 15) {
             walk.follow(&self.steps[..self.draws.place("kept", self.steps.len().max(1))]);
         }
@@ -85,17 +85,17 @@ impl Shortening {
         }
     }
 
-    /// Rids the shortest run of answers that nobody needs, and of arguments that are larger than they have to be.
+    /// Removes unneeded responses from the shortest run, and minimises its arguments.
     fn finish(&mut self, context: &Context) {
         (self.steps, self.weight) = (self.best.steps.clone(), weight(&self.best));
         self.trim(context);
         for place in 0..self.steps.len() {
-            self.try_with(context, |steps| change::leave_unanswered(steps, place));
+            self.try_with(context, |steps| change::drop_response(steps, place));
             while self.try_with(context, |steps| change::lower_argument(steps, place, context)) {}
         }
     }
 
-    /// Leaves out whole exchanges, then single steps, and lets answers come at once, as long as any of that helps.
+    /// Removes whole RPC rounds, then single steps, and merges responses into requests, until nothing improves.
     fn trim(&mut self, context: &Context) {
         let mut exchanges: Vec<u32> = self.steps.iter().map(|step| step.exchange).collect();
         exchanges.dedup();
@@ -108,7 +108,7 @@ impl Shortening {
                 self.try_with(context, |steps| steps.retain(|step| step.number != number));
             }
             for place in (0..self.steps.len()).rev() {
-                self.try_with(context, |steps| change::answer_at_once(steps, place));
+                self.try_with(context, |steps| change::merge_response(steps, place));
             }
             if self.weight == before {
                 return;
@@ -135,7 +135,7 @@ impl Shortening {
         }
         (self.steps, self.weight) = (walk.steps.clone(), weight(&walk));
         if walk.length < self.best.length {
-            self.shortened_at = self.events;
+            self.improved_at = self.events;
         }
         if (walk.length, walk.events()) <= (self.best.length, self.best.events()) {
             self.best = walk;

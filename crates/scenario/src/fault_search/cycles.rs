@@ -1,16 +1,16 @@
-//! Runs that go round: what has not happened by the second time that a run is in a state never will.
+//! Cycle detection: a liveness property that is pending throughout a cycle is violated.
 
 use super::watch::Watch;
 use faultline_sim::driver::{Driver, Next};
 use faultline_sim::fingerprint::Hasher;
 use std::collections::BTreeMap;
 
-/// The states that a run was in between two instants, each with the steps that it had taken until then.
+/// The states that a run has visited between instants, each with its step count.
 #[derive(Default)]
-pub(super) struct Rounds(BTreeMap<u64, usize>);
+pub(super) struct CycleDetector(BTreeMap<u64, usize>);
 
-impl Rounds {
-    /// Notes the state that a run is in after so many steps. If it was in that state before: after how many.
+impl CycleDetector {
+    /// Records a state. Returns the step count of its first visit, if this is a repeat.
     pub fn again(&mut self, shape: u64, steps: usize) -> Option<usize> {
         let before = self.0.get(&shape).copied();
         if before.is_none() {
@@ -20,14 +20,14 @@ impl Rounds {
     }
 }
 
-/// The hash of a run's world, its driver and what its monitors remember, times being relative.
+/// Hashes the world, driver and monitor state, with relative times.
 pub(super) fn shape(driver: &Driver, watch: &Watch) -> u64 {
     let mut hasher = Hasher::keyed(6);
     watch.hash_into(&mut hasher);
     hasher.number(driver.shape()).finish()
 }
 
-/// Whether a run goes on as it did when it was last in the same state: nothing is drawn and no fault is to come.
+/// Whether a repeated state implies a cycle: the run uses no random values and has no pending fault.
 pub(super) fn can_repeat(driver: &Driver) -> bool {
     !driver.draws() && !driver.is_awaiting_faults()
 }

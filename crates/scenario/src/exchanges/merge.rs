@@ -1,14 +1,14 @@
-//! What several workers know together of one search, of which each has a share.
+//! Merging of the reports of parallel workers.
 
 use super::{Exploring, sentence};
 use crate::fault_search::{Account, Aim, Ask, Break, Progress, Standing};
 use faultline_sim::sorted::sort_by_key;
 
 impl Exploring {
-    /// The search as a whole, and whether it is over; each part with whether that is. A break counts once nobody can find one
-    /// any more that comes before it: so it is the one that a single worker would find.
+    /// Merges each worker's report and done flag. A counterexample counts only once no worker can find an earlier one,
+    /// so the result equals a single worker's.
     pub fn together(parts: &[(&Account, bool)], ask: &Ask) -> (Account, bool) {
-        let breaks = first_breaks(parts, ask.aim);
+        let breaks = first_counterexamples(parts, ask.aim);
         let is_enough = ask.aim == Aim::First && breaks.iter().any(|(_, found)| found.is_new());
         let is_past = |at: (u8, u64)| parts.iter().all(|(part, done)| *done || part.at > at);
         let is_found =
@@ -23,28 +23,28 @@ impl Exploring {
             (_, _, Some(given_up)) => given_up,
             _ => Standing::Covered,
         };
-        // Walks come first: as long as somebody takes them, or if they have found it, they are what is told of.
+        // Report on the walks while any worker is still walking, or if they found the counterexample.
         let walks = match is_over {
             true => breaks.last().is_some_and(|((round, _), _)| *round == 0),
             false => parts.iter().any(|(part, _)| part.at.0 == 0),
         };
-        let told: Vec<&Account> =
+        let reported: Vec<&Account> =
             parts.iter().map(|(part, _)| *part).filter(|part| (part.at.0 == 0) == walks).collect();
-        let total = |count: fn(&Account) -> u64| told.iter().map(|part| count(part)).sum::<u64>();
+        let total = |count: fn(&Account) -> u64| reported.iter().map(|part| count(part)).sum::<u64>();
         let progress = Progress {
             standing,
             runs: total(|part| part.runs),
             merged: total(|part| part.merged),
             repeating: total(|part| part.repeating),
             cut: total(|part| part.cut),
-            open: told.iter().flat_map(|part| part.open.iter().copied()).collect(),
+            open: reported.iter().flat_map(|part| part.open.iter().copied()).collect(),
             candidates: total(|part| part.candidates),
             steps: total(|part| part.steps),
             states: total(|part| part.states),
-            depth: told.iter().map(|part| part.depth).min().unwrap_or(0),
+            depth: reported.iter().map(|part| part.depth).min().unwrap_or(0),
             place: 0,
-            // Whoever found something covers no more than it needed for that.
-            covered: told.iter().map(|part| part.covered).min().flatten(),
+            // A worker that found a counterexample stopped early.
+            covered: reported.iter().map(|part| part.covered).min().flatten(),
             trying: Vec::new(),
             memory_bytes: total(|part| part.memory_bytes),
             not_replayed: 0,
@@ -54,7 +54,7 @@ impl Exploring {
         let is_nothing = breaks.is_empty();
         let mut account = Account { found_at, ..Account::new(&progress, ask, breaks) };
         account.trying =
-            told.iter().map(|part| part.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
+            reported.iter().map(|part| part.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
         if walks {
             account.sentence = sentence(standing, progress.runs, is_nothing);
         }
@@ -62,8 +62,8 @@ impl Exploring {
     }
 }
 
-/// The first break of each property in the order of the search, as far as the search would look for it.
-fn first_breaks<'a>(parts: &[(&'a Account, bool)], aim: Aim) -> Vec<((u8, u64), &'a Break)> {
+/// The first counterexample of each property, in search order, up to the stopping condition.
+fn first_counterexamples<'a>(parts: &[(&'a Account, bool)], aim: Aim) -> Vec<((u8, u64), &'a Break)> {
     let mut found: Vec<_> =
         parts.iter().flat_map(|(part, _)| part.found_at.iter().copied().zip(&part.breaks)).collect();
     sort_by_key(&mut found, |(at, _)| *at);

@@ -1,5 +1,5 @@
-//! A few faults that could strike next: a message that matters now is lost, whoever sent it or would get it crashes,
-//! whoever is down starts again.
+//! Suggested next faults: dropping an imminent message, crashing its sender or receiver, or restarting a node that is
+//! down.
 
 use crate::run::Run;
 use faultline_sim::driver::{Choice, Driver, Next};
@@ -10,13 +10,13 @@ use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
 
 /// How many of a kind are listed.
-const LOST_MAX: usize = 2;
+const DROPS_MAX: usize = 2;
 const NODES_MAX: usize = 2;
 
-const MOMENT: Span = Span::micros(1);
+const TICK: Span = Span::micros(1);
 
-/// The faults, each so placed that it strikes before anything else happens; a message is lost when it would arrive.
-pub(super) fn telling(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fault> {
+/// The faults, each timed to precede every other event. A message is dropped when it would arrive.
+pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fault> {
     let world = driver.world();
     if run.scenario.faults.len() >= FAULTS_MAX {
         return Vec::new();
@@ -26,7 +26,7 @@ pub(super) fn telling(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Faul
         _ => None,
     });
     let datagrams = messages.filter(|message| !world.is_on_connection(message));
-    let mut faults: Vec<Fault> = datagrams.take(LOST_MAX).map(|message| Fault::Drop { message }).collect();
+    let mut faults: Vec<Fault> = datagrams.take(DROPS_MAX).map(|message| Fault::Drop { message }).collect();
 
     let mut nodes: Vec<NodeId> = Vec::new();
     let acting = listed.iter().flat_map(|choice| match choice.action {
@@ -49,13 +49,13 @@ pub(super) fn telling(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Faul
     faults
 }
 
-/// Where a fault strikes the node before anything else happens. None where only the next thing at another node has a
-/// place: at one instant, faults come before all that happens by itself.
+/// A trigger that precedes every other event. `None` if the next event is at another node at the same instant, because
+/// timed faults precede all events of their instant.
 fn before_all(run: &Run, driver: &Driver, node: NodeId) -> Option<Place> {
     match driver.next() {
         Next::Act(act) if act.at > driver.now() => Some(Place::At(act.at)),
         Next::Act(act) => act.moment.filter(|moment| moment.node() == node).map(Place::Before),
-        Next::Fault { at, .. } => Some(driver.now() + MOMENT).filter(|soon| *soon < at).map(Place::At),
+        Next::Fault { at, .. } => Some(driver.now() + TICK).filter(|soon| *soon < at).map(Place::At),
         Next::End(_) => Some(Place::At(driver.now() + pace(&run.topology))),
     }
 }

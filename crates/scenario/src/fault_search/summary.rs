@@ -1,5 +1,4 @@
-//! What a visitor reads of a search besides its sentence: figures while it goes on, faults in words, the link that opens
-//! what was found.
+//! User-facing summaries of a search: statistics, fault descriptions and counterexample links.
 
 use super::words::{counted, grouped};
 use super::{Account, Break, Budget, Kind, Question};
@@ -13,13 +12,13 @@ use faultline_protocol::{Family, Protocol};
 use faultline_text::Text;
 use faultline_text::say;
 
-/// The kinds of faults that a search may place in a protocol's runs: interventions only where it declares some.
+/// The kinds of faults that a search may inject in a protocol's runs: interventions only where it declares some.
 pub fn kinds_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Kind> {
     let intervenes = !protocol.interventions().is_empty();
     Kind::ALL.into_iter().filter(move |kind| intervenes || *kind != Kind::Intervention)
 }
 
-/// Faults as links write them, in words; what cannot be read is left out.
+/// Describes faults given in link syntax, skipping any that do not parse.
 pub fn in_words(written: &[String], scenario: &Scenario) -> Vec<Text> {
     let topology = scenario.protocol.topology(&scenario.values);
     let notation = Notation::new(scenario.protocol, &topology);
@@ -27,21 +26,21 @@ pub fn in_words(written: &[String], scenario: &Scenario) -> Vec<Text> {
     written.iter().filter_map(|fault| Some(words.fault(&notation.fault(fault).ok()?))).collect()
 }
 
-/// Which faults a search for a mistake may use that the catalogue does not show: those that happen to every system.
+/// The fault kinds for a mistake that no scenario demonstrates.
 const MISTAKE_KINDS: [Kind; 4] = [Kind::Crash, Kind::Restart, Kind::Drop, Kind::Delay];
 
-/// Up to how many of them together.
+/// The number of faults per run for such a mistake.
 const MISTAKE_FAULTS: u8 = 2;
 
 /// The scenario that shows a mistake among the fewest servers.
 fn shown(catalogue: Catalogue, protocol: &dyn Protocol, parameter: &Parameter, mistake: &Choice) -> Option<Listed> {
-    let is_judged = |listed: &Listed| mistake.breaks.is_none_or(|id| listed.scenario().property(id).is_ok());
+    let is_checked = |listed: &Listed| mistake.breaks.is_none_or(|id| listed.scenario().property(id).is_ok());
     let shows = |listed: &Listed| {
         listed.protocol.id() == protocol.id()
             && listed.entry.parameters.contains(&(parameter.key, mistake.key))
-            && is_judged(listed)
+            && is_checked(listed)
     };
-    // Alone, if the catalogue has that: another mistake might be what breaks.
+    // Prefer a scenario with only this mistake: another one might cause the violation.
     let mistakes = |listed: &Listed| {
         let is_mistake = |(key, value): &&(&str, &str)| {
             let declared = protocol.parameters().iter().find(|declared| declared.key == *key);
@@ -61,8 +60,8 @@ fn servers(listed: &Listed) -> Option<u32> {
 }
 
 impl Question {
-    /// A protocol with one of its deliberate mistakes and no faults, and the question which faults bring out what that
-    /// mistake breaks: of the kinds with which the catalogue shows it, and no more of them. Walks by exchanges come first.
+    /// A fault-free scenario with a deliberate mistake, and the search that exposes it. The fault budget is that of the
+    /// scenario that demonstrates the mistake. Random walks come first.
     pub fn of_mistake(
         catalogue: Catalogue,
         protocol: &'static dyn Protocol,
@@ -88,7 +87,7 @@ impl Question {
         (scenario, question)
     }
 
-    /// The catalogue's run with a mistake, for what a search does not come to in a few seconds, and the words that lead to it.
+    /// The recorded counterexample for a mistake and its caption, for when a short search finds none.
     pub fn recorded(
         catalogue: Catalogue,
         protocol: &dyn Protocol,
@@ -96,7 +95,7 @@ impl Question {
         mistake: &Choice,
     ) -> Option<(Text, Listed)> {
         let listed = shown(catalogue, protocol, parameter, mistake)?;
-        // Servers that are there to join the group say nothing of how large it must be.
+        // Spare servers do not count towards the cluster size.
         let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
         let words = match protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
             true => Text::new(
@@ -108,7 +107,7 @@ impl Question {
         Some((words, listed))
     }
 
-    /// The same question with up to so many faults of these kinds together.
+    /// The same question with up to this many faults of these kinds together.
     pub fn with_kinds(self, kinds: impl IntoIterator<Item = Kind>, at_most: u8) -> Question {
         let keys: Vec<&str> = kinds.into_iter().map(Kind::key).collect();
         Question { faults: keys.join(","), at_most: Some(at_most), ..self }
@@ -122,12 +121,12 @@ impl Break {
         Some(Link { view: vec!["faults".to_owned()], ..link })
     }
 
-    /// Whether it takes more than the run that was asked about.
+    /// Whether it adds faults or a schedule to the original run.
     pub fn is_new(&self) -> bool {
         !self.added.is_empty() || self.order.is_some()
     }
 
-    /// How little it takes.
+    /// The counterexample's size, in a sentence.
     pub fn sentence(&self) -> Text {
         if let Some(events) = self.order {
             return say!("An interleaving of {events} events is enough", "{events} 个事件的一种交错即可触发");
@@ -144,17 +143,17 @@ impl Break {
 }
 
 impl Account {
-    /// The break that took a further fault, if one was found.
+    /// The first counterexample that adds to the original run.
     pub fn new_break(&self) -> Option<&Break> {
         self.breaks.iter().find(|found| found.is_new())
     }
 
-    /// What the run asked about breaks by itself.
+    /// The properties that the original run already violates.
     pub fn broken_already(&self) -> impl Iterator<Item = &str> {
         self.breaks.iter().filter(|found| !found.is_new()).map(|found| &found.property[..])
     }
 
-    /// Where a search stood when the visitor stopped it.
+    /// The summary of a cancelled search.
     pub fn stopped(&self) -> Text {
         let (runs, counted) = (grouped(self.runs), counted(self.runs, "run"));
         let (nothing, nothing_zh) = match self.breaks.is_empty() {
@@ -174,7 +173,7 @@ impl Account {
         }
     }
 
-    /// The figures of a search that has taken so many microseconds, each with its name.
+    /// Labelled statistics, given the elapsed time.
     pub fn figures(&self, took_micros: u64) -> [(Text, String); 5] {
         let per_second = u128::from(self.runs) * 1_000_000 / u128::from(took_micros.max(1));
         [
@@ -204,7 +203,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     const KNOWN: Catalogue = Catalogue(CATALOGUE);
-    /// The longest search, in steps: long runs have so many places for faults that some would take minutes.
+    /// The longest search, in steps: long runs have this many places for faults that some would take minutes.
     const SEARCHED_STEPS_MAX: u32 = 200_000;
     /// Mistakes whose searches are longer than that; each is shown by its own scenario.
     const LONGER: [&str; 10] = [
@@ -231,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn a_break_is_told_in_words_and_opens_with_its_faults_listed() {
+    fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
         let asked = link("1/2pc?mistake=prepared-timeout-commit");
         let account = answer(&Question::of(&asked));
         let [found] = &account.breaks[..] else { panic!("{:?}", account.breaks) };
@@ -254,7 +253,7 @@ mod tests {
                 for parameter in protocol.parameters() {
                     for mistake in parameter.mistakes() {
                         let (scenario, question) = Question::of_mistake(KNOWN, *protocol, parameter, mistake);
-                        // What random walks look for first stands in the tests of `exchanges`.
+                        // The tests of `exchanges` cover these.
                         let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
                         if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
                             continue;
@@ -265,7 +264,7 @@ mod tests {
                             "{}",
                             mistake.key
                         );
-                        // As long as the catalogue watches them: longer runs find no more here and take minutes.
+                        // Use the scenario's own window: longer runs find no more here and take minutes.
                         let ask = Ask { scenario, to: None, ..ask };
                         let mut search = Search::new(ask);
                         if search.go_on(SEARCHED_STEPS_MAX) == Standing::Searching {
@@ -285,8 +284,8 @@ mod tests {
         }
     }
 
-    /// Whether the catalogue shows a mistake with faults that no search adds (slow links, clock rates), or by a run that goes on
-    /// without what is promised: a search calls that open, not broken.
+    /// Whether a mistake's scenario needs faults that this search never injects (slow links, clock drift), or only
+    /// leaves a liveness property pending.
     fn needs_more(protocol: &dyn faultline_protocol::Protocol, parameter: &'static str, mistake: &'static str) -> bool {
         let stays_open = |listed: Listed| {
             let run = Run::of(listed.scenario());
@@ -311,7 +310,7 @@ mod tests {
     }
 
     #[test]
-    fn figures_are_plain_and_never_divide_by_nothing() {
+    fn figures_are_formatted_and_never_divide_by_zero() {
         let account = Account {
             standing: Standing::Searching,
             runs: 48_210,
