@@ -1,4 +1,4 @@
-//! Sets of numbers that are handed out one after the other.
+//! Sets of sequentially assigned numbers.
 
 use faultline_sim::sorted::SortedMap;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! How long the network and the disk take: parameters of every family.
+//! Network and disk latency parameters, shared by all protocol families.
 
 use faultline_protocol::prelude::*;
 

@@ -1,4 +1,4 @@
-//! A balancer: picks a provider for every request, by its own view of them, and picks again when that fails.
+//! The balancer role: picks a provider for each request from its own view, and retries on failure.
 
 use super::message::{Message, Timer};
 use super::picks::Picks;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 type Turn<'a> = RoleTurn<'a, Balancer>;
 
-/// What a balancer does for a request.
+/// The state of a request in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Effort {
     number: u32,
@@ -33,22 +33,22 @@ pub struct Awaited {
 }
 
 impl Awaited {
-    /// Whether nobody is tried after this one, with so many tries in all.
+    /// Whether this is the last of the allowed attempts.
     pub fn is_last_of(&self, tries: u32) -> bool {
         self.effort.attempt >= tries
     }
 }
 
-/// What a balancer believes of a provider's health.
+/// A balancer's view of a provider's health.
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Health {
     member: bool,
-    /// Whether it has answered a check since the last one.
+    /// Whether it has responded since the last check.
     heard: bool,
-    /// Checks in a row that it has not answered, and that it has.
+    /// Consecutive failed and passed checks.
     missed: u32,
     passed: u32,
-    /// Too many checks were missed: no requests until enough are answered.
+    /// Marked down by health checks, until enough of them pass.
     dead: bool,
     /// Requests to it failed: no requests for a while.
     suspended: bool,
@@ -70,7 +70,7 @@ pub struct Balancer {
     awaited: SortedMap<u32, Awaited>,
     /// How many calls were in flight at each provider at the last check; kept only by mistake.
     counted: Vec<u32>,
-    /// Who was available before that last changed; for whoever watches.
+    /// Availability before the last change, for display.
     #[serde(skip)]
     earlier: Option<Vec<bool>>,
     #[serde(skip)]
@@ -90,7 +90,7 @@ impl Balancer {
         &self.picker
     }
 
-    /// The fleet as it was before somebody last went or came, if anybody did.
+    /// The fleet before the last membership change, if any.
     pub fn earlier_fleet(&self) -> Option<Fleet> {
         let mut fleet = self.fleet.clone();
         for (index, available) in fleet.places().zip(self.earlier.as_ref()?) {
@@ -104,7 +104,7 @@ impl Balancer {
         self.awaited.iter().map(|(number, awaited)| (*number, *awaited))
     }
 
-    /// Whether it believes a provider to be a member, and well.
+    /// Whether the provider is registered and considered healthy.
     pub fn believes_well(&self, index: Index) -> bool {
         let health = self.health.get(usize::from(index));
         health.is_some_and(|health| health.member && !health.dead && !health.suspended)
@@ -129,7 +129,7 @@ impl Balancer {
 
     // -- Requests ----------------------------------------------------------------------------------------------------
 
-    /// Who of those that are well may be sent a request that has tried these: backups only if nobody else may.
+    /// The healthy providers not yet tried for a request; backups only if there is no other.
     fn open_to(&self, tried: u32, is_well: impl Fn(Index) -> bool) -> Vec<bool> {
         let is_open = |place: Index| is_well(place) && tried & 1 << place == 0;
         let is_backup = |place: Index| self.settings.is_backup(place);
@@ -175,7 +175,7 @@ impl Balancer {
         }
     }
 
-    /// A try has failed: somebody else is tried, and the provider is perhaps left alone for a while.
+    /// Handles a failed attempt: retries elsewhere, and may mark the provider down.
     fn failed(&mut self, number: u32, provider: Index, attempt: u32, turn: &mut Turn) {
         let Some(Awaited { effort, .. }) = self.take(number, provider, attempt) else { return };
         turn.cancel(Timer::Unanswered(number));
@@ -191,7 +191,7 @@ impl Balancer {
         }
     }
 
-    /// The call that is awaited, if it is that one: an answer to an earlier try comes too late.
+    /// The outstanding call, if it matches: a response to an earlier attempt is ignored.
     fn take(&mut self, number: u32, provider: Index, attempt: u32) -> Option<Awaited> {
         let awaited = *self.awaited.get(&number)?;
         if (awaited.provider, awaited.effort.attempt) != (provider, attempt) {
@@ -202,14 +202,14 @@ impl Balancer {
 
     // -- Health ------------------------------------------------------------------------------------------------------
 
-    /// What a failed request says of its provider.
+    /// Applies the passive health check to a failed request.
     fn look_askance(&mut self, provider: Index, turn: &mut Turn) {
         let members = self.health.iter().filter(|health| health.member).count() as u32;
         let ejected = self.health.iter().filter(|health| health.suspended).count() as u32;
         let health = &mut self.health[usize::from(provider)];
         let for_how_long = match self.settings.passive {
             PassiveChecks::Off => return,
-            // nginx never leaves its only server alone.
+            // nginx never marks its only server down.
             PassiveChecks::FirstFailure if members < 2 => return,
             PassiveChecks::FirstFailure => self.settings.fail_timeout,
             PassiveChecks::Outliers => {
@@ -289,7 +289,7 @@ impl Balancer {
         health.passed += 1;
         health.dead &= health.passed < self.settings.rise;
         if self.settings.passive == PassiveChecks::Outliers {
-            // As in Envoy: whoever answers a check is taken back.
+            // As in Envoy, passing a check ends an ejection.
             (health.suspended, health.failures) = (false, 0);
         }
         health.started = now.as_micros().checked_sub(up_for.as_micros()).map(LocalTime::from_micros);
@@ -339,7 +339,7 @@ impl Role for Balancer {
         };
         balancer.look_again();
         balancer.count();
-        // Whoever has not joined has not gone.
+        // A provider that never joined does not count as removed.
         balancer.earlier = None;
         turn.set(Timer::NextCheck, settings.check_every);
         if settings.algorithm == Algorithm::ShortestResponse {
@@ -384,7 +384,7 @@ impl Role for Balancer {
         }
     }
 
-    /// A provider has gone: everything that was awaited of it has failed.
+    /// A lost connection fails every outstanding call to that provider.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
         let Some(provider) = self.settings.place(peer) else { return };
         let lost: Vec<(u32, u32)> = self

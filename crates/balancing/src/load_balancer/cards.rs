@@ -1,4 +1,4 @@
-//! State cards and message labels: what each balancer believes, and what each provider has to do.
+//! State cards and message labels.
 
 use super::balancer::Balancer;
 use super::client::Client;
@@ -58,10 +58,10 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
         }
         Looks::AtKey if Picks::follows_keys(settings) => {
-            // The ring counts every key that has a new owner; this counts those that have come back since.
+            // The ring counts every remapped key; this counts only clients that have sent a request since.
             let moved = picks.map(|Picks { moved, .. }| moved.len()).zip(picks.map(Picks::keys_seen));
-            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen} so far", "目前 {moved} / {seen}"));
-            card.optional(Text::new("rerouted", "已改派"), moved)
+            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen}", "{moved} / {seen}"));
+            card.optional(Text::new("clients rerouted", "改派的客户端"), moved)
         }
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
@@ -84,7 +84,7 @@ fn marked_down(balancer: &Balancer, moment: &Moment, settings: &Settings) -> Opt
         _ if !settings.places().any(|place| balancer.believes_well(place)) => Text::new("all providers", "全部提供者"),
         _ => say!("{count} providers", "{count} 个提供者"),
     };
-    let label = Text { en: format!("{} marked down", name.en).into(), zh: format!("已摘除{}", name.zh).into() };
+    let label = say!("{name} marked down", "已摘除{name:#}");
     Some(Band::new(BandKind::Waiting, label, say!("{count} down", "摘除 {count} 个")))
 }
 
@@ -94,14 +94,12 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
     let seen = balancer.and_then(|balancer| balancer.fleet().get(place));
     let weight = seen.map_or(settings.weight(place), |seen| seen.weight);
     let band = |kind, label: Text, short| Some(Band::new(kind, label, short));
-    let regime = match provider.zip(load) {
+    let status = match provider.zip(load) {
         None => None,
         Some((provider, _)) if !provider.is_member() => {
             band(BandKind::Value, Text::new("not registered", "未注册"), Text::new("offline", "未注册"))
         }
-        Some((_, (_, 1..))) => {
-            band(BandKind::Waiting, Text::new("requests queue", "请求排队"), Text::new("queue", "排队"))
-        }
+        Some((_, (_, 1..))) => band(BandKind::Waiting, Text::new("queueing", "请求排队"), Text::new("queue", "排队")),
         _ if weight < settings.weight(place) => {
             band(BandKind::Value, Text::new("warming up", "预热中"), Text::new("warm-up", "预热"))
         }
@@ -110,7 +108,7 @@ fn provider_card(provider: Option<&Provider>, place: Index, balancer: Option<&Ba
         }
         _ => None,
     };
-    let mut card = Card::new(Icon::Server).band(regime);
+    let mut card = Card::new(Icon::Server).band(status);
     card = card.optional(Text::new("requests", "请求数"), number(provider.map(Provider::calls)));
     if slowness > 1 {
         card = card.field(Text::new("speed", "速度"), say!("{slowness}× slower", "慢 {slowness} 倍"));

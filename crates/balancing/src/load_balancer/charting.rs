@@ -1,5 +1,4 @@
-//! A run as charts over virtual time: who got how much, how much is under way and waits, how long answers take, how fair
-//! it is and which keys move. Folded step by step, so that a run of a million requests needs no trace.
+//! Charts of load, latency, fairness and remapped keys, folded step by step so that long runs need no trace.
 
 mod drawn;
 
@@ -13,7 +12,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
-/// A window has room for so many requests at least, on average, and for so many for each provider.
+/// The minimum expected requests per window, in total and per provider.
 const REQUESTS_IN_WINDOW: u64 = 10;
 const REQUESTS_PER_PROVIDER: u64 = 2;
 
@@ -34,7 +33,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
         awaited: SortedMap::new(),
         recent: Histogram::default(),
         latencies: Histogram::default(),
-        homes: SortedMap::new(),
+        routes: SortedMap::new(),
         moves: Line::new(),
         forced: Line::new(),
         moved: SortedMap::new(),
@@ -46,7 +45,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     })
 }
 
-/// What is known of a provider.
+/// Per-provider counters.
 #[derive(Clone, Default)]
 struct Provider {
     /// Calls that it was sent; of them those that are awaited, and those that have come and are not answered.
@@ -57,11 +56,11 @@ struct Provider {
     waiting: Line,
 }
 
-/// What came in a short while: a window consists of some of them.
+/// One slice of the sliding window.
 struct Pane {
     latencies: Histogram,
     calls: Vec<u64>,
-    /// Whom a balancer believed to be well when it picked.
+    /// Bit set of the providers available at any pick.
     available: u32,
 }
 
@@ -71,9 +70,9 @@ impl Pane {
     }
 }
 
-/// Where a key was sent, and to whom it could have been sent, one bit each.
+/// A key's provider, and the bit set of providers available at the time.
 #[derive(Clone, Copy)]
-struct Home {
+struct Route {
     place: Index,
     open: u32,
 }
@@ -84,7 +83,7 @@ struct Load {
     killing: Vec<bool>,
     /// When each request was made that is not settled.
     asked: SortedMap<u32, Instant>,
-    /// Whom each balancer waits for, by request, and with which try.
+    /// The provider and attempt of each outstanding call, by balancer and request.
     awaited: SortedMap<(NodeId, u32), (Index, u32)>,
     providers: Vec<Provider>,
     window: Window,
@@ -93,7 +92,7 @@ struct Load {
     recent: Histogram,
     latencies: Histogram,
     /// Where each balancer last sent a key at the first try, and which keys it has sent elsewhere since.
-    homes: SortedMap<(NodeId, u32), Home>,
+    routes: SortedMap<(NodeId, u32), Route>,
     moved: SortedMap<(NodeId, u32), ()>,
     /// How often keys moved, and how often because they had to.
     moves: Line,
@@ -110,18 +109,18 @@ impl Charting for Load {
         self.pass(seen.at);
         let message = seen.message.and_then(|message| Some((message, message.payload.get::<Message>()?)));
         match (seen.kind, message) {
-            (StepKind::Send(_), Some((message, said))) => self.sent(message.from, message.to, said, seen.at),
-            (StepKind::Deliver(_), Some((message, said))) => {
-                self.delivered(message.from, message.to, said, seen.at);
+            (StepKind::Send(_), Some((message, payload))) => self.sent(message.from, message.to, payload, seen.at),
+            (StepKind::Deliver(_), Some((message, payload))) => {
+                self.delivered(message.from, message.to, payload, seen.at);
             }
             (StepKind::Fire(_), _) => {
                 if let Some(Timer::Unanswered(number)) = seen.timer.and_then(|timer| timer.get()) {
-                    self.done(seen.node, *number, None, seen.at);
+                    self.end_call(seen.node, *number, None, seen.at);
                 }
             }
-            (StepKind::Disconnected(peer), _) => self.lost(seen.node, Some(peer), seen.at),
+            (StepKind::Disconnected(peer), _) => self.abandon_calls(seen.node, Some(peer), seen.at),
             (StepKind::Strike(fault), _) if self.killing.get(usize::from(fault)) == Some(&true) => {
-                self.lost(seen.node, None, seen.at);
+                self.abandon_calls(seen.node, None, seen.at);
                 if let Some(provider) = self.provider(seen.node) {
                     provider.here = 0;
                     provider.waiting.set(seen.at, 0);
@@ -136,11 +135,11 @@ impl Charting for Load {
     }
 
     fn charts(&self) -> Vec<Chart> {
-        self.drawn()
+        self.to_charts()
     }
 
     fn figures(&self) -> Vec<Figure> {
-        self.told()
+        self.to_figures()
     }
 }
 
@@ -159,16 +158,16 @@ impl Load {
             }
             Message::Call { number, attempt, key, seen } => {
                 let Some(place) = self.settings.place(to) else { return };
-                self.done(from, *number, None, at);
+                self.end_call(from, *number, None, at);
                 self.awaited.insert((from, *number), (place, *attempt));
                 self.calls += 1;
                 let provider = &mut self.providers[usize::from(place)];
                 provider.calls.set(at, provider.calls.value() + 1);
                 provider.in_flight.set(at, provider.in_flight.value() + 1);
                 let open = self.picked(place, seen);
-                // A retry goes elsewhere because it must.
+                // A retry always changes provider, so it is not a remapping.
                 if *attempt == 1 {
-                    self.lives((from, *key), Home { place, open }, at);
+                    self.record_route((from, *key), Route { place, open }, at);
                 }
             }
             Message::Reply { .. } | Message::Refusal { .. } => {
@@ -194,7 +193,7 @@ impl Load {
             }
             Message::Reply { number, attempt } | Message::Refusal { number, attempt } => {
                 let call = self.settings.place(from).map(|place| (place, *attempt));
-                self.done(to, *number, call, at);
+                self.end_call(to, *number, call, at);
             }
             Message::Response { number } => {
                 if let Some(asked) = self.asked.remove(number) {
@@ -212,8 +211,8 @@ impl Load {
         }
     }
 
-    /// A balancer waits no longer for what it awaited of a request: that call, or whichever it was.
-    fn done(&mut self, balancer: NodeId, number: u32, call: Option<(Index, u32)>, at: Instant) {
+    /// Ends a request's outstanding call: the given one, or any.
+    fn end_call(&mut self, balancer: NodeId, number: u32, call: Option<(Index, u32)>, at: Instant) {
         let awaited = self.awaited.get(&(balancer, number)).copied();
         let Some((place, _)) = awaited.filter(|awaited| call.is_none_or(|call| call == *awaited)) else { return };
         self.awaited.remove(&(balancer, number));
@@ -221,8 +220,8 @@ impl Load {
         flying.set(at, flying.value().saturating_sub(1));
     }
 
-    /// A balancer waits for nothing more: of that peer, or, as it has died itself, of anybody.
-    fn lost(&mut self, balancer: NodeId, peer: Option<NodeId>, at: Instant) {
+    /// Ends a balancer's calls to `peer`, or all of them if the balancer crashed.
+    fn abandon_calls(&mut self, balancer: NodeId, peer: Option<NodeId>, at: Instant) {
         let place = peer.map(|peer| self.settings.place(peer));
         let all = self
             .awaited
@@ -230,11 +229,11 @@ impl Load {
             .filter(|((by, _), (of, _))| *by == balancer && place.is_none_or(|place| place == Some(*of)));
         let numbers: Vec<u32> = all.map(|((_, number), _)| *number).collect();
         for number in numbers {
-            self.done(balancer, number, None, at);
+            self.end_call(balancer, number, None, at);
         }
     }
 
-    /// A balancer has picked a provider among these, one bit each.
+    /// Records a pick, and returns the bit set of available providers.
     fn picked(&mut self, place: Index, seen: &View) -> u32 {
         let set = (0..).zip(&seen.providers).filter(|(_, provider)| provider.available);
         let open = set.fold(0, |set, (place, _): (u32, _)| set | 1 << place);
@@ -245,18 +244,18 @@ impl Load {
         open
     }
 
-    /// A balancer's key goes there now. It had to move if its old home has gone, and for whoever has come.
-    fn lives(&mut self, key: (NodeId, u32), home: Home, at: Instant) {
-        let Some(before) = self.homes.insert(key, home).filter(|before| before.place != home.place) else { return };
+    /// Records a key's route. A move is forced if the old provider left or the new one joined.
+    fn record_route(&mut self, key: (NodeId, u32), route: Route, at: Instant) {
+        let Some(before) = self.routes.insert(key, route).filter(|before| before.place != route.place) else { return };
         self.moves.set(at, self.moves.value() + 1);
         self.moved.insert(key, ());
-        if home.open & 1 << before.place == 0 || before.open & 1 << home.place == 0 {
+        if route.open & 1 << before.place == 0 || before.open & 1 << route.place == 0 {
             self.forced.set(at, self.forced.value() + 1);
         }
     }
 
     /// Jain's index in thousandths: the square of the sum, divided by n times the sum of the squares. Of fewer calls than
-    /// providers nothing can be said.
+    /// providers nothing can be payload.
     fn fairness(&self, calls: &[u64], among: u32) -> Option<u64> {
         if calls.iter().sum::<u64>() < u64::from(among.count_ones()) {
             return None;

@@ -11,11 +11,11 @@ use std::sync::Arc;
 
 type Turn<'a> = RoleTurn<'a, Client>;
 
-/// What a client is told once.
+/// The clients' configuration.
 #[derive(Clone)]
 pub struct Setup {
     pub settings: Settings,
-    /// Who asks how often, where that follows Zipf's law.
+    /// The Zipf distribution of requests over clients.
     pub zipf: Arc<Zipf>,
 }
 
@@ -34,21 +34,21 @@ pub struct Client {
     /// The next request's number.
     next: u32,
     awaited: SortedMap<u32, Awaited>,
-    /// Requests that nobody could be found for.
+    /// Requests that no provider served.
     failed: SortedSet<u32>,
     /// It has come back from a crash and knows nothing of its requests.
     lost_its_memory: bool,
 }
 
 impl Client {
-    /// The first request that is not answered: it failed, is awaited, or is still to come. After a crash it does not know.
+    /// The first request without a response: failed, in flight or not yet sent. Unknown after a crash.
     pub fn unanswered(&self) -> Option<u32> {
         let to_come = (self.next <= self.setup.settings.requests || self.lost_its_memory).then_some(self.next);
         let awaited = self.awaited.keys().next().copied();
         [self.failed.first().copied(), awaited, to_come].into_iter().flatten().min()
     }
 
-    /// The first request that the balancer has given up: nobody asks for it again.
+    /// The first request that the balancer failed; it is not retried.
     pub fn first_failed(&self) -> Option<u32> {
         self.failed.first().copied()
     }
@@ -121,7 +121,7 @@ impl Role for Client {
         self.expect_next(turn);
     }
 
-    /// A balancer has gone: what it had been asked is asked of the next one.
+    /// Resends a lost balancer's requests to the next one.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
         let again: Vec<(u32, u32)> = self
             .awaited

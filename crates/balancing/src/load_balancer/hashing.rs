@@ -1,4 +1,4 @@
-//! Where each client belongs, by any of the algorithms that look at keys alone.
+//! Key placement for the hash-based algorithms.
 
 use super::places::address;
 use super::settings::Settings;
@@ -21,7 +21,7 @@ pub(super) static HASHING: Hashing = Hashing {
     place,
 };
 
-/// Dubbo takes fours of points, as many as a digest gives.
+/// Dubbo derives four virtual nodes from each MD5 digest.
 const DUBBO_POINTS: &[u32] = &[4, 8, 12, 16, 20, 28, 40, 60, 80, 120, 160, 240, 320, 480, 640, 800, 1_000];
 /// Envoy's ring has so many points in all, at least one for each provider.
 const ENVOY_POINTS: &[u32] = &[1, 20, 40, 64, 128, 256, 512, 768, 1_024, 1_600, 2_048, 3_072, 4_096, 8_192, 10_000];
@@ -50,7 +50,7 @@ fn keys(values: &Values) -> Keys {
 
 fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
     let settings = Settings::of(values);
-    // Whoever does not look at keys alone says nothing of where they belong.
+    // Only hash-based algorithms assign keys to providers.
     if settings.algorithm.looks() != Looks::AtKey {
         return Placement::default();
     }
@@ -69,7 +69,7 @@ fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
     }
 }
 
-/// Whom keys belong to while some of the providers are there.
+/// Key ownership for one membership.
 struct Placed {
     arcs: Vec<Arc>,
     shares: Vec<Share>,
@@ -77,11 +77,11 @@ struct Placed {
     table: Option<Vec<Index>>,
 }
 
-fn owners_of(settings: &Settings, ring: &HashRing, is_there: fn(&Owner) -> bool, keys: &Keys) -> Placed {
+fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> bool, keys: &Keys) -> Placed {
     let provider = |(place, owner): (Index, &Owner)| Provider::new(settings.name(place), owner.weight);
     let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
     for (place, owner) in (0..).zip(&ring.owners) {
-        fleet.set_available(place, is_there(owner));
+        fleet.set_available(place, is_available(owner));
     }
     let mut picker = settings.picker();
     let is_full = |place: &Index| ring.owners.get(usize::from(*place)).is_some_and(|owner| owner.full);
@@ -107,7 +107,7 @@ fn arcs(ring: &Ring) -> Vec<Arc> {
     ring.points().iter().map(|point| Arc { until: point.position, owner: point.owner }).collect()
 }
 
-/// What each owner has of the circle, no keys counted yet.
+/// Each owner's share of the ring, with key counts left at zero.
 fn shares(ring: &Ring, owners: usize) -> Vec<Share> {
     let mut lengths = vec![(0u32, 0u128); owners];
     let points = ring.points();
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ring_shows_that_only_the_lost_ones_keys_moved() {
+    fn a_ring_shows_that_only_the_removed_providers_keys_moved() {
         let (_, ring, keys, placement) = at_the_end("load-balancer-ring-loses-a-provider");
         assert_eq!(placement.shares.iter().map(|share| share.points).collect::<Vec<_>>(), [160, 0, 160, 160]);
         assert!(placement.shares.iter().map(|share| share.millionths).sum::<u32>().abs_diff(1_000_000) < 3);
@@ -232,7 +232,7 @@ mod tests {
 
     /// What a request in the run walked over is what the ring shows as full, and where it went is where its key stands.
     #[test]
-    fn a_bounded_ring_shows_whom_keys_walk_past() {
+    fn a_bounded_ring_shows_the_providers_that_keys_skip() {
         let run = Run::of(scenario("load-balancer-bounded-load"));
         let values = run.scenario.values.clone();
         let keys = keys(&values);
@@ -247,7 +247,7 @@ mod tests {
                 walked_past += passed.len();
             }
         }
-        assert!(walked_past > 0, "somebody is full at some time");
+        assert!(walked_past > 0, "some provider reaches its bound");
     }
 
     #[test]
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn maglevs_table_is_there_with_what_it_was_before() {
+    fn maglev_placement_has_the_current_and_previous_table() {
         let (_, ring, _, placement) = at_the_end("load-balancer-maglev-small-table");
         let table = placement.table.unwrap();
         assert_eq!((table.now.len(), table.before.map(|before| before.len())), (17, Some(17)));
@@ -282,7 +282,7 @@ mod tests {
 
     /// What the catalogue says of ten thousand keys: about a thousand move each time, by the remainder nearly nine in ten.
     #[test]
-    fn of_ten_thousand_keys_a_tenth_moves_on_a_ring_and_nine_tenths_by_the_remainder() {
+    fn of_ten_thousand_keys_a_tenth_moves_on_a_ring_and_nine_tenths_with_modulo() {
         let run = Run::of(scenario("load-balancer-ring-of-ten-thousand-keys"));
         let mut values = run.scenario.values.clone();
         let mut rings: Vec<HashRing> = run.scenes().filter_map(ring_of).filter(|ring| ring.changed).collect();
@@ -307,7 +307,7 @@ mod tests {
 
     /// Interventions that a view offers must be those that the protocol declares, and algorithms those that can be chosen.
     #[test]
-    fn what_a_view_may_ask_for_is_there() {
+    fn hashing_refers_to_declared_interventions_and_algorithms() {
         let declared = |key: &str| LoadBalancer.interventions().iter().any(|intervention| intervention.key == key);
         assert!(declared(HASHING.join) && declared(HASHING.leave));
         let parameter = LoadBalancer.parameters().iter().find(|parameter| parameter.key == HASHING.algorithm).unwrap();

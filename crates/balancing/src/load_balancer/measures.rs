@@ -1,4 +1,4 @@
-//! What a run cost, read from its trace: the same lines for every algorithm.
+//! Measures computed from a run's trace.
 
 use super::is_provider;
 use super::message::Message;
@@ -8,7 +8,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Ending, Trace};
 
-/// What is counted while the trace is read.
+/// Counters accumulated over the trace.
 #[derive(Default)]
 struct Counts {
     asked: SortedMap<u32, Instant>,
@@ -21,13 +21,13 @@ struct Counts {
     at_once: SortedMap<NodeId, u64>,
     at_once_max: u64,
     /// Where a balancer last sent a key at the first try, and the keys that it has sent elsewhere since.
-    homes: SortedMap<(NodeId, u32), NodeId>,
+    routes: SortedMap<(NodeId, u32), NodeId>,
     moved: SortedSet<(NodeId, u32)>,
 }
 
-/// What the measured costs are made of.
+/// The inputs to the measures.
 pub(super) struct Totals {
-    /// What half, 95 % and 99 % of the answers took at most.
+    /// p50, p95 and p99.
     pub latencies: [Option<u64>; 3],
     pub requests: u64,
     pub failed: u64,
@@ -39,7 +39,6 @@ pub(super) struct Totals {
     pub keys_moved: u64,
 }
 
-/// The measured costs.
 pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let mut counts = Counts::read(trace, faults);
     counts.latencies.sort_unstable();
@@ -57,7 +56,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     lines(&totals, ending)
 }
 
-/// The same lines for every run, however it was counted.
+/// The measures, shared by traced runs and load tests.
 pub(super) fn lines(totals: &Totals, ending: Ending) -> Vec<Measure> {
     let line = |id, en, zh, unit, value: Option<u64>| {
         Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending)
@@ -65,38 +64,20 @@ pub(super) fn lines(totals: &Totals, ending: Ending) -> Vec<Measure> {
     let tenths = |value: u64, of: u64| (value * 10 + of / 2).checked_div(of);
     let [median, high, highest] = totals.latencies;
     vec![
-        line(
-            "latency-median",
-            "From a request to its answer: half of them within",
-            "请求到答复的时间（中位数）",
-            Unit::Micros,
-            median,
-        ),
-        line("latency-95", "95 % of them within", "请求到答复的时间（p95）", Unit::Micros, high),
-        line("latency-99", "99 % of them within", "请求到答复的时间（p99）", Unit::Micros, highest),
-        line("failed", "Requests that failed", "失败的请求数", Unit::Count, Some(totals.failed)),
-        line("tries", "Tries per request", "每个请求平均尝试几次", Unit::Tenths, tenths(totals.calls, totals.requests)),
+        line("latency-median", "Latency, median", "响应时间（中位数）", Unit::Micros, median),
+        line("latency-95", "Latency, p95", "响应时间（p95）", Unit::Micros, high),
+        line("latency-99", "Latency, p99", "响应时间（p99）", Unit::Micros, highest),
+        line("failed", "Failed requests", "失败的请求数", Unit::Count, Some(totals.failed)),
+        line("tries", "Attempts per request", "平均尝试次数", Unit::Tenths, tenths(totals.calls, totals.requests)),
         line(
             "busiest",
-            "Requests to the busiest provider, the average being 1",
+            "Peak-to-average load ratio",
             "最忙的提供者分到的请求数（平均为 1）",
             Unit::Tenths,
             tenths(totals.busiest * totals.providers, totals.calls),
         ),
-        line(
-            "at-once",
-            "Requests at one provider at once, at most",
-            "单个提供者同时持有的请求数（最大）",
-            Unit::Count,
-            Some(totals.at_once_max),
-        ),
-        line(
-            "keys-moved",
-            "Keys that changed their provider",
-            "换过提供者的键数",
-            Unit::Count,
-            Some(totals.keys_moved),
-        ),
+        line("at-once", "Peak concurrency per provider", "单个提供者的并发峰值", Unit::Count, Some(totals.at_once_max)),
+        line("keys-moved", "Keys remapped", "迁移的键数", Unit::Count, Some(totals.keys_moved)),
     ]
 }
 
@@ -128,8 +109,8 @@ impl Counts {
             }
             Some(Message::Call { attempt, key, .. }) => {
                 *self.calls.entry(to).or_default() += 1;
-                // A retry goes elsewhere because it must.
-                if *attempt == 1 && self.homes.insert((from, *key), to).is_some_and(|home| home != to) {
+                // A retry always changes provider, so it is not a remapping.
+                if *attempt == 1 && self.routes.insert((from, *key), to).is_some_and(|route| route != to) {
                     self.moved.insert((from, *key));
                 }
             }

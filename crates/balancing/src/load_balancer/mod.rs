@@ -1,22 +1,15 @@
-//! # A load balancer
+//! # Load balancer
 //!
-//! **The problem.** A service runs in several processes. Requests come one after the other; each must go to one process
-//! that is well and not too busy, and sometimes to the same one as the last request of its kind.
+//! A *balancer* routes each request to a *provider* with one of the algorithms in
+//! [`balancing`](faultline_components::balancing). Its view consists of configured weights, its own in-flight counts and
+//! response times, and health checks. Balancers share no state. A failed request is retried on a different provider.
 //!
-//! **The idea.** A *balancer* stands before the *providers* and picks, by one of the algorithms of
-//! [`parts::balancing`](faultline_components::balancing). It knows what it has been told (weights), what it has seen (its
-//! own requests in flight, how long answers took) and what it has asked (health checks). Several balancers know
-//! nothing of each other's requests. A request that fails is tried again at another provider, never twice at the same one.
+//! **Failure modes.** Requests go to a crashed provider until an active or passive check detects it. A slow provider
+//! still passes health checks. A dropped check looks like a crash and remaps keys needlessly. A hot key overloads its
+//! owner however even the ring is. Balancers with stale counts herd onto one provider. Each algorithm is checked against
+//! its own guarantees ([`Aim`]) and those common to all balancers.
 //!
-//! **What can go wrong.** A provider dies, and until somebody notices requests go there: a failed request is tried again
-//! elsewhere, and is itself a sign (a *passive* check). One that is merely slow still answers its checks. A check that is
-//! lost looks like a death, and whoever hashes keys moves them for nothing. A key that half the world asks for overloads its
-//! owner, however even the ring is. Several balancers that each look who is idle all see the same one.
-//! And what is best at one thing pays with another: no algorithm promises all properties, and each is judged by what it
-//! promises ([`Aim`]) and by what every balancer must do.
-//!
-//! **Where to read.** [`balancer`], [`provider`] and [`client`], each with one function for each thing that can happen to
-//! it; [`settings`] for what can be varied; [`properties`] for what is judged.
+//! **Modules.** [`balancer`], [`provider`] and [`client`] are the roles; see also [`settings`] and [`properties`].
 //!
 //! **Sources.** Those of the algorithms, and: nginx, `ngx_http_upstream_module` (`max_fails`, `fail_timeout`, `backup`) and
 //! `ngx_http_upstream_round_robin.c`. · HAProxy, *Configuration Manual* (`inter`, `fall`, `rise`). · Envoy, *Outlier detection*,
@@ -56,7 +49,7 @@ use provider::Provider;
 use settings::{PROVIDERS_MAX, STANDBY_MAX, Settings};
 use std::sync::Arc;
 
-/// The protocol of this folder.
+/// The load balancer protocol.
 pub struct LoadBalancer;
 
 faultline_protocol::scenarios!(LoadBalancer, "load_balancer");
@@ -70,7 +63,7 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "join",
         name: Text::new("The provider joins", "加入"),
         help: Text::new(
-            "It registers: the balancers may send it requests from now on.",
+            "It registers with the balancers and starts receiving requests.",
             "向各负载均衡器注册，此后可以收到请求。",
         ),
         applies: is_provider,
@@ -80,7 +73,7 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "leave",
         name: Text::new("The provider leaves", "下线"),
         help: Text::new(
-            "It deregisters and finishes what it has, as before a deployment.",
+            "Graceful shutdown: it deregisters and drains its in-flight requests.",
             "先注销，再把手头的请求处理完，即发布前的优雅下线。",
         ),
         applies: is_provider,
@@ -126,7 +119,7 @@ impl Definition for LoadBalancer {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        // Nobody has a disk.
+        // No node has a disk.
         let fsync = Distribution::Fixed(Span::ZERO);
         let clients = client::Setup { settings: *settings, zipf: Arc::new(Zipf::new(settings.keys, ZIPF_EXPONENT)) };
         let title = Text::new("Clients", "客户端");
@@ -163,7 +156,7 @@ impl Definition for LoadBalancer {
             id if id == properties::claim::KEYS_STAY.id => Aim::KeysStay,
             id if id == properties::claim::BOUNDED.id => Aim::BoundedLoad,
             id if id == properties::claim::LEAST_BUSY.id => Aim::LeastBusy,
-            // What every balancer must do, whatever its algorithm.
+            // The other properties apply to every algorithm.
             _ => return true,
         };
         settings.aims_at(aim)

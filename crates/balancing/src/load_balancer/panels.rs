@@ -1,4 +1,4 @@
-//! What the run lets one see: how busy each provider is, and who may have clients.
+//! The load and hash ring panels.
 
 use super::balancer::Balancer;
 use super::provider::Provider;
@@ -11,7 +11,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let nodes = world.nodes();
     let balancer = |node: NodeId| look::<Balancer>(&*nodes[node.index()])?.0;
     let mut panels = vec![Panel::Loads(loads(world, settings))];
-    // All balancers hash alike; their views of who is there may differ, and the first one's is shown.
+    // All balancers hash alike, but their membership views may differ; the first one's is shown.
     let first = settings.balancer_nodes().find_map(|node| Some((node, balancer(node)?)));
     if let Some((node, balancer)) = first.filter(|_| settings.algorithm.looks() == Looks::AtKey) {
         panels.push(Panel::Ring(ring(node, balancer, settings)));
@@ -38,7 +38,7 @@ fn loads(world: &World, settings: &Settings) -> Loads {
     Loads { title: Text::new("Load", "负载"), nodes: settings.places().map(load).collect() }
 }
 
-/// Who may have keys by a balancer's view. All of this hashes alike for all keys, so it changes seldom.
+/// The ring's membership in one balancer's view.
 fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
     let fleet = balancer.fleet();
     let earlier = balancer.earlier_fleet();
@@ -49,9 +49,12 @@ fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
         weight: provider.weight,
         full: provider.available && balancer.picker().is_full(place, fleet),
     };
-    let name = super::places::BALANCER_NAMES[node.index() - 1];
+    let name = match (settings.balancers, node.index()) {
+        (1, _) => Text::new("Balancer", "负载均衡器"),
+        (_, number) => say!("Balancer {number}", "负载均衡器 {number}"),
+    };
     HashRing {
-        title: say!("Where clients belong, as {name} sees it", "各客户端归谁（{name} 的视图）"),
+        title: say!("Key ownership, as seen by {name}", "键的归属（{name:#}的视图）"),
         owners: (0..).zip(fleet.providers()).map(owner).collect(),
         changed: earlier.is_some(),
     }

@@ -1,4 +1,4 @@
-//! Who is which node: the clients, then the balancers, then the providers.
+//! Node layout: the clients, then the balancers, then the providers.
 
 use super::settings::{BALANCERS_MAX, PROVIDERS_MAX, STANDBY_MAX, Settings, SlowProvider, Weights};
 use faultline_components::balancing::Index;
@@ -20,7 +20,7 @@ impl Settings {
         place < self.providers
     }
 
-    /// Whether it gets requests only if nobody else can: the last ones that are there at first.
+    /// Whether the provider is a backup. Backups are the last of the initial providers.
     pub fn is_backup(&self, place: Index) -> bool {
         place < self.providers && place + self.backups >= self.providers
     }

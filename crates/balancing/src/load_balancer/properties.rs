@@ -1,5 +1,4 @@
-//! The properties as small state machines. They look at what a balancer saw when it picked, never at its algorithm: the
-//! protocol says which algorithms are judged by which of them.
+//! Property monitors. They check a balancer's view at each pick, independently of its algorithm.
 
 use super::balancer::Balancer;
 use super::client::Client;
@@ -27,61 +26,58 @@ pub mod claim {
     .source("nginx, commit 52327e06: smooth weighted round robin");
     pub const KEYS_STAY: Claim = always(
         "keys-stay",
-        "A client changes its provider only if that one is gone, or for a new one",
+        "A client moves only from a failed provider or to a new one",
         "只有原提供者不可用、或有新提供者加入时，客户端才会换提供者",
     )
-    .so_far("Clients moved only for a reason so far", "目前客户端该换时才换")
-    .broken("A client moved for no reason", "有客户端无故换了提供者")
-    .held("Clients moved only for a reason", "客户端该换时才换")
+    .so_far("No needless remapping so far", "目前没有多余的迁移")
+    .broken("A client was remapped needlessly", "有客户端被无故迁移")
+    .held("No client was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: Claim =
-        always("bounded-load", "No provider is picked that is at its bound already", "已达负载上限的提供者不会被选中")
-            .so_far("Nobody was picked past the bound yet", "到上限的目前没被选中")
-            .broken("One was picked past its bound", "到了上限的还被选中")
-            .held("Nobody was picked past the bound", "到上限的都没被选中")
+        always("bounded-load", "No provider exceeds its load bound", "已达负载上限的提供者不会被选中")
+            .so_far("No load bound exceeded so far", "目前没有超过负载上限")
+            .broken("A provider exceeded its bound", "有提供者超过负载上限")
+            .held("No provider exceeded its bound", "没有超过负载上限")
             .source("Mirrokni and others, Consistent Hashing with Bounded Loads, 2018");
     pub const LEAST_BUSY: Claim = always(
         "least-busy",
-        "A balancer never picks a provider that it sees busier than another",
+        "A balancer picks the provider with the lowest in-flight count",
         "负载均衡器总是选择在途请求最少的提供者（按它自己的统计）",
     )
-    .so_far("Each pick looked least busy so far", "目前都选看来最闲的")
-    .broken("A pick looked busier than another", "选了看来更忙的")
-    .held("Each pick looked least busy", "每次都选看来最闲的")
+    .so_far("Least loaded picked so far", "目前都选在途最少的")
+    .broken("A busier provider was picked", "选了在途更多的提供者")
+    .held("The least loaded was always picked", "始终选在途最少的")
     .source("Dubbo, LeastActiveLoadBalance; nginx, least_conn");
     pub const DEAD_GET_NOTHING: Claim = always(
         "dead-get-nothing",
-        "Nothing is sent to a provider that is known to be dead",
+        "No request goes to a provider that is marked down",
         "不向已判定失效的提供者发送请求",
     )
-    .so_far("Those known dead get nothing so far", "已判定失效的目前没收到请求")
-    .broken("One known dead was sent a request", "请求发给了已判定失效的")
-    .held("Those known dead got nothing", "已判定失效的没收到请求")
+    .so_far("Down providers skipped so far", "目前没发给已摘除节点")
+    .broken("A down provider got a request", "请求发给了已摘除节点")
+    .held("Down providers were skipped", "没有发给已摘除节点")
     .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
-    pub const COUNTED_ONCE: Claim = always(
-        "counted-once",
-        "A balancer counts as in flight what it waits for, and no more",
-        "在途计数等于实际在等答复的请求数",
-    )
-    .so_far("The counts are right so far", "在途计数目前正确")
-    .broken("The count went wrong", "在途计数错了")
-    .held("The counts stayed right", "在途计数始终正确")
-    .source("Dubbo, RpcStatus.endCount: a call that fails is counted down too");
+    pub const COUNTED_ONCE: Claim =
+        always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际在等响应的请求数")
+            .so_far("The counts are right so far", "在途计数目前正确")
+            .broken("An in-flight count was wrong", "在途计数错了")
+            .held("The counts stayed right", "在途计数始终正确")
+            .source("Dubbo, RpcStatus.endCount: a call that fails also decrements the count");
     pub const ANSWERED: Claim =
-        eventually("every-request-answered", "Every request is answered in the end", "每个请求最终都得到答复")
-            .so_far("A request has no proper answer yet", "有请求还没得到正常答复")
-            .broken("A request got no proper answer", "有请求没得到正常答复")
-            .held("Every request was answered", "请求都得到了答复")
+        eventually("every-request-answered", "Every request eventually succeeds", "每个请求最终都成功")
+            .so_far("A request has not succeeded yet", "有请求尚未成功")
+            .broken("A request did not succeed", "有请求没有成功")
+            .held("Every request succeeded", "请求全部成功")
             .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
     pub const QUEUED: Claim = sometimes("queued", "A request waits for a worker", "有请求在排队等工作线程")
         .so_far("No request had to queue yet", "还没有请求排队")
         .broken("No request had to queue", "没有请求排队")
         .held("A request had to queue", "有请求排了队")
         .source("M. Mitzenmacher, The Power of Two Choices, 2001: time in queues");
-    pub const RETRIED: Claim = sometimes("retried", "A request is tried again", "有请求被重试")
-        .so_far("No request was tried again yet", "还没有请求重试")
-        .broken("No request was tried again", "没有请求重试")
-        .held("A request was tried again", "有请求重试了")
+    pub const RETRIED: Claim = sometimes("retried", "A request is retried", "有请求被重试")
+        .so_far("No request was retried yet", "还没有请求重试")
+        .broken("No request was retried", "没有请求重试")
+        .held("A request was retried", "有请求重试了")
         .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
 }
 
@@ -121,7 +117,7 @@ fn number(index: Index) -> Index {
     index + 1
 }
 
-/// What a balancer has picked since its view last changed, or since the last full cycle.
+/// A balancer's picks since its view last changed or the last cycle ended.
 #[derive(Clone, Default, Serialize)]
 struct Cycle {
     /// The weights of those available, none of the others.
@@ -160,26 +156,27 @@ pub(super) fn exact_cycles() -> Box<dyn Monitor> {
     })
 }
 
-/// Where a balancer last sent a key, and whom it could have sent it to.
+/// A key's last provider, and the providers available at the time.
 #[derive(Clone, Serialize)]
-struct Home {
+struct Route {
     provider: Index,
     available: Vec<bool>,
 }
 
 pub(super) fn keys_stay() -> Box<dyn Monitor> {
-    watching::<SortedMap<(NodeId, u32), Home>>(SortedMap::new(), |homes, view| {
-        // A retry goes elsewhere because it must.
+    watching::<SortedMap<(NodeId, u32), Route>>(SortedMap::new(), |routes, view| {
+        // A retry always changes provider, so it is not a remapping.
         let Some(Pick { balancer, attempt: 1, key, seen }) = pick(view) else { return Judgement::Unchanged };
         let available: Vec<bool> = seen.providers.iter().map(|provider| provider.available).collect();
         let is = |available: &[bool], index: Index| available.get(usize::from(index)).copied().unwrap_or(false);
-        let home = Home { provider: seen.picked, available };
-        let Some(before) = homes.insert((balancer, key), home.clone()) else { return Judgement::Unchanged };
-        let moved = before.provider != home.provider;
-        if moved && is(&home.available, before.provider) && is(&before.available, home.provider) {
-            let (from, to) = (number(before.provider), number(home.provider));
+        let route = Route { provider: seen.picked, available };
+        let Some(before) = routes.insert((balancer, key), route.clone()) else { return Judgement::Unchanged };
+        let moved = before.provider != route.provider;
+        if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
+            let (from, to) = (number(before.provider), number(route.provider));
             return Judgement::Broken(say!(
-                "Client {key} moves from Provider {from} to Provider {to}, although the first is up and the second is not new",
+                "Client {key} moves from Provider {from} to Provider {to}, although the first is up and the second \
+                 is not new",
                 "客户端 {key} 从提供者 {from} 换到提供者 {to}，而前者仍然可用，后者也不是新加入的"
             ));
         }
@@ -277,7 +274,7 @@ pub(super) fn answered() -> Box<dyn Monitor> {
         }
         match client.unanswered() {
             None => Judgement::Met,
-            Some(number) => Judgement::Pending(say!("Request {number} is not answered", "请求 {number} 尚未答复")),
+            Some(number) => Judgement::Pending(say!("Request {number} has no response", "请求 {number} 尚未收到响应")),
         }
     })
 }

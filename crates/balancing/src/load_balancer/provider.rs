@@ -1,4 +1,4 @@
-//! A provider: a pool of workers behind a queue. It says that it is well as long as its process runs, however long its
+//! The provider role: a worker pool behind a queue. It passes health checks while its process runs, however long its
 //! queue is.
 
 use super::message::{Finished, Message};
@@ -8,7 +8,7 @@ use faultline_sim::role::Turn as RoleTurn;
 
 type Turn<'a> = RoleTurn<'a, Provider>;
 
-/// What a provider is told once: the settings, and its place in the fleet.
+/// A provider's configuration: the settings and its index in the fleet.
 pub type Setup = (Settings, u16);
 
 /// A call that is being served, or waits to be.
@@ -57,7 +57,7 @@ impl Provider {
 
     fn serve(&mut self, job: Job, turn: &mut Turn) {
         let (settings, place) = self.setup;
-        // Drawn by the request alone: every algorithm meets the same work.
+        // Seeded by the request alone, so that every algorithm gets the same workload.
         let takes = settings.service().sample(turn.draw("service", &[u64::from(job.number)]));
         self.serving.push(job);
         turn.set(Finished(job.job), takes.times(settings.slowness(place)));

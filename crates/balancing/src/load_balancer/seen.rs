@@ -1,4 +1,4 @@
-//! What a balancer saw when it picked: carried by the call for those who watch.
+//! A snapshot of a balancer's view at a pick, carried by the call for monitors and narration.
 
 use faultline_components::balancing::{Fleet, Index};
 use serde::Serialize;
@@ -9,11 +9,11 @@ pub struct SeenProvider {
     pub weight: u32,
     /// This balancer's requests in flight there, without the one that is being sent.
     pub in_flight: u32,
-    /// Whether this request might have gone there: to a member that is not believed dead, and has not failed it before.
+    /// Whether it was a candidate: registered, not marked down, and not yet tried for this request.
     pub available: bool,
 }
 
-/// All providers in the fleet's order, and who was picked.
+/// All providers in fleet order, and the pick.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Seen {
     pub providers: Vec<SeenProvider>,
@@ -21,7 +21,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// The fleet just before the request is sent; `open` says to whom it might have gone.
+    /// The fleet just before the request is sent; `open` selects the candidates.
     pub fn of(fleet: &Fleet, picked: Index, open: &[bool]) -> Seen {
         let providers = fleet.providers().iter().zip(open).map(|(provider, open)| SeenProvider {
             weight: provider.weight,

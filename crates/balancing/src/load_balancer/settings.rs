@@ -1,4 +1,4 @@
-//! The protocol's parameters: what may be set, the defaults with where they come from, and the values of one run.
+//! Parameters, with their defaults and sources.
 
 use super::properties::claim;
 use faultline_components::balancing::algorithms::Looks;
@@ -9,16 +9,16 @@ pub const BALANCERS_MAX: u32 = 3;
 pub const PROVIDERS_MAX: u32 = 10;
 pub const STANDBY_MAX: u32 = 3;
 
-/// How long averages are kept before they begin anew (Dubbo: `shortestresponse.slidePeriod`, 30 s).
+/// The window for average response times (Dubbo: `shortestresponse.slidePeriod`, 30 s).
 pub const WINDOW: Span = Span::seconds(30);
 
-/// How long a process that runs at the start of a run is taken to have been up: long enough to be warm.
+/// The assumed uptime of the initial providers: long enough to have warmed up.
 pub const LONG_UP: Span = Span::seconds(24 * 3_600);
 
 const HOUR: Span = Span::seconds(3_600);
 
 settings! {
-    /// The parameters, in the order of the form, and their values in one run, as every node is told them.
+    /// The parameter values of one run, in form order.
     pub struct Settings {
         algorithm: Algorithm = choice("algorithm")
             .named("Algorithm", "算法")
@@ -28,22 +28,21 @@ settings! {
             .named("Providers", "提供者数量")
             .help("How many providers there are at the start.", "开始时有多少个提供者。"),
         standby: u16 = number("standby", 0..=STANDBY_MAX, 0)
-            .named("May join later", "可后续加入")
+            .named("Standby providers", "可后续加入")
             .help("How many more providers may join during the run.", "运行过程中还可以加入多少个提供者。"),
-        /// How many of the providers that are there at first only help out.
+        /// How many of the initial providers are backups.
         backups: u16 = number("backups", 0..=PROVIDERS_MAX - 1, 0)
             .named("Backups", "备用节点")
             .help(
-                "How many of the providers, the last ones, get requests only while no other can take them.",
+                "The last providers are backups: they get requests only when no other is available.",
                 "排在最后的几个提供者作备用：其他提供者都不可用时，才会收到请求。",
             )
             .source("nginx: server … backup", "nginx：server … backup"),
         weights: Weights = choice("weights")
             .named("Weights", "权重")
             .help(
-                "Each provider's share of the requests, in the order p1, p2, p3; further ones begin again with the \
-                 first weight.",
-                "各提供者分到的请求比例，依次对应 p1、p2、p3；提供者更多时从头循环。",
+                "Each provider's share of the requests, in order. The pattern repeats for further providers.",
+                "各提供者分到的请求比例，按编号依次对应；提供者更多时从头循环。",
             )
             .source("nginx: weight=1; Dubbo: weight 100", "nginx：weight=1；Dubbo：weight 100"),
         balancers: u32 = number("balancers", 1..=BALANCERS_MAX, 1)
@@ -54,7 +53,7 @@ settings! {
             ),
         requests: u32 = number("requests", 1..=20_000, 12)
             .named("Requests", "请求数")
-            .help("How many requests come in all.", "一共有多少个请求。"),
+            .help("The total number of requests.", "一共有多少个请求。"),
         poisson: bool = either("arrivals", const { &[
             word("regular", "regular", "等间隔"),
             word("poisson", "Poisson", "泊松"),
@@ -65,18 +64,18 @@ settings! {
                 "按固定间隔到达，或按泊松过程随机到达。",
             ),
         every: Span = time("every", Span::micros(100)..=HOUR, Span::millis(10))
-            .named("Every", "到达间隔")
+            .named("Arrival interval", "到达间隔")
             .help("The time between two requests, on average.", "两个请求之间的平均间隔。"),
         keys: u32 = number("keys", 1..=10_000, 12)
             .named("Clients", "客户端数量")
             .help(
-                "How many clients there are. Algorithms that hash take the client's address as the key.",
+                "Hashing algorithms use the client's address as the key.",
                 "有多少个客户端。哈希类算法以客户端地址为键。",
             ),
         popularity: Popularity = choice("popularity")
             .named("Popularity", "热度分布")
             .help(
-                "All clients ask equally often; or by Zipf's law; or half of all requests come from one client.",
+                "Requests per client: uniform, Zipf-distributed, or half from one hot client.",
                 "各客户端的请求一样多、服从 Zipf 分布，或其中一个客户端占一半。",
             )
             .source("Zipf: Breslau and others 1999, exponent 0.8", "Zipf：Breslau 等 1999，指数 0.8"),
@@ -93,7 +92,7 @@ settings! {
         service_times: ServiceTimes = choice("service-times")
             .named("Service times", "处理耗时分布")
             .help(
-                "All requests take equally long, or their times are spread.",
+                "The distribution of service times.",
                 "每个请求耗时相同，或按某种分布随机。",
             ),
         service_time: Span = time("service", Span::micros(100)..=HOUR, Span::millis(15))
@@ -110,49 +109,47 @@ settings! {
                 "Dubbo：threads 默认 200；这里取小值，便于观察排队",
             ),
         queue: u32 = number("queue", 0..=100_000, 100)
-            .named("Queue", "队列长度")
+            .named("Queue capacity", "队列长度")
             .help(
-                "How many requests may wait at a provider. It refuses the next, and the balancer tries another \
-                 provider.",
+                "A provider with a full queue rejects requests, and the balancer retries elsewhere.",
                 "每个提供者最多允许多少个请求排队；再来的会被拒绝，负载均衡器改试其他提供者。",
             ),
         slow: SlowProvider = choice("slow-provider")
             .named("Slow provider", "慢节点")
             .help("Which provider is slower than the others.", "哪个提供者处理得比其他的慢。"),
         slow_factor: u32 = number("slow-factor", 2..=100, 5)
-            .named("Slower by", "慢几倍")
+            .named("Slowdown factor", "耗时倍数")
             .help("How many times as long the slow provider takes.", "慢节点的处理耗时是其他节点的几倍。"),
         timeout: Span = time("timeout", Span::millis(1)..=HOUR, Span::seconds(1))
-            .named("Time-out", "超时")
+            .named("Timeout", "超时")
             .help("How long a balancer waits for a provider's reply.", "负载均衡器最多等提供者多久。")
             .source("Dubbo: timeout, 1,000 ms", "Dubbo：timeout，1,000 ms"),
         tries: u32 = number("tries", 1..=10, 3)
-            .named("Tries", "尝试次数")
+            .named("Max attempts", "尝试次数")
             .help(
-                "How often a request is tried before it fails, each time at another provider.",
+                "Attempts per request, each on a different provider.",
                 "一个请求最多尝试几次，每次换一个提供者，都不成功才算失败。",
             )
             .source("Dubbo: retries, 2 after the first try", "Dubbo：retries 默认 2，即首次之后再试 2 次"),
         check_every: Span = time("check-every", Span::millis(1)..=HOUR, Span::seconds(2))
-            .named("Check every", "检查间隔")
+            .named("Health check interval", "检查间隔")
             .help(
                 "How often a balancer checks the health of every provider.",
                 "负载均衡器每隔多久对各提供者做一次健康检查。",
             )
             .source("HAProxy: inter, 2 s", "HAProxy：inter，2 s"),
         fall: u32 = number("fall", 1..=100, 3)
-            .named("Fall", "失败阈值（fall）")
-            .help("After how many missed checks a provider counts as dead.", "连续几次检查没有通过，就判定为失效。")
+            .named("Unhealthy threshold", "失败阈值（fall）")
+            .help("Consecutive failed health checks before a provider is marked down.", "连续几次检查没有通过，就判定为失效。")
             .source("HAProxy: fall, 3", "HAProxy：fall，3"),
         rise: u32 = number("rise", 1..=100, 2)
-            .named("Rise", "恢复阈值（rise）")
-            .help("After how many answered checks it counts as well again.", "失效之后连续几次检查通过，就恢复使用。")
+            .named("Healthy threshold", "恢复阈值（rise）")
+            .help("Consecutive passed health checks before it is marked up again.", "失效之后连续几次检查通过，就恢复使用。")
             .source("HAProxy: rise, 2", "HAProxy：rise，2"),
         passive: PassiveChecks = choice("passive-checks")
             .named("Passive checks", "被动检查")
             .help(
-                "When failed requests are a reason to leave a provider alone: after the first one, after five in a \
-                 row, or never.",
+                "When failed requests mark a provider down: after one, after five in a row, or never.",
                 "请求失败到什么程度就暂时停用该提供者：失败一次、连续失败五次，或从不停用。",
             )
             .source(
@@ -160,21 +157,20 @@ settings! {
                 "nginx：max_fails 默认 1；Envoy：consecutive_5xx 默认 5",
             ),
         fail_timeout: Span = time("fail-timeout", Span::millis(1)..=HOUR, Span::seconds(10))
-            .named("Left alone for", "停用时长")
+            .named("Fail timeout", "停用时长")
             .help(
-                "How long a provider that failed gets no requests; as an outlier twice as long the second time, and \
-                 so on.",
+                "How long a failed provider stays marked down. An outlier's ejection time grows with each ejection.",
                 "失败的提供者停用多久；按异常点检测停用时，第二次为两倍，依次递增。",
             )
             .source(
                 "nginx: fail_timeout, 10 s; Envoy: base_ejection_time, 30 s",
                 "nginx：fail_timeout 默认 10 s；Envoy：base_ejection_time 默认 30 s",
             ),
-        /// How many of the providers may be left alone as outliers.
+        /// The maximum share of providers ejected as outliers.
         ejected_percent: u32 = number("ejected-percent", 0..=100, 10)
-            .named("Outliers at most", "异常点停用上限")
+            .named("Max ejection percent", "异常点摘除上限")
             .help(
-                "How many percent of all providers may be left alone as outliers at once.",
+                "The maximum percentage of providers ejected at once.",
                 "异常点检测最多可同时停用百分之几的提供者。",
             )
             .source("Envoy: max_ejection_percent, 10", "Envoy：max_ejection_percent 默认 10"),
@@ -192,41 +188,40 @@ settings! {
         virtual_nodes: u32 = number("virtual-nodes", 4..=1_000, 160)
             .named("Virtual nodes", "虚拟节点")
             .help(
-                "How many points each provider has on Dubbo's ring.",
+                "Virtual nodes per provider on Dubbo's ring.",
                 "Dubbo 的哈希环上，每个提供者有多少个虚拟节点。",
             )
             .source("Dubbo: hash.nodes, 160", "Dubbo：hash.nodes 默认 160"),
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
             .named("Ring size", "环上总点数")
             .help(
-                "The least number of points on Envoy's ring, for all providers together. Bounded loads use the same \
-                 ring.",
+                "The minimum total number of virtual nodes on Envoy's ring, which bounded loads also use.",
                 "Envoy 的哈希环上至少有多少个虚拟节点，由全部提供者分摊；有界负载用的也是这个环。",
             )
             .source("Envoy: minimum_ring_size, 1,024", "Envoy：minimum_ring_size，1,024"),
         table_size: u32 = number("table-size", 2..=65_537, 65_537)
-            .named("Maglev's table", "Maglev 表大小")
+            .named("Maglev table size", "Maglev 表大小")
             .help(
-                "The size of Maglev's table; the next prime is taken.",
+                "Slots in the lookup table, rounded up to a prime.",
                 "Maglev 查找表有多少格；取不小于它的第一个质数。",
             )
             .source("Envoy: table_size, 65,537", "Envoy：table_size，65,537"),
         factor_hundredths: u32 = number("bound", 100..=1_000, 125)
-            .named("Bound", "负载上限")
+            .named("Load bound", "负载上限")
             .help(
-                "With bounded loads: how many percent of the average load a provider may have.",
+                "A provider's maximum load, as a percentage of the average.",
                 "有界负载：每个提供者的负载最多是平均值的百分之多少。",
             )
             .source(
-                "HAProxy: hash-balance-factor, sensibly 125 to 200",
+                "HAProxy: hash-balance-factor, typically 125 to 200",
                 "HAProxy：hash-balance-factor，建议取 125 到 200",
             ),
         latency: Span = time("latency", Span::micros(1)..=HOUR, Span::millis(1))
             .named("Latency", "网络延迟")
-            .help("How long a message takes.", "一条消息要传多久。"),
+            .help("One-way network latency.", "一条消息要传多久。"),
         mistake: Mistake = choice("mistake")
             .named("Mistake", "故意的错误")
-            .help("A mistake in the balancer's code, put there on purpose.", "故意写进负载均衡器代码的错误。"),
+            .help("A deliberate bug in the balancer.", "故意写进负载均衡器代码的错误。"),
     }
 }
 
@@ -246,17 +241,17 @@ pub enum Popularity {
     OneHot,
 }
 
-/// What a failed request says of its provider.
+/// The passive health check policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum PassiveChecks {
     /// after one failure (nginx)
     ///
-    /// One failure is enough to leave it alone for a while (nginx: `max_fails`, 1).
+    /// One failure marks the provider down for the fail timeout (nginx: `max_fails`, 1).
     #[word("on", "失败一次即停用（nginx）")]
     FirstFailure,
     /// outlier detection (Envoy)
     ///
-    /// Several in a row are, as long as not too many are left alone (Envoy's outlier detection).
+    /// Consecutive failures eject the provider, up to the ejection limit.
     #[word("outliers", "异常点检测（Envoy outlier detection）")]
     Outliers,
     /// off
@@ -264,7 +259,7 @@ pub enum PassiveChecks {
     Off,
 }
 
-/// So many failures in a row make an outlier (Envoy: `consecutive_5xx`, 5).
+/// Consecutive failures that make an outlier (Envoy: `consecutive_5xx`, 5).
 pub const FAILURES_OF_AN_OUTLIER: u32 = 5;
 
 /// A deliberate mistake.
@@ -273,19 +268,19 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// sends requests to dead providers too
+    /// ignores health check results
     ///
-    /// Checks are made, and their result is not looked at.
+    /// Providers that are marked down still get requests.
     #[mistake("ignores-health", "不看健康检查的结果，照样转发", claim::DEAD_GET_NOTHING)]
     IgnoresHealth,
-    /// goes on counting failed requests as in flight
+    /// counts failed requests as in flight
     ///
-    /// A call that failed stays in flight for ever.
+    /// A call that failed stays in flight forever.
     #[mistake("never-uncounts", "请求失败后，在途计数不减回去", claim::COUNTED_ONCE)]
     NeverUncounts,
-    /// reads requests in flight only when it checks health
+    /// refreshes counts only at health checks
     ///
-    /// How many calls are in flight is read only when health is checked.
+    /// In-flight counts are stale between checks.
     #[mistake("stale-counts", "只在健康检查时才刷新在途计数", claim::LEAST_BUSY)]
     StaleCounts,
 }
@@ -324,17 +319,17 @@ pub enum ServiceTimes {
 /// Which provider is slower than the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum SlowProvider {
-    /// nobody
+    /// none
     #[word("nobody", "无")]
     Nobody,
-    /// p1
-    #[word("p1", "p1")]
+    /// Provider 1
+    #[word("p1", "提供者 1")]
     First,
-    /// p2
-    #[word("p2", "p2")]
+    /// Provider 2
+    #[word("p2", "提供者 2")]
     Second,
-    /// p3
-    #[word("p3", "p3")]
+    /// Provider 3
+    #[word("p3", "提供者 3")]
     Third,
 }
 
@@ -366,8 +361,8 @@ impl Settings {
         })
     }
 
-    /// Whether the algorithm promises that with these values. Where weights are all the same, and stay so, it makes no
-    /// difference who takes notice of them.
+    /// Whether the algorithm guarantees `aim` with these values. With equal, constant weights, the weighted and
+    /// unweighted guarantees coincide.
     pub fn aims_at(&self, aim: Aim) -> bool {
         let picker = self.picker();
         let mut weights = self.places().map(|place| self.weight(place));
@@ -379,11 +374,11 @@ impl Settings {
         picker.aims().iter().any(|aimed| is_same(*aimed))
     }
 
-    /// Why these values do not go together, if they do not.
+    /// The reason why these values are incompatible, if any.
     pub fn conflict(&self) -> Option<Text> {
         if self.slow().is_some_and(|slow| slow >= self.providers + self.standby) {
             return Some(Text::new(
-                "The slow provider is none of those that there are: set providers or slow-provider",
+                "The slow provider does not exist: change providers or slow-provider",
                 "指定的慢节点并不存在：请调整 providers 或 slow-provider",
             ));
         }
@@ -393,10 +388,10 @@ impl Settings {
                 "所有提供者都成了备用：backups 必须小于 providers",
             ));
         }
-        let draws_lots = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
-        let may_have_backups = self.algorithm.looks() != Looks::AtKey && !draws_lots;
+        let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
+        let may_have_backups = self.algorithm.looks() != Looks::AtKey && !is_random;
         (self.backups > 0 && !may_have_backups).then_some(Text::new(
-            "Backups do not go with hashes, nor with random, as in nginx: set backups=0 or another algorithm",
+            "As in nginx, hash and random algorithms do not support backups: set backups=0 or another algorithm",
             "与 nginx 一样，哈希类算法和 random 不能配备用服务器：请设 backups=0，或换一个算法",
         ))
     }

@@ -1,51 +1,48 @@
-//! What the protocol is, what is modelled, and its words, each glossed once.
+//! The protocol's summary, scope and glossary.
 
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "A service runs in several processes, and a balancer decides which of them gets each request: at random, in turns, by how busy \
-     they are, or by a hash of the client, so that a client always meets the same one. Each way is good at one thing and pays \
-     with another, above all when a process dies, is slow, or joins.",
+    "A load balancer routes each request to one of a service's instances (providers): at random, by round robin, by \
+     load, or by a hash of the client. The trade-offs show when a provider crashes, slows down or joins.",
     "一个服务由多个进程提供，每个请求由负载均衡器决定交给谁：随机、轮询、看谁更空闲，或按客户端哈希，让同一客户端总是落到同一个进程。\
      每种算法各有所长，也各有代价，在进程宕机、变慢或新加入时尤其明显。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
     Text::new(
-        "Twenty algorithms. Five give exactly the values that nginx, libmemcached, Envoy and Guava publish; nginx's hash ring is \
-         compared with a running nginx 1.22.",
+        "Twenty algorithms. Five reproduce the published values of nginx, libmemcached, Envoy and Guava; nginx's \
+         hash ring is checked against nginx 1.22.",
         "二十种算法。其中五种的结果与 nginx、libmemcached、Envoy、Guava 公布的数值完全一致；nginx 的一致性哈希与实际运行的 nginx 1.22 对照过。",
     ),
     Text::new(
-        "Providers with workers, a bounded queue and service times; warm-up, slow providers, backups, joining and leaving.",
+        "Providers with workers, a bounded queue and service times; warm-up, slow providers, backups, joining and \
+         leaving.",
         "提供者：工作线程、有界队列、处理耗时；预热、慢节点、备用节点、加入与下线。",
     ),
     Text::new(
-        "Time-outs and retries, each at another provider; passive checks as in nginx, or outlier detection as in Envoy; health checks, \
-         whose messages may be lost.",
+        "Timeouts and retries on another provider; passive checks (nginx) or outlier detection (Envoy); active \
+         health checks, whose messages can be dropped.",
         "超时与重试（每次换一个提供者）；nginx 式的被动检查或 Envoy 式的异常点检测；主动健康检查，其消息可能丢失。",
     ),
-    Text::new(
-        "Several balancers, each of which counts its own requests only.",
-        "多个负载均衡器，各自只统计自己发出的请求。",
-    ),
+    Text::new("Several balancers, each counting only its own requests.", "多个负载均衡器，各自只统计自己发出的请求。"),
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A registry: providers tell the balancers themselves that they join and leave.",
+        "A service registry: providers register directly with the balancers.",
         "注册中心：这里由提供者直接通知各负载均衡器加入或下线。",
     ),
     Text::new(
-        "Requests that must not be repeated: nginx does not send a POST again that a server has had.",
-        "不能重复的请求：POST 已经发给某台服务器之后，nginx 默认不会再改发给另一台。",
+        "Non-idempotent requests: nginx does not retry a POST that it has already sent.",
+        "非幂等请求：POST 一旦发出，nginx 默认不再重试。",
     ),
     Text::new(
-        "Dubbo's second round: when a request has failed at every provider, Dubbo tries one of them again, nginx gives up, as here.",
+        "Dubbo's reselection once every provider has failed. This model gives up, as nginx does.",
         "Dubbo 的再次尝试：所有提供者都试过后，Dubbo 还会重选其中一个；nginx 则放弃，这里与 nginx 相同。",
     ),
     Text::new(
-        "The single request by which nginx probes a server whose fail_timeout has passed: here all requests may go there again.",
+        "nginx's single probe request after fail_timeout: here the server returns to full traffic.",
         "nginx 的试探：fail_timeout 到期后，nginx 先只放一个请求过去；这里所有请求都可以再发给它。",
     ),
     Text::new(
@@ -53,7 +50,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "Envoy 的恐慌模式：健康主机不足一半时，Envoy 会改为使用全部主机。",
     ),
     Text::new(
-        "Clients' own time-outs and retries. A provider also finishes work that nobody waits for any more.",
+        "Client-side timeouts and retries, and cancellation: a provider finishes abandoned requests.",
         "客户端自身的超时与重试。另外，即使已经没有人在等，提供者也会把手头的请求处理完。",
     ),
 ];

@@ -14,9 +14,9 @@ pub struct Provider {
     pub weight: u32,
     /// Whether requests may go to it: it is a member, and not believed dead.
     pub available: bool,
-    /// This balancer's requests that it has not answered.
+    /// This balancer's outstanding requests to the provider.
     pub in_flight: u32,
-    /// How many requests it answered since the view was last cleared, and how long these took together.
+    /// The count and total latency of its responses in the current window.
     pub answered: u32,
     pub elapsed: Span,
 }
@@ -28,7 +28,7 @@ impl Provider {
         Provider { name: name.into(), weight: weight.max(1), available: true, in_flight, answered, elapsed }
     }
 
-    /// How long its answers took on average, in whole microseconds; zero if there was none.
+    /// The mean response time in microseconds; zero without samples.
     pub fn average(&self) -> Span {
         Span::micros(self.elapsed.as_micros().checked_div(u64::from(self.answered)).unwrap_or(0))
     }
@@ -38,7 +38,7 @@ impl Provider {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Fleet {
     providers: Vec<Provider>,
-    /// Counts changes of membership and of weights, so that tables are computed anew only then; says nothing of the fleet.
+    /// A version of the membership and weights, so that tables are rebuilt only on change.
     #[serde(skip)]
     generation: u64,
 }
@@ -83,7 +83,7 @@ impl Fleet {
         self.change(index, |provider| std::mem::replace(&mut provider.weight, weight.max(1)) != weight.max(1));
     }
 
-    /// The same fleet, were so many requests in flight at each provider.
+    /// The same fleet with the given in-flight counts.
     pub fn with_in_flight(&self, counts: &[u32]) -> Fleet {
         let mut fleet = self.clone();
         for (provider, count) in fleet.providers.iter_mut().zip(counts) {
@@ -99,7 +99,7 @@ impl Fleet {
         }
     }
 
-    /// It answered a request after that time.
+    /// Records a response and its latency.
     pub fn answered(&mut self, index: Index, took: Span) {
         if let Some(provider) = self.providers.get_mut(usize::from(index)) {
             provider.in_flight = provider.in_flight.saturating_sub(1);
@@ -115,7 +115,7 @@ impl Fleet {
         }
     }
 
-    /// Forgets how long answers took: a new window begins.
+    /// Clears the response times for a new window.
     pub fn clear_averages(&mut self) {
         for provider in &mut self.providers {
             (provider.answered, provider.elapsed) = (0, Span::ZERO);
@@ -128,7 +128,7 @@ impl Fleet {
     }
 }
 
-/// What an algorithm computes from a fleet's members and weights, kept until these change.
+/// A cache of data derived from a fleet's members and weights.
 #[derive(Clone, Debug)]
 pub(super) struct Table<T> {
     generation: u64,

@@ -1,10 +1,10 @@
-//! Load balancing: which of several providers gets the next request.
+//! Load balancing algorithms.
 //!
-//! **The problem.** A service runs on several machines. Each request must go to one of them, and whoever chooses knows
-//! little: how strong each is meant to be, how many of its own requests each has not answered yet, what the request is about.
+//! A balancer routes each request to one of a service's providers. Its only inputs are
+//! their weights, its own in-flight counts and response times, and the request's key.
 //!
-//! **The ideas.** *Draw lots*: even in the long run, uneven in the short. *Take turns*: exact in every cycle, blind to how
-//! fast a provider is. *Look who is idle*: fits strong and weak machines, by a view that is only one's own. *Hash the key*:
+//! **Strategies.** *Random*: even only in the long run. *Round robin*: exact in every cycle, but blind to how
+//! fast a provider is. *Least loaded*: adapts to capacity, from a local view only. *Hash the key*:
 //! the same key always goes to the same provider, so that its cache is warm, and the question is how many keys move
 //! when a provider comes or goes: all but 1/n by the remainder, as few as can be on a ring.
 //!
@@ -30,25 +30,25 @@ pub type Index = u16;
 
 /// A request, as far as a pick may look at it.
 pub struct Request<'a> {
-    /// What it is about: an argument, a header, the client's address.
+    /// The hash key: an argument, a header or the client's address.
     pub key: &'a [u8],
     /// The request's random numbers: the one of that ordinal, the same whenever it is asked for.
     pub draw: &'a dyn Fn(u64) -> u64,
 }
 
-/// What an algorithm may promise of its picks. None promises all of it: what is best at one thing pays with another.
+/// A guarantee that an algorithm may give. None gives all of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Aim {
     /// In every cycle each provider has exactly as many requests as its weight.
     WeightedCycles,
     /// In every cycle each provider has exactly as many requests as any other.
     EqualCycles,
-    /// A key stays with its provider while that is there; how well this is kept when another comes or goes is what
-    /// tells those that hash keys apart.
+    /// A key stays with its provider while that is available. Hashing algorithms differ in how well they keep this
+    /// when membership changes.
     KeysStay,
     /// No provider has more than its bound.
     BoundedLoad,
-    /// Whoever is picked is seen no busier than any other.
+    /// The pick has the lowest load in the balancer's view.
     LeastBusy,
     /// The same of requests in flight over weight.
     LeastBusyByWeight,
@@ -56,21 +56,21 @@ pub enum Aim {
 
 /// An algorithm with its state: it picks the provider that a request goes to.
 pub trait Balancer {
-    /// What it promises: by this it is judged, and by nothing else.
+    /// The guarantees that the algorithm is checked against.
     fn aims(&self) -> &'static [Aim];
 
     /// One of the fleet's available providers; none if there is none.
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index>;
 
-    /// A request to that provider failed, or was not answered in time.
+    /// A request to that provider failed or timed out.
     fn failed(&mut self, _provider: Index, _fleet: &Fleet) {}
 
-    /// The ring of the available providers, for whoever watches; none if the algorithm has none.
+    /// The ring of available providers, for display; none if the algorithm has no ring.
     fn ring(&mut self, _fleet: &Fleet) -> Option<&Ring> {
         None
     }
 
-    /// Where a key stands on that ring.
+    /// A key's position on that ring.
     fn position(&self, _key: &[u8]) -> Option<u64> {
         None
     }
@@ -80,7 +80,7 @@ pub trait Balancer {
         false
     }
 
-    /// The table in which keys are looked up, for whoever watches; none if the algorithm has none.
+    /// The lookup table, for display; none if the algorithm has no table.
     fn table(&mut self, _fleet: &Fleet) -> Option<&[Index]> {
         None
     }

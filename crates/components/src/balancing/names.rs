@@ -1,4 +1,4 @@
-//! What the algorithms are called on the page, in the order of its form.
+//! Display names of the algorithms, in form order.
 
 use super::Algorithm;
 use faultline_protocol::prelude::*;

@@ -29,7 +29,7 @@ impl Ring {
         &self.points
     }
 
-    /// Whom a key at that position belongs to; nobody if the ring is empty.
+    /// The owner of that position; none if the ring is empty.
     pub fn owner(&self, position: u64) -> Option<Index> {
         self.walk(position).next()
     }

@@ -1,7 +1,7 @@
 //! Binary floating-point numbers in integers: what a product computes in `float` or `double` comes out as in the product,
 //! wherever this runs.
 
-/// A number that is not negative, of so many significant bits: 24 in a `float`, 53 in a `double`. Every operation rounds
+/// A non-negative number with a given precision: 24 bits in a `float`, 53 in a `double`. Every operation rounds
 /// to the nearest, halves to even, as IEEE 754 does; exponents have no bounds here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rounded<const BITS: u32> {
@@ -48,7 +48,7 @@ impl<const BITS: u32> Rounded<BITS> {
     fn round(significand: u128, exponent: i32, more: bool) -> Rounded<BITS> {
         let length = 128 - significand.leading_zeros();
         if length <= BITS {
-            // Nothing is cut off: whoever says `more` has given bits enough.
+            // Nothing is truncated: a caller that sets `more` supplies enough bits.
             let up = if significand == 0 { 0 } else { BITS - length };
             return Rounded { significand: (significand as u64) << up, exponent: exponent - up as i32 };
         }

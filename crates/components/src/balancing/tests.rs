@@ -1,4 +1,4 @@
-//! What holds for all of them by their definitions; what products publish is in `tests/balancing.rs`.
+//! Tests of the algorithms' defining properties. Published vectors are in `tests/balancing.rs`.
 
 use super::algorithms::{BoundedLoad, EnvoyRing, Ketama, Looks, Maglev, capacity, points_of};
 use super::*;
@@ -44,7 +44,7 @@ fn moved(algorithm: Algorithm, providers: usize, lost: Index, keys: u64) -> (u64
 }
 
 #[test]
-fn every_algorithm_has_a_name_of_its_own_and_picks_only_who_is_available() {
+fn every_algorithm_has_a_unique_name_and_picks_only_available_providers() {
     for algorithm in Algorithm::ALL {
         assert_eq!(Algorithm::of(algorithm.key()), Some(algorithm));
         let mut fleet = fleet(&[3, 2, 1]);
@@ -81,7 +81,7 @@ fn rotations_are_exact_in_every_cycle() {
 
 /// nginx: a failure takes the effective weight (`max_fails` 1), and every pick gives one back.
 #[test]
-fn nginx_lets_a_failed_server_come_back_gently() {
+fn nginx_restores_a_failed_servers_weight_gradually() {
     let fleet = fleet(&[4, 4]);
     let mut picker = picker(Algorithm::NginxSmooth);
     assert_eq!(picks(&mut picker, &fleet, 4), [0, 1, 0, 1]);
@@ -93,7 +93,7 @@ fn nginx_lets_a_failed_server_come_back_gently() {
 
 /// Weights that change, as in a warm-up, begin again: no provider makes up for what it missed.
 #[test]
-fn dubbo_begins_again_when_a_weight_changes() {
+fn dubbo_resets_when_a_weight_changes() {
     let mut fleet = fleet(&[3, 1]);
     let mut picker = picker(Algorithm::DubboSmooth);
     assert_eq!(picks(&mut picker, &fleet, 3), [0, 0, 1]);
@@ -104,7 +104,7 @@ fn dubbo_begins_again_when_a_weight_changes() {
 }
 
 #[test]
-fn lots_fall_as_the_weights_say() {
+fn random_picks_follow_the_weights() {
     let (weights, requests) = ([3, 2, 1], 60_000);
     for (algorithm, expected) in
         [(Algorithm::WeightedRandom, [30_000, 20_000, 10_000]), (Algorithm::Random, [20_000; 3])]
@@ -117,7 +117,7 @@ fn lots_fall_as_the_weights_say() {
     }
 }
 
-/// Whoever has the fewest in flight, with the ties drawn by weight.
+/// Fewest in flight, with ties broken by weighted random choice.
 #[test]
 fn the_least_busy_get_the_next_request() {
     let mut fleet = fleet(&[1, 3, 1]);
@@ -125,14 +125,14 @@ fn the_least_busy_get_the_next_request() {
     let counted = counts(&picks(&mut picker(Algorithm::LeastActive), &fleet, 4_000), 3);
     assert_eq!(counted[0], 0);
     assert!(counted[1].abs_diff(3_000) < 120, "{counted:?}");
-    // Two lots pick the one that is strictly the busiest only if both name it, one time in nine: in Envoy they may.
+    // The busiest is picked only if it is both candidates, one time in nine, which Envoy allows.
     let counted = counts(&picks(&mut picker(Algorithm::TwoChoices), &fleet, 9_000), 3);
     assert!(counted[0].abs_diff(1_000) < 120 && counted[1].abs_diff(4_000) < 190, "{counted:?}");
 }
 
-/// The cold start: no answer yet means an average of zero.
+/// Cold start: no samples means an average of zero.
 #[test]
-fn the_shortest_response_is_that_of_who_never_answered() {
+fn shortest_response_prefers_a_provider_without_samples() {
     let mut fleet = fleet(&[1, 1]);
     let mut picker = picker(Algorithm::ShortestResponse);
     let answer = |fleet: &mut Fleet, index, milliseconds| {
@@ -188,7 +188,7 @@ fn a_newcomer_gets_its_share() {
         (Algorithm::Maglev, 0.35),
         (Algorithm::DubboRing, 0.25),
     ] {
-        // Who leaves and comes back is the newcomer, and the keys that move are the same.
+        // A provider that rejoins takes back the same keys.
         let (moved, _) = moved(algorithm, providers, 10, keys);
         let (share, ideal) = (moved as f64 / keys as f64, 1.0 / 11.0);
         assert!((share / ideal - 1.0).abs() < tolerance, "{algorithm:?}: {share}");
@@ -197,7 +197,7 @@ fn a_newcomer_gets_its_share() {
 
 /// With four providers and Envoy's table about one place in a thousand changes hands that need not; of 17 places five do.
 #[test]
-fn maglev_moves_few_places_if_the_table_is_large() {
+fn maglev_moves_few_slots_if_the_table_is_large() {
     for (size, thousandths) in [(65_537, 1..=1), (17, 294..=294)] {
         let mut fleet = Fleet::of(["p1", "p2", "p3", "p4"].map(|name| Provider::new(name, 1)).to_vec());
         let mut maglev = Maglev::new(size);
@@ -222,7 +222,7 @@ fn connections_are_counted_by_weight() {
         picked.push(next);
     }
     assert_eq!(counts(&picked, 2), [6, 2], "{picked:?}");
-    // Nothing in flight: by turns alone.
+    // With nothing in flight, this is round robin.
     (0..6).for_each(|_| fleet.given_up(0));
     (0..2).for_each(|_| fleet.given_up(1));
     assert_eq!(counts(&picks(&mut picker, &fleet, 8), 2), [6, 2]);
@@ -251,7 +251,7 @@ fn ketama_rounds_points_down_as_floats_do() {
     assert_eq!(points_of(1, 1_000, 2), 0);
 }
 
-/// Nobody has more than its bound, with everything staying in flight and all keys the same: the hottest key of all.
+/// No provider exceeds its bound, even with a single hot key and no request completing.
 #[test]
 fn bounded_loads_are_bounded() {
     for factor_hundredths in [100, 125, 200] {
@@ -303,7 +303,7 @@ fn a_network_stays_with_its_server_and_finds_another_when_that_is_down() {
 }
 
 #[test]
-fn what_an_algorithm_looks_at_is_what_it_depends_on() {
+fn an_algorithm_depends_only_on_its_declared_inputs() {
     for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == Looks::AtKey) {
         let (mut one, mut other) = (picker(algorithm), picker(algorithm));
         let fleet = fleet(&[1; 7]);

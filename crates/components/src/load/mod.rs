@@ -1,4 +1,4 @@
-//! What protocols share that are about load: workers behind a queue, and the charts of what arrives and is answered.
+//! Shared load components: worker pools and traffic charts.
 
 mod periods;
 mod pool;

@@ -1,12 +1,12 @@
-//! What is counted in periods of equal length, in a bounded space however long a run is.
+//! Time-bucketed counters in bounded memory.
 
 use faultline_check::chart::{Point, Series};
 use faultline_protocol::prelude::*;
 
-/// When a run outgrows so many periods, each two become one.
+/// Beyond this many periods, adjacent pairs are merged.
 const PERIODS_MAX: u64 = 200;
 
-/// What two neighbouring periods make together.
+/// Merging of adjacent periods.
 pub trait Merge: Clone + Default {
     fn merge(&mut self, later: &Self);
 }
@@ -60,7 +60,7 @@ impl<T: Merge> Periods<T> {
         Series { name, node: None, points: (1..).zip(over).map(point).collect() }
     }
 
-    /// What so many in one period are in a second.
+    /// Converts a count per period to a rate per second.
     pub fn per_second(&self, count: u64) -> u64 {
         (count * 1_000_000 + self.length.as_micros() / 2) / self.length.as_micros()
     }

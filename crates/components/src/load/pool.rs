@@ -6,10 +6,10 @@ use std::collections::VecDeque;
 /// One of a pool's workers, from 0. A role names the timer that ends a job by it.
 pub type Worker = u32;
 
-/// Workers and the jobs that wait for one. The role that owns it sets the timers, and decides whom it refuses.
+/// Workers and their job queue. The owning role sets the timers and decides which jobs to reject.
 #[derive(Clone, Debug, Serialize)]
 pub struct Pool<Job> {
-    /// What each worker does.
+    /// Each worker's current job.
     serving: Vec<Option<Job>>,
     /// The oldest first.
     pub waiting: VecDeque<Job>,

@@ -1,4 +1,4 @@
-//! Requests as their clients see them: how many are made, answered and lost, and how long answers take.
+//! Client-side request metrics: throughput, failures and latency.
 
 use super::periods::{Merge, Periods, Rate};
 use faultline_check::chart::{Chart, Figure, Histogram, Shape};
@@ -58,24 +58,21 @@ impl Traffic {
     pub fn charts(&self) -> [Chart; 2] {
         let requests = Chart {
             id: "requests".to_owned(),
-            title: Text::new("Requests a second", "每秒请求数"),
-            note: Text::new(
-                "A request has failed when it is refused or its client gives up.",
-                "请求被拒绝，或者客户端不再等待，都算失败。",
-            ),
+            title: Text::new("Requests per second", "每秒请求数"),
+            note: Text::new("A request fails when it is rejected or times out.", "请求被拒绝或超时，都算失败。"),
             unit: Unit::Count,
             shape: Shape::Slopes,
             series: vec![
-                self.asked.series(Text::new("made", "发出")),
-                self.answered.series(Text::new("answered in time", "及时答复")),
+                self.asked.series(Text::new("sent", "发出")),
+                self.answered.series(Text::new("succeeded", "成功")),
                 self.failed.series(Text::new("failed", "失败")),
             ],
         };
         let percentile = |name, hundredths| self.latencies.series(Text::same(name), |all| all.percentile(hundredths));
         let latency = Chart {
             id: "latency".to_owned(),
-            title: Text::new("Time to an answer", "响应时间"),
-            note: Text::new("Of the requests that were answered in time.", "只统计及时得到答复的请求。"),
+            title: Text::new("Latency", "响应时间"),
+            note: Text::new("Successful requests only.", "只统计成功的请求。"),
             unit: Unit::Micros,
             shape: Shape::Slopes,
             series: vec![percentile("p50", 50), percentile("p99", 99)],
@@ -87,10 +84,10 @@ impl Traffic {
         let figure = |id: &str, en, zh, unit, value| Figure { id: id.to_owned(), name: Text::new(en, zh), unit, value };
         let percentile = |hundredths| self.all_latencies.percentile(hundredths);
         [
-            figure("answered", "Answered in time", "及时答复", Unit::Count, Some(self.answered.total())),
+            figure("answered", "Succeeded", "成功", Unit::Count, Some(self.answered.total())),
             figure("failed", "Failed", "失败", Unit::Count, Some(self.failed.total())),
-            figure("latency-p50", "Time to an answer, median", "响应时间中位数", Unit::Micros, percentile(50)),
-            figure("latency-p99", "Time to an answer, p99", "响应时间 p99", Unit::Micros, percentile(99)),
+            figure("latency-p50", "Latency, median", "响应时间中位数", Unit::Micros, percentile(50)),
+            figure("latency-p99", "Latency, p99", "响应时间 p99", Unit::Micros, percentile(99)),
         ]
     }
 }

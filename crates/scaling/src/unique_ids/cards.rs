@@ -1,4 +1,4 @@
-//! State cards and message labels: each generator's last ID, its clock, its worker number or its segment.
+//! State cards and message labels: each generator's last ID, its clock, its worker ID or its segment.
 
 use super::client::Client;
 use super::database::Database;
@@ -106,7 +106,7 @@ fn snowflake_card(card: Card, generator: Option<&Generator>, node: NodeId, view:
 fn with_limit(mut card: Card, disk: &Disk, settings: &Settings) -> Card {
     if settings.remembers {
         card = card.optional(Text::new("disk limit", "时间上限"), disk.limit.map(|time| literal(format!("{time} ms"))));
-        // It explains a refusal, which the worker number does not.
+        // It explains a refusal, which the worker ID does not.
         card.fields[2..].reverse();
     }
     card

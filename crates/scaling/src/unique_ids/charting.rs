@@ -14,7 +14,7 @@ use faultline_sim::trace::{Ending, Trace};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The ids of the fullest shard's share, as measured and by the closed form.
+/// The IDs of the fullest shard's share, as measured and by the closed form.
 pub const FULLEST: &str = "fullest-shard";
 pub const FULLEST_EXPECTED: &str = "fullest-shard-expected";
 
@@ -85,11 +85,11 @@ impl Fold {
             Series { name: Text::new("measured", "实测"), node: None, points: measured.clone() },
             level(Text::new("if even", "均匀时"), (100 + shards / 2) / shards),
         ];
-        series.extend(self.expected.map(|share| level(Text::new("closed form", "理论值"), share)));
+        series.extend(self.expected.map(|share| level(Text::new("expected", "理论值"), share)));
         Chart {
             id: FULLEST.to_owned(),
             title: FULLEST_NAME,
-            note: say!("Of all ids so far, by id mod {shards}.", "统计到目前为止的全部 ID，按 ID 对 {shards} 取模。"),
+            note: say!("Of all IDs so far, by ID mod {shards}.", "统计到目前为止的全部 ID，按 ID 对 {shards} 取模。"),
             unit: Unit::Percent,
             shape: Shape::Steps,
             series,
@@ -149,7 +149,7 @@ impl Charting for Fold {
 }
 
 fn closed_form(share: u64) -> Measure {
-    let name = Text::new("The fullest shard by the closed form", "最满分片占比的理论值");
+    let name = Text::new("Expected share of the fullest shard", "最满分片占比的理论值");
     Measure::of(FULLEST_EXPECTED, name, Unit::Percent, Total::of(share), Ending::Quiescent)
 }
 

@@ -1,4 +1,4 @@
-//! The client: it asks once for an id for each order, whether the ids before have come or not.
+//! The client: it asks once for an ID for each order, whether the IDs before have come or not.
 
 use super::id::Id;
 use super::message::{Message, Timer};
@@ -15,7 +15,7 @@ pub struct Client {
     asked: u32,
     /// Open requests with their deadlines. Only the oldest has a timer.
     open: BTreeMap<u32, LocalTime>,
-    /// How many ids have come in time.
+    /// How many IDs have come in time.
     pub received: u32,
     /// The first of them and the latest, as they were sent.
     pub first: Option<Id>,
@@ -35,7 +35,7 @@ impl Client {
         self.asked - self.received - self.open.len() as u32
     }
 
-    /// What it takes an id for.
+    /// The ID as the client parses it.
     pub fn reads(&self, id: Id) -> Id {
         if self.settings.format == Format::JsonNumber { id.through_javascript() } else { id }
     }

@@ -1,6 +1,6 @@
-//! A database with one counter. It gives ids one by one, or a segment at a time, and only once that is on disk.
+//! A database with one durable counter. It issues single IDs or segments, after persisting the counter.
 //!
-//! Its disk is the counter's value alone, so that a million ids take no more room than one.
+//! Its disk is the counter's value alone, so that a million IDs take no more room than one.
 
 use super::id::Id;
 use super::message::Message;
@@ -8,7 +8,7 @@ use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 use std::ops::Range;
 
-/// Where a counter begins, and how far each id takes it.
+/// Where a counter begins, and how far each ID takes it.
 #[derive(Clone, Copy, Serialize)]
 pub struct Counter {
     next: u64,

@@ -9,9 +9,9 @@ use std::collections::VecDeque;
 
 /// The generators' addresses, in two subnets.
 pub const ADDRESSES: [[u8; 4]; 4] = [[10, 0, 1, 23], [10, 0, 2, 23], [10, 0, 1, 24], [10, 0, 2, 24]];
-/// The worker number in the image from which containers are copied.
+/// The worker ID in the image from which containers are copied.
 const WORKER_OF_THE_IMAGE: u32 = 7;
-/// How many milliseconds ahead the limit on disk is set: one write a second, and so long without ids after a restart.
+/// How many milliseconds ahead the limit on disk is set: one write a second, and so long without IDs after a restart.
 const LIMIT_AHEAD: u64 = 1_000;
 /// Leaf's times.
 const FIRST_REPORT: Span = Span::seconds(1);
@@ -20,10 +20,10 @@ const REPORT_EVERY: Span = Span::seconds(3);
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Record {
-    /// No id has a later millisecond than this.
+    /// No ID has a later millisecond than this.
     #[word("limit", "时间上限", "已发出的 ID 都不晚于这一毫秒。")]
     Limit(Millisecond),
-    /// The worker number, in a local file.
+    /// The worker ID, in a local file.
     #[word("worker-file" = "worker file", "机器号文件", "缓存在本地文件里的机器号。")]
     Worker(u32),
 }
@@ -52,7 +52,7 @@ enum Stage {
     Running(Snowflake),
 }
 
-/// What the oldest request waits for.
+/// The condition that blocks the oldest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Wait {
     /// Leaf's sleep while its clock is a little behind.
@@ -68,15 +68,15 @@ pub struct Generator {
     #[serde(skip)]
     pub settings: Settings,
     stage: Stage,
-    /// Who asked, and by which request.
+    /// Pending requests, with their senders.
     queue: VecDeque<(NodeId, u32)>,
     pub wait: Option<Wait>,
-    /// The last id since it started.
+    /// The last ID since it started.
     pub latest: Option<Parts>,
     reported: Option<Millisecond>,
 }
 
-/// The worker number that an operator gives to the generator at this place.
+/// The configured worker ID of the generator at this index.
 pub fn configured_worker(settings: &Settings, place: u8) -> u32 {
     match settings.mistake {
         Mistake::CopiedWorker => WORKER_OF_THE_IMAGE,
@@ -112,7 +112,7 @@ impl Generator {
         }
     }
 
-    /// What Leaf does about any exception at its start. It reports nothing after that.
+    /// Leaf's handler for any startup exception. It sends no reports afterwards.
     fn start_from_file(&mut self, disk: &Disk) {
         match disk.worker {
             Some(worker) => self.run_as(worker, disk),

@@ -1,10 +1,10 @@
-//! What an id is, and what JavaScript makes of one.
+//! The ID type, and its rounding in JavaScript.
 
 use super::snowflake::Parts;
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-/// An id. All of one run are of one kind, and compare as their numbers do.
+/// An ID. All of one run are of one kind, and compare as their numbers do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Id {
     /// A counter's value.
@@ -36,7 +36,7 @@ impl Id {
         }
     }
 
-    /// The face of whoever gave this id last.
+    /// The face of whoever gave this ID last.
     #[deprecated(note = "a generator's state card shows its last ID")]
     pub fn face(self) -> Face {
         let short = self.short();

@@ -1,4 +1,4 @@
-//! What travels, and what is waited for. A client's request is about its number.
+//! Messages and timers.
 
 use super::id::Id;
 use super::snowflake::Millisecond;
@@ -7,32 +7,32 @@ use std::ops::Range;
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// Give me an id for this order.
+    /// Requests an ID for an order.
     #[request("next", "取号", "为这笔订单申请一个 ID。")]
     Next { request: u32 },
-    /// The id.
+    /// Returns an ID.
     #[word("id", "发号", "返回一个 ID。")]
     Issued { request: u32, id: Id },
-    /// The generator has no id to give now.
+    /// The generator cannot issue an ID now.
     #[abort("refused", "拒绝", "发号器此刻发不出 ID。")]
     Refused { request: u32, reason: Reason },
-    /// Advance the counter by so many ids, for me alone.
-    #[request("reserve", "申请号段", "把计数器推进一段，这一段只归我用。")]
+    /// Reserves a segment of the counter for this generator.
+    #[request("reserve", "申请号段", "把计数器推进一段，由该发号器独占。")]
     #[about]
     Reserve { length: u32 },
-    /// These ids are reserved, and that is on disk.
+    /// The segment is allocated and persisted.
     #[word("segment", "号段", "这一段 ID 已分配，并且已落盘。")]
     #[about]
     Segment { ids: Range<u64> },
-    /// Which worker number belongs to my address?
+    /// Looks up the worker ID for this address.
     #[request("register", "注册", "查询本机地址对应的机器号。")]
     #[about]
     Register { time: Millisecond },
-    /// The worker number, with the time that this address reported last.
+    /// The worker ID, with the time that this address reported last.
     #[word("worker", "机器号", "返回机器号，以及这个地址最后上报的时间。")]
     #[about]
     Worker { worker: u32, reported: Option<Millisecond> },
-    /// What the generator's clock reads.
+    /// The generator's local time.
     #[word("report", "上报时间", "发号器上报本机时间。")]
     #[about]
     Report { time: Millisecond },
@@ -41,7 +41,7 @@ pub enum Message {
 /// Why a generator refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Reason {
-    /// Its clock is so much behind the last millisecond that it takes as used.
+    /// Its clock is this far behind the last used timestamp.
     ClockBehind(Span),
     StartFailed,
     NoSegment,
@@ -52,16 +52,16 @@ pub enum Timer {
     /// The next order comes in.
     #[word("order", "新订单", "来了一笔新订单。")]
     Order,
-    /// The client waits no longer for this id.
-    #[word("timeout" = "time-out", "请求超时", "客户端不再等这个 ID。")]
+    /// The ID request times out.
+    #[word("timeout", "请求超时", "客户端不再等这个 ID。")]
     Timeout(u32),
     /// The generator has waited, and reads its clock again.
     #[word("clock" = "wait for the clock", "等时钟", "发号器等待结束，再读一次时钟。")]
     Clock,
-    /// It is time to report the clock.
+    /// The next time report is due.
     #[word("reporting", "定时上报", "该上报本机时间了。")]
     Reporting,
-    /// Requests wait no longer for a segment.
+    /// The wait for a segment times out.
     #[word("segment-wait" = "wait for a segment", "等号段", "请求不再等待新号段。")]
     SegmentWait,
 }

@@ -1,19 +1,15 @@
-//! # Unique ids
+//! # Unique IDs
 //!
-//! **The problem.** Rows on many shards need names that nobody else gives, and asking one database for each is slow.
+//! Sharded rows need globally unique IDs without a round trip to one database for each. Several databases can
+//! auto-increment in *steps* from different offsets. A generator can reserve a *segment* of a counter and serve it from
+//! memory. *Snowflake* partitions the ID space by timestamp and worker ID. *Random* UUIDs rely on their length.
 //!
-//! **The idea.** Divide the numbers beforehand. Several databases count in *steps*, each from its own offset. A
-//! generator reserves a *segment* of a counter and serves it from memory. *Snowflake* divides them by millisecond and
-//! by worker, and asks nobody. A *random* id divides nothing, and is long enough for that.
+//! **Failure modes.** Clock rollback makes Snowflake unavailable until the clock catches up; across a restart, which loses
+//! the last timestamp, it causes duplicates. So does a shared worker ID. IDs are ordered only within the clock skew, and at
+//! low rates nearly all have sequence 0, so `id mod n` fills one shard. Segments depend on their database and leave gaps.
 //!
-//! **What can go wrong.** Snowflake leans on a wall clock and on a worker number. A clock that goes back costs ids for
-//! as long as it is behind; across a restart, which forgets the last millisecond, it gives the same ids again. So do
-//! two workers with one number. Its ids are ordered only as well as the clocks agree, and at a low rate nearly all end
-//! in twelve zero bits, so that `id mod n` fills one shard. Segments need their database, though not at once, and
-//! leave gaps.
-//!
-//! **Where to read.** [`snowflake`] is the algorithm, by Twitter's rules and by Leaf's; [`generator`] runs it, and
-//! [`registry`] numbers Leaf's workers. [`database`] is a counter on disk, from which [`segments`] reserves.
+//! **Modules.** [`snowflake`] is the algorithm, in Twitter's and Leaf's variants; [`generator`] runs it, and [`registry`]
+//! assigns Leaf's worker IDs. [`database`] is a durable counter, from which [`segments`] reserves.
 //!
 //! **Sources.** Twitter, Snowflake: `IdWorker.scala` and its tests. · Meituan, Leaf: `SnowflakeIDGenImpl`,
 //! `SnowflakeZookeeperHolder`, `SegmentIDGenImpl`. · RFC 9562, *Universally Unique IDentifiers*.
@@ -56,7 +52,7 @@ use settings::{Format, Settings, Way};
 const LATENCY: Span = Span::millis(1);
 const FSYNC: Distribution = Distribution::Fixed(Span::micros(500));
 
-/// The protocol of this folder.
+/// The unique ID protocol.
 pub struct UniqueIds;
 
 faultline_protocol::scenarios!(UniqueIds, "unique_ids");
@@ -65,7 +61,7 @@ impl Definition for UniqueIds {
     type Settings = Settings;
     const ID: &'static str = "unique-ids";
     const FAMILY: Family = Family::Scaling;
-    const NAME: Text = Text::new("Unique ids", "分布式 ID");
+    const NAME: Text = Text::new("Unique IDs", "分布式 ID");
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;

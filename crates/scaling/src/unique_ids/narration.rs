@@ -1,10 +1,10 @@
-//! Sentences that say more than an arrow. Each is read from what the node did in that event.
+//! Narration: one sentence per event.
 
 use super::client::Client;
 use super::generator::{ADDRESSES, Generator, Record, Wait, configured_worker};
 use super::id::Id;
 use super::message::{Message, Reason, Timer};
-use super::panels::{Given, given};
+use super::panels::{IssuedId, issued};
 use super::properties::competitors_guess;
 use super::segments::SegmentGenerator;
 use super::settings::{Mistake, Way};
@@ -15,7 +15,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     if matches!(moment.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) {
         return None;
     }
-    let here = moment.name(moment.step().node);
+    let here = &moment.display_name(moment.step().node);
     if let Some((client, _)) = moment.runs::<Client>() {
         return at_client(moment, client, here);
     }
@@ -25,36 +25,41 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
         .or_else(|| at_store(moment, here))
 }
 
-fn at_client(moment: &Moment, client: &Client, here: &str) -> Option<Text> {
+fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     if let Some((to, Message::Next { request })) = moment.sent().next() {
-        let to = moment.name(to);
+        let to = moment.display_name(to);
         return Some(match moment.sent::<Message>().count() {
-            1 => say!("{here} asks {to} for an id for order {request}", "{here} 向 {to} 为订单 {request} 取号"),
-            count => say!("{here} asks for ids for {count} orders at once", "{here} 同时为 {count} 笔订单取号"),
+            1 => {
+                say!("{here} requests an ID from {to} for order {request}", "{here:#} 向 {to:#} 为订单 {request} 取号")
+            }
+            count => say!("{here} requests IDs for {count} orders at once", "{here:#} 同时为 {count} 笔订单取号"),
         });
     }
     if let Some(Timer::Timeout(request)) = moment.fired() {
-        return Some(say!("{here} gives up: order {request} has no id", "{here} 等到超时：订单 {request} 没拿到 ID"));
+        return Some(say!(
+            "{here} times out: order {request} has no ID",
+            "{here:#} 请求超时：订单 {request} 没拿到 ID"
+        ));
     }
     let (Message::Issued { request, .. } | Message::Refused { request, .. }) = moment.delivered()? else { return None };
     if !moment.ran::<Client>()?.0.awaits(*request) {
-        return Some(say!("{here} no longer waits for this answer", "{here} 已经不再等这条答复"));
+        return Some(say!("{here} ignores the late response", "{here:#} 忽略迟到的响应"));
     }
     let Message::Issued { id, .. } = moment.delivered()? else {
-        return Some(say!("Order {request} is left without an id", "订单 {request} 没拿到 ID"));
+        return Some(say!("Order {request} gets no ID", "订单 {request} 没拿到 ID"));
     };
     Some(match (client.reads(*id), competitors_guess(client)) {
         (shown, _) if shown != *id => say!("JavaScript shows {id} as {shown}", "JavaScript 把 {id} 显示成了 {shown}"),
         (_, Some((difference, orders))) => say!(
-            "The competitor's two ids differ by {difference}; {orders} orders came after the first",
+            "The competitor's two IDs differ by {difference}; {orders} orders came after the first",
             "对手的两个 ID 相差 {difference}；这期间实际有 {orders} 笔订单"
         ),
-        _ => say!("Order {request} has the id {id}", "订单 {request} 拿到 ID {id}"),
+        _ => say!("Order {request} gets ID {id}", "订单 {request} 拿到 ID {id}"),
     })
 }
 
-/// An event in which ids or refusals leave.
-fn answered(moment: &Moment, here: &str) -> Option<Text> {
+/// An event that issues IDs or rejects requests.
+fn answered(moment: &Moment, here: &Text) -> Option<Text> {
     let count = moment.sent().filter(|(_, message)| matches!(message, Message::Issued { .. })).count();
     if count == 0 {
         return moment.sent().find_map(|(_, message)| match message {
@@ -62,20 +67,20 @@ fn answered(moment: &Moment, here: &str) -> Option<Text> {
             _ => None,
         });
     }
-    let all = given(moment);
+    let all = issued(moment);
     let (earlier, now) = all.split_at_checked(all.len().checked_sub(count)?)?;
-    let Given { id, by, .. } = *now.first()?;
+    let IssuedId { id, by, .. } = *now.first()?;
     let short = id.short();
-    if let Some(Given { request, .. }) = earlier.iter().find(|other| other.id == id) {
+    if let Some(IssuedId { request, .. }) = earlier.iter().find(|other| other.id == id) {
         return Some(say!(
-            "{here} gives {short}: order {request} has that id already",
-            "{here} 发出 {short}，和订单 {request} 的 ID 重复"
+            "{here} issues {short}, a duplicate of order {request}'s ID",
+            "{here:#} 发出 {short}，和订单 {request} 的 ID 重复"
         ));
     }
     if count > 1 {
         return Some(say!(
             "{here} serves {count} waiting orders, from {short} on",
-            "{here} 给等待中的 {count} 笔订单发号，从 {short} 开始"
+            "{here:#} 给等待中的 {count} 笔订单发号，从 {short} 开始"
         ));
     }
     let before = earlier.iter().rev().find(|other| other.by == by).map(|other| other.id);
@@ -84,196 +89,191 @@ fn answered(moment: &Moment, here: &str) -> Option<Text> {
             snowflake(Parts::of(value), Some(Parts::of(before)), here)
         }
         (Id::Snowflake(value), _) => snowflake(Parts::of(value), None, here),
-        (Id::Random(..), _) => say!("{here} draws {short} at random", "{here} 随机生成 {short}"),
+        (Id::Random(..), _) => say!("{here} generates the random ID {short}", "{here:#} 随机生成 {short}"),
         _ if moment.runs::<SegmentGenerator>().is_none() => {
-            say!("The counter is on disk: {here} gives {id}", "计数器已落盘，{here} 发出 {id}")
+            say!("The counter is persisted: {here} issues {id}", "计数器已落盘，{here:#} 发出 {id}")
         }
         _ if moment.sends("reserve") => {
-            say!("{here} gives {id}, and asks ahead for the next segment", "{here} 发出 {id}，同时提前申请下一个号段")
+            say!("{here} issues {id} and prefetches the next segment", "{here:#} 发出 {id}，同时提前申请下一个号段")
         }
         (_, Some(before)) if id.value() > before.value() + 1 => {
-            say!(
-                "{here} goes on in a new segment: after {before} comes {id}",
-                "{here} 换到新号段：{before} 之后是 {id}"
-            )
+            say!("{here} switches segments: {before} is followed by {id}", "{here:#} 换到新号段：{before} 之后是 {id}")
         }
-        _ => say!("{here} gives {id} from the segment in its memory", "{here} 从内存里的号段发出 {id}"),
+        _ => say!("{here} issues {id} from its in-memory segment", "{here:#} 从内存里的号段发出 {id}"),
     })
 }
 
-fn snowflake(parts: Parts, before: Option<Parts>, here: &str) -> Text {
+fn snowflake(parts: Parts, before: Option<Parts>, here: &Text) -> Text {
     let Parts { time, sequence, .. } = parts;
     match before.map(|before| before.time) {
         Some(last) if last == time => say!(
-            "{here} reads {time} ms, as for its last id: sequence {sequence}",
-            "{here} 读到 {time} ms，和上一个 ID 同一毫秒：序列号 {sequence}"
+            "{here} reads {time} ms again and increments the sequence to {sequence}",
+            "{here:#} 读到 {time} ms，和上一个 ID 同一毫秒：序列号 {sequence}"
         ),
         Some(last) if last > time => say!(
-            "{here} reads {time} ms and gives {parts}: it has forgotten that it was at {last} ms",
-            "{here} 读到 {time} ms，发出 {parts}：它忘了自己已经发到 {last} ms"
+            "{here} reads {time} ms and issues {parts}: it has lost its last timestamp, {last} ms",
+            "{here:#} 读到 {time} ms，发出 {parts}：上次的时间戳 {last} ms 已丢失"
         ),
         _ => say!(
-            "{here} reads {time} ms and begins it with sequence {sequence}: {parts}",
-            "{here} 读到 {time} ms，序列号从 {sequence} 开始：{parts}"
+            "{here} reads {time} ms and starts at sequence {sequence}: {parts}",
+            "{here:#} 读到 {time} ms，序列号从 {sequence} 开始：{parts}"
         ),
     }
 }
 
-fn refused(moment: &Moment, reason: Reason, here: &str) -> Text {
+fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
     let has_given = moment.runs::<Generator>().is_some_and(|(generator, _)| generator.latest.is_some());
     match reason {
         Reason::ClockBehind(by) if has_given => {
             let by = by.short();
             say!(
-                "{here} refuses: its clock is {by} behind its last id",
-                "{here} 拒绝发号：时钟比上一个 ID 的时间早 {by}"
+                "{here} rejects the request: its clock is {by} behind its last timestamp",
+                "{here:#} 拒绝发号：时钟比上一个 ID 的时间早 {by}"
             )
         }
         Reason::ClockBehind(by) => {
             let by = by.short();
             say!(
-                "{here} refuses: its clock is {by} behind the limit on disk",
-                "{here} 拒绝发号：时钟比已落盘的时间上限早 {by}"
+                "{here} rejects the request: its clock is {by} behind the limit on disk",
+                "{here:#} 拒绝发号：时钟比已落盘的时间上限早 {by}"
             )
         }
-        Reason::StartFailed => say!("{here} has failed to start, and gives no id", "{here} 启动失败，不发号"),
+        Reason::StartFailed => say!("{here} failed to start and issues no IDs", "{here:#} 启动失败，不发号"),
         Reason::NoSegment => {
-            say!("{here} refuses: it has no id left, and no new segment", "{here} 拒绝发号：手里没有号，新号段也没取到")
+            say!("{here} rejects the request: it has no segment left", "{here:#} 拒绝发号：没有可用 ID，新号段也没取到")
         }
     }
 }
 
-fn at_generator(moment: &Moment, here: &str) -> Option<Text> {
+fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
     let (generator, disk) = moment.runs::<Generator>()?;
     let (step, settings) = (moment.step(), &generator.settings);
     if step.kind == StepKind::Start {
         let place = step.node.0 - settings.generator(0).0;
         let (worker, [a, b, c, d]) = (configured_worker(settings, place), ADDRESSES[usize::from(place)]);
         return Some(match (settings.way, settings.mistake, disk.limit) {
-            (Way::Leaf, ..) => say!("{here} starts, and asks for its worker number", "{here} 启动，向注册中心要机器号"),
+            (Way::Leaf, ..) => say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心要机器号"),
             (_, _, Some(limit)) => {
                 say!(
-                    "{here} starts, and takes all up to {limit} ms as used",
-                    "{here} 启动，把 {limit} ms 及之前都当作已用过"
+                    "{here} starts and treats timestamps up to {limit} ms as used",
+                    "{here:#} 启动，把 {limit} ms 及之前都当作已用过"
                 )
             }
             (_, Mistake::AddressByte, _) => {
                 say!(
-                    "{here} starts at {a}.{b}.{c}.{d}, so as worker {worker}",
-                    "{here} 在 {a}.{b}.{c}.{d} 上启动，机器号取 {worker}"
+                    "{here} starts at {a}.{b}.{c}.{d} and derives worker ID {worker}",
+                    "{here:#} 在 {a}.{b}.{c}.{d} 上启动，机器号取 {worker}"
                 )
             }
             _ => say!(
-                "{here} starts as worker {worker}, knowing of no earlier id",
-                "{here} 以机器号 {worker} 启动，不记得发过任何 ID"
+                "{here} starts as worker {worker}, with no last timestamp",
+                "{here:#} 以机器号 {worker} 启动，没有上次的时间戳"
             ),
         });
     }
     if let Some(&Message::Worker { worker, reported }) = moment.delivered() {
         return match (reported, moment.writes("worker-file"), generator.is_running()) {
-            (_, _, false) => Some(say!("{here} fails to start", "{here} 启动失败")),
+            (_, _, false) => Some(say!("{here} fails to start", "{here:#} 启动失败")),
             _ if moment.ran::<Generator>()?.0.is_running() => None,
             (None, true, _) => Some(say!(
-                "{here} is worker {worker}, and notes that in a file",
-                "{here} 的机器号是 {worker}，记入本地文件"
+                "{here} caches worker ID {worker} in a local file",
+                "{here:#} 的机器号是 {worker}，记入本地文件"
             )),
             (Some(time), true, _) => Some(say!(
                 "{here} passes the check: its clock has reached its last report, {time} ms",
-                "{here} 通过检查：时钟不早于最后上报的 {time} ms"
+                "{here:#} 通过检查：时钟不早于最后上报的 {time} ms"
             )),
             (Some(time), false, true) => Some(say!(
-                "{here} is behind its report of {time} ms, catches the exception and starts all the same",
-                "{here} 的时钟早于上报的 {time} ms，但异常被捕获，照常启动"
+                "{here} is behind its report of {time} ms, catches the exception and starts anyway",
+                "{here:#} 的时钟早于上报的 {time} ms，但异常被捕获，照常启动"
             )),
             _ => None,
         };
     }
     if let Some(Record::Limit(_)) = moment.durable() {
-        return Some(say!("The limit of {here} is on disk", "{here} 的时间上限已落盘"));
+        return Some(say!("{here} has persisted its timestamp limit", "{here:#} 的时间上限已落盘"));
     }
     if let (Some(Timer::Clock), Some(Wait::Millisecond)) = (moment.fired(), generator.wait) {
         return Some(say!(
-            "The clock of {here} is not past the full millisecond: it waits on",
-            "{here} 的时钟还没走过序列号用完的那一毫秒，继续等"
+            "{here} keeps waiting for the next millisecond",
+            "{here:#} 的时钟还没走过序列号用完的那一毫秒，继续等"
         ));
     }
     if moment.sends("report") {
-        return Some(say!("{here} reports what its clock reads", "{here} 上报本机时间"));
+        return Some(say!("{here} reports its local time", "{here:#} 上报本机时间"));
     }
     let Message::Next { request } = moment.delivered()? else { return None };
     Some(match (moment.ran::<Generator>()?.0.wait, generator.wait?) {
-        (Some(_), _) => say!("Order {request} queues behind one that waits", "订单 {request} 排在等待中的请求后面"),
+        (Some(_), _) => say!("Order {request} queues behind a blocked request", "订单 {request} 排在等待中的请求后面"),
         (None, Wait::Sleep(span)) => {
             let span = span.short();
             say!(
-                "{here} finds its clock a little behind, and waits twice that: {span}",
-                "{here} 发现时钟小幅回拨，等待两倍的时间：{span}"
+                "{here} detects a small clock rollback and waits twice as long: {span}",
+                "{here:#} 发现时钟小幅回拨，等待两倍的时间：{span}"
             )
         }
         (None, Wait::Millisecond) => {
             say!(
-                "This millisecond has no sequence left: order {request} waits for the next",
+                "The sequence is exhausted: order {request} waits for the next millisecond",
                 "这一毫秒的序列号用完了，订单 {request} 等下一毫秒"
             )
         }
         (None, Wait::Limit(limit)) => {
-            say!(
-                "{here} first writes down that it may give ids up to {limit} ms",
-                "{here} 先把时间上限 {limit} ms 写入磁盘"
-            )
+            say!("{here} first persists a timestamp limit of {limit} ms", "{here:#} 先把时间上限 {limit} ms 写入磁盘")
         }
     })
 }
 
-fn at_segments(moment: &Moment, here: &str) -> Option<Text> {
+fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
     let left = moment.runs::<SegmentGenerator>()?.0.left();
     match (moment.step().kind, moment.delivered()) {
-        (StepKind::Start, _) => Some(say!("{here} starts without a segment", "{here} 启动，手里没有号段")),
+        (StepKind::Start, _) => Some(say!("{here} starts without a segment", "{here:#} 启动，尚无号段")),
         (StepKind::Disconnected(_), _) => Some(say!(
-            "{here} has lost its database. Ids left in memory: {left}",
-            "{here} 连不上数据库，内存里还剩 {left} 个 ID"
+            "{here} loses its database connection, with {left} left in memory",
+            "{here:#} 连不上数据库，内存里还剩 {left} 个 ID"
         )),
         (_, Some(Message::Next { request })) => Some(say!(
-            "{here} has no id: order {request} waits for a segment",
-            "{here} 手里没有号，订单 {request} 等新号段"
+            "{here} has no ID: order {request} waits for a segment",
+            "{here:#} 没有可用 ID，订单 {request} 等新号段"
         )),
         (_, Some(Message::Segment { .. })) => {
-            Some(say!("Ids in the memory of {here}: {left}", "{here} 内存里现在有 {left} 个 ID"))
+            Some(say!("{here} receives a segment and has {left} IDs in memory", "{here:#} 内存里现在有 {left} 个 ID"))
         }
         _ => None,
     }
 }
 
 /// At a database or the registry.
-fn at_store(moment: &Moment, here: &str) -> Option<Text> {
+fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
     if let Some((to, message)) = moment.sent().next() {
-        let to = moment.name(to);
+        let to = moment.display_name(to);
         return match message {
             Message::Segment { ids } => {
                 let (first, last) = (ids.start, ids.end - 1);
-                Some(say!("It is on disk: {first} to {last} belong to {to}", "已落盘：{first} 到 {last} 归 {to}"))
+                Some(say!(
+                    "{here} persists the allocation of {first} to {last} to {to}",
+                    "号段 {first} 到 {last} 已落盘，分配给 {to:#}"
+                ))
             }
             Message::Worker { worker, reported: None } => {
-                Some(say!("The address of {to} is worker {worker} from now on", "从此 {to} 的地址对应机器号 {worker}"))
+                Some(say!("{here} assigns worker ID {worker} to {to}", "{here:#} 给 {to:#} 分配机器号 {worker}"))
             }
             Message::Worker { reported: Some(time), .. } => Some(say!(
-                "{here} knows {to}, which last reported {time} ms",
-                "{here} 认得 {to}，它最后上报的是 {time} ms"
+                "{here} recognises {to}, which last reported {time} ms",
+                "{here:#} 查到 {to:#} 已注册，最后上报的是 {time} ms"
             )),
             _ => None,
         };
     }
     moment.written().next()?;
     match moment.delivered()? {
-        Message::Next { .. } => {
-            Some(say!("{here} advances its counter, and writes that down", "{here} 推进计数器并写盘"))
-        }
+        Message::Next { .. } => Some(say!("{here} advances its counter and persists it", "{here:#} 推进计数器并写盘")),
         Message::Reserve { length } => {
-            Some(say!("{here} advances its counter by {length}", "{here} 把计数器推进 {length}"))
+            Some(say!("{here} advances its counter by {length}", "{here:#} 把计数器推进 {length}"))
         }
-        Message::Register { .. } => Some(say!("{here} notes a new address", "{here} 登记一个新地址")),
+        Message::Register { .. } => Some(say!("{here} records a new address", "{here:#} 登记一个新地址")),
         Message::Report { time } => {
-            Some(say!("{here} notes the reported time, {time} ms", "{here} 记下上报的时间 {time} ms"))
+            Some(say!("{here} records the reported time, {time} ms", "{here:#} 记下上报的时间 {time} ms"))
         }
         _ => None,
     }

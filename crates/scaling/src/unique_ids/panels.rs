@@ -1,4 +1,4 @@
-//! What the run lets one see: each generator's latest ids, and how all ids fill the shards.
+//! Panels: each generator's latest IDs, and their distribution over shards.
 
 use super::id::Id;
 use super::message::Message;
@@ -6,41 +6,41 @@ use super::settings::Settings;
 use super::shards::Spread;
 use faultline_protocol::prelude::*;
 
-/// So many ids of a generator are shown, and so many shards.
+/// The maximum numbers of IDs per generator and of shards shown.
 const IDS_SHOWN: usize = 6;
 const SHARDS_SHOWN: usize = 8;
 
-/// An id that has left its generator.
+/// An issued ID.
 #[derive(Clone, Copy)]
-pub(super) struct Given {
+pub(super) struct IssuedId {
     pub by: NodeId,
     pub request: u32,
     pub id: Id,
 }
 
-/// Every id up to and with this event, in order.
-pub(super) fn given(moment: &Moment) -> Vec<Given> {
+/// Every ID up to and with this event, in order.
+pub(super) fn issued(moment: &Moment) -> Vec<IssuedId> {
     let last = moment.trace.events[moment.event as usize] + moment.effects().len() as u32;
     let sent = moment.trace.messages.iter().take_while(|message| message.sent <= last);
     sent.filter_map(|message| match *message.payload.get()? {
-        Message::Issued { request, id } => Some(Given { by: message.name.from, request, id }),
+        Message::Issued { request, id } => Some(IssuedId { by: message.name.from, request, id }),
         _ => None,
     })
     .collect()
 }
 
 pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
-    let all = given(moment);
+    let all = issued(moment);
     let generators = (0..settings.generator_count()).map(|place| settings.generator(place));
     let mut boxes: Vec<Mailbox> = generators.map(|node| latest(node, &all, settings)).collect();
     if settings.fills_shards() {
         boxes.insert(0, shards(&all, settings));
     }
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Ids given", "已发出的 ID"), boxes })]
+    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Issued IDs", "已发出的 ID"), boxes })]
 }
 
-fn latest(node: NodeId, all: &[Given], settings: &Settings) -> Mailbox {
-    let letter = |&Given { request, id, .. }: &Given| {
+fn latest(node: NodeId, all: &[IssuedId], settings: &Settings) -> Mailbox {
+    let letter = |&IssuedId { request, id, .. }: &IssuedId| {
         let (state, mood) = match all.iter().filter(|other| other.id == id).count() {
             1 => (say!("order {request}", "订单 {request}"), Mood::Idle),
             _ => (say!("order {request}, duplicate", "订单 {request}，重复"), Mood::Decided(Outcome::Abort)),
@@ -50,24 +50,24 @@ fn latest(node: NodeId, all: &[Given], settings: &Settings) -> Mailbox {
     let mut letters: Vec<Letter> = all.iter().rev().filter(|id| id.by == node).take(IDS_SHOWN).map(letter).collect();
     letters.reverse();
     let name = match settings.way.reads_clock() {
-        true => Text::new("Latest ids (ms·worker·sequence)", "最近的 ID（毫秒·机器号·序列号）"),
-        false => Text::new("Latest ids", "最近的 ID"),
+        true => Text::new("Latest IDs (ms·worker·sequence)", "最近的 ID（毫秒·机器号·序列号）"),
+        false => Text::new("Latest IDs", "最近的 ID"),
     };
     Mailbox { node, name, letters }
 }
 
-fn shards(all: &[Given], settings: &Settings) -> Mailbox {
+fn shards(all: &[IssuedId], settings: &Settings) -> Mailbox {
     let shards = settings.shards;
     let mut spread = Spread::new(shards);
-    all.iter().for_each(|given| spread.add(given.id));
+    all.iter().for_each(|issued| spread.add(issued.id));
     let letter = |(shard, &count): (usize, &u32)| Letter {
         name: format!("{shard}"),
-        state: say!("ids: {count}", "{count} 个"),
+        state: say!("IDs: {count}", "{count} 个"),
         mood: if count * shards > 2 * spread.total { Mood::Holding } else { Mood::Idle },
     };
     let name = match shards as usize > SHARDS_SHOWN {
-        true => say!("The first shards (id mod {shards})", "前几个分片（ID 对 {shards} 取模）"),
-        false => say!("Shards (id mod {shards})", "分片（ID 对 {shards} 取模）"),
+        true => say!("The first shards (ID mod {shards})", "前几个分片（ID 对 {shards} 取模）"),
+        false => say!("Shards (ID mod {shards})", "分片（ID 对 {shards} 取模）"),
     };
     Mailbox {
         node: NodeId(0),

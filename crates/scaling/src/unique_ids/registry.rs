@@ -1,4 +1,4 @@
-//! What Leaf keeps in ZooKeeper: an entry for each address, for ever. Its place is the worker number.
+//! Leaf's ZooKeeper registry: a permanent entry per address, whose index is the worker ID.
 
 use super::message::Message;
 use super::snowflake::Millisecond;

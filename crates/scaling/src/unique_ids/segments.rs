@@ -16,14 +16,14 @@ const WAIT: Span = Span::millis(10);
 pub struct SegmentGenerator {
     #[serde(skip)]
     settings: Settings,
-    /// What is left of the segment in use, and how long that was.
+    /// The rest of the current segment, and its original length.
     current: Range<u64>,
     current_length: u64,
     spare: Option<Range<u64>>,
     is_fetching: bool,
     /// The length of the latest segment, and when it came. Leaf does not time its first.
     fetched: Option<(u32, Option<WallTime>)>,
-    /// Who waits for a segment, and by which request.
+    /// Requests waiting for a segment, with their senders.
     queue: VecDeque<(NodeId, u32)>,
 }
 
@@ -37,7 +37,7 @@ pub fn next_length(length: u32, lasted: Span, least: u32) -> u32 {
 }
 
 impl SegmentGenerator {
-    /// How many ids it can give without the database.
+    /// How many IDs it can issue without the database.
     pub fn left(&self) -> u64 {
         [&self.current].into_iter().chain(&self.spare).map(|ids| ids.end - ids.start).sum()
     }

@@ -1,4 +1,4 @@
-//! The protocol's parameters, and who is which node.
+//! Parameters and node layout.
 
 use super::properties::claim;
 use super::shards::JUDGED_FROM_MEAN;
@@ -13,43 +13,44 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 settings! {
     pub struct Settings {
         way: Way = choice("way")
-            .named("Way", "发号方案")
-            .help("Where ids come from.", "ID 从哪里来。"),
+            .named("Strategy", "发号方案")
+            .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)
             .named("Generators", "发号器数量")
             .help("A database sequence always has one.", "数据库自增方案固定只有一个。"),
         requests: u32 = number("requests", 1..=5_000, 6)
             .named("Orders", "订单数")
-            .help("Each asks for one id.", "每笔订单申请一个 ID。"),
+            .help("Each asks for one ID.", "每笔订单申请一个 ID。"),
         every: Span = time("every", Span::ZERO..=Span::seconds(3_600), Span::millis(10))
             .named("Time between orders", "订单间隔")
             .help("10 ms is 100 a second. At 0 all come at once.", "10 ms 即每秒 100 笔；0 表示同时到达。"),
         is_poisson: bool = either("arrivals", const { &[
-            word("even", "evenly, at each generator in turn", "匀速到达，轮询发号器"),
-            word("random", "at random, at any generator", "随机到达，随机选发号器"),
+            word("even", "regular, round robin", "匀速到达，轮询发号器"),
+            word("random", "Poisson, random generator", "随机到达，随机选发号器"),
         ] })
-            .named("Orders arrive", "到达方式")
+            .named("Arrivals", "到达方式")
             .help("Random arrivals can be run as a load of any size.", "随机到达时，可以按任意请求量压测。"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
-            .named("Time-out", "请求超时")
-            .help("How long the client waits for an id.", "客户端等一个 ID 的时长。"),
+            .named("Timeout", "请求超时")
+            .help("How long the client waits for an ID.", "客户端等一个 ID 的时长。"),
         remembers: bool = either("last-time", const { &[
             word("memory", "in memory", "内存里"),
             word("disk", "on disk, a second ahead", "磁盘上，预留一秒"),
         ] })
-            .named("The last time is kept", "上次时间记在")
+            .named("Last timestamp", "上次时间戳的存储")
             .help(
-                "Snowflake: on disk, a generator notes a limit before it gives ids up to it, and restarts above it.",
+                "Snowflake: on disk, a generator persists a timestamp limit before issuing IDs up to it, and \
+                 restarts above it.",
                 "雪花算法：记在磁盘上时，先把时间上限落盘再发号，重启后从上限之后开始。",
             )
             .source("Snowflake and Leaf keep it in memory", "Snowflake 和 Leaf 都只记在内存里"),
         enforces_check: bool = either("start-check", const { &[
-            word("caught", "starts with the number from its file", "用本地文件里的机器号照常启动"),
+            word("caught", "starts with its cached worker ID", "用本地文件里的机器号照常启动"),
             word("enforced", "does not start", "启动失败"),
         ] })
-            .named("Behind its report, Leaf", "时钟早于上报时间时，Leaf")
+            .named("If Leaf's clock check fails", "时钟早于上报时间时，Leaf")
             .help(
-                "At its start Leaf compares its clock with the time that it reported last.",
+                "At startup Leaf compares its clock with its last reported time.",
                 "Leaf 启动时，会拿本机时钟和最后上报的时间比较。",
             )
             .source(
@@ -57,16 +58,16 @@ settings! {
                 "Leaf，SnowflakeZookeeperHolder.init：抛出的异常被它自己捕获",
             ),
         sequences: u32 = number("per-millisecond", 2..=SEQUENCES, SEQUENCES)
-            .named("Ids a millisecond", "每毫秒的 ID 数")
+            .named("IDs per millisecond", "每毫秒的 ID 数")
             .help("Snowflake: how many values the sequence takes.", "雪花算法：序列号有多少个取值。")
             .source("Snowflake: 12 bits", "Snowflake：12 位"),
         segment: u32 = number("segment", 2..=SEGMENT_MAX, 1_000)
-            .named("Length of a segment", "号段长度")
+            .named("Segment size", "号段长度")
             .help(
                 "From the third on, a segment doubles if the last was fetched less than 15 minutes ago.",
                 "从第三个号段起，距上次取号段不到 15 分钟，长度就翻倍。",
             )
-            .source("the rule is that of Leaf, SegmentIDGenImpl", "规则来自 Leaf 的 SegmentIDGenImpl"),
+            .source("Leaf, SegmentIDGenImpl", "规则来自 Leaf 的 SegmentIDGenImpl"),
         increment: u8 = number("increment", 1..=16, 3)
             .named("Step", "自增步长")
             .help(
@@ -76,14 +77,14 @@ settings! {
             .cited("auto_increment_increment"),
         shards: u32 = number("shards", 2..=1_024, 8)
             .named("Shards", "分片数")
-            .help("An order is stored on shard id mod this number.", "订单按 ID 对分片数取模存放。"),
+            .help("An order is stored on shard ID mod this number.", "订单按 ID 对分片数取模存放。"),
         format: Format = choice("format")
-            .named("The client reads an id as", "客户端把 ID 读成")
+            .named("Client ID format", "客户端的 ID 类型")
             .help("JavaScript's numbers are exact up to 2⁵³.", "JavaScript 的数字只在 2⁵³ 以内是精确的。"),
         has_competitor: bool = off("competitor")
             .named("A competitor", "竞争对手")
             .help(
-                "Places the first order and the last, and subtracts their ids.",
+                "Places the first order and the last, and subtracts their IDs.",
                 "下第一单和最后一单，再把两个 ID 相减。",
             ),
         mistake: Mistake = mistakes(),
@@ -92,10 +93,10 @@ settings! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
-    /// Snowflake, by Twitter's rules
+    /// Snowflake (Twitter)
     #[word("snowflake", "雪花算法（Twitter）")]
     Snowflake,
-    /// Snowflake, by Leaf's rules
+    /// Snowflake (Leaf)
     #[word("leaf", "雪花算法（Leaf）")]
     Leaf,
     /// segments (Leaf)
@@ -142,10 +143,10 @@ pub enum Mistake {
     /// a full sequence wraps around without waiting
     #[mistake("wrap-around", "序列号用完不等下一毫秒", claim::UNIQUE)]
     WrapAround,
-    /// the worker number is copied with the container
+    /// the worker ID is copied with the container
     #[mistake("copied-worker", "机器号随容器一起复制", claim::UNIQUE)]
     CopiedWorker,
-    /// the worker number is the address's last byte
+    /// the worker ID is the address's last byte
     #[mistake("address-byte", "用 IP 的最后一段作机器号", claim::UNIQUE)]
     AddressByte,
 }
@@ -169,7 +170,7 @@ impl Settings {
         FIRST_REQUEST + self.every.times(self.requests.into())
     }
 
-    /// Whether there are enough ids to say how they spread.
+    /// Whether there are enough IDs to check their distribution.
     pub fn fills_shards(&self) -> bool {
         self.requests >= JUDGED_FROM_MEAN * self.shards
     }

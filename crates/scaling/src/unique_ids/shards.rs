@@ -1,4 +1,4 @@
-//! How ids spread over shards by `id mod n`: as counted, and as the closed form for Snowflake has it.
+//! The distribution of IDs over shards by `id mod n`, measured and in closed form.
 
 use super::id::Id;
 use super::settings::{Settings, Way};
@@ -6,10 +6,10 @@ use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 use std::iter::successors;
 
-/// From so many ids a shard on, chance alone all but never gives one shard twice the mean.
+/// From this mean per shard, a uniform distribution almost never gives one shard twice the mean.
 pub const JUDGED_FROM_MEAN: u32 = 25;
 
-/// How many ids each shard has.
+/// How many IDs each shard has.
 #[derive(Clone, Serialize)]
 pub struct Spread {
     pub counts: Vec<u32>,
@@ -36,7 +36,7 @@ impl Spread {
         (100 * u64::from(self.most) + u64::from(self.total) / 2).checked_div(self.total.into())
     }
 
-    /// Whether there are enough ids to tell, and one shard has more than twice the mean.
+    /// Whether there are enough IDs to tell, and one shard has more than twice the mean.
     pub fn is_skewed(&self) -> bool {
         let shards = self.counts.len() as u32;
         self.total >= JUDGED_FROM_MEAN * shards && self.most * shards > 2 * self.total
@@ -45,11 +45,11 @@ impl Spread {
 
 /// The share of shard 0 in per cent, for Twitter's rules, random arrivals and a power of two of shards.
 ///
-/// Only the sequence decides then. Of the k ids of one millisecond ⌈k / n⌉ go to shard 0, and k is Poisson with the
+/// Only the sequence decides then. Of the k IDs of one millisecond ⌈k / n⌉ go to shard 0, and k is Poisson with the
 /// mean λ: the share is E⌈k / n⌉ / λ, at a low rate (1 − exp(−λ)) / λ.
 pub fn expected_fullest(settings: &Settings) -> Option<u64> {
     let Settings { way, is_poisson, shards, sequences, every, .. } = *settings;
-    // Far beyond a hundred ids a millisecond the sequence runs out.
+    // Far beyond a hundred IDs a millisecond the sequence runs out.
     let applies = way == Way::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
     if !applies || !shards.is_power_of_two() || !settings.fills_shards() {
         return None;

@@ -6,13 +6,13 @@ use std::fmt;
 
 const SEQUENCE_BITS: u32 = 12;
 const WORKER_BITS: u32 = 10;
-/// How many ids a worker has for each millisecond.
+/// How many IDs a worker has for each millisecond.
 pub const SEQUENCES: u32 = 1 << SEQUENCE_BITS;
 /// Twitter's and Leaf's epoch in Unix milliseconds: 4 November 2010.
 pub const EPOCH: u64 = 1_288_834_974_657;
 /// When every run begins, in milliseconds since that epoch: 1 January 2025.
 const RUN_BEGINS: u64 = 1_735_689_600_000 - EPOCH;
-/// Leaf waits for a clock that is behind by at most so many milliseconds.
+/// The largest rollback that Leaf waits out, in milliseconds.
 const LEAF_WAITS_UP_TO: u64 = 5;
 /// Leaf begins each millisecond at a random sequence below this.
 const LEAF_STARTS_BELOW: u32 = 100;
@@ -48,7 +48,7 @@ impl fmt::Display for Millisecond {
     }
 }
 
-/// An id taken apart.
+/// An ID taken apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Parts {
     pub time: Millisecond,
@@ -76,11 +76,11 @@ impl fmt::Display for Parts {
     }
 }
 
-/// What comes of one reading of the clock.
+/// The result of one clock reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     Id(Parts),
-    /// The clock is behind the last id by so much.
+    /// The clock is behind the last ID by so much.
     Refuse(Span),
     /// Read the clock again after so long.
     Sleep(Span),
@@ -88,7 +88,7 @@ pub enum Next {
     Outwait(Millisecond),
 }
 
-/// Where a call stands that has not returned yet.
+/// The state of a blocked call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Call {
     Begins,

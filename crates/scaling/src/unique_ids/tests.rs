@@ -1,4 +1,4 @@
-//! The algorithm against `tests/vectors/data`, the skew against its closed form, and the sound ways under faults.
+//! The algorithm against `tests/vectors/data`, the skew against its closed form, and the safe strategies under faults.
 
 use super::charting::{FULLEST, FULLEST_EXPECTED};
 use super::id::Id;
@@ -22,13 +22,13 @@ fn run(link: &str) -> Run {
     Run::of(scenario(&format!("1/unique-ids{link}")))
 }
 
-/// The ids of a run, in the order in which they left.
+/// The IDs of a run, in the order in which they left.
 fn ids(run: &Run) -> Vec<Id> {
     let messages = run.trace.messages.iter().filter_map(|message| message.payload.get());
     messages.filter_map(|message| if let Message::Issued { id, .. } = message { Some(*id) } else { None }).collect()
 }
 
-/// The figures of a load, by their ids.
+/// The figures of a load, by their IDs.
 fn under_load(query: &str, requests: u32) -> impl Fn(&str) -> u64 + use<> {
     let mut test = LoadTest::new(&scenario(&format!("1/unique-ids-skew?{query}")), requests).unwrap();
     while !test.go_on(u32::MAX) {}
@@ -54,7 +54,7 @@ fn clock_readings_give_the_ids_of_twitters_tests() {
 }
 
 #[test]
-fn published_ids_come_apart_and_together() {
+fn published_ids_decode_and_encode() {
     for line in table(include_str!("../../../../tests/vectors/data/snowflake_decode.csv")) {
         let [id, layout, epoch, timestamp, _, _, _, number, sequence, _] = line;
         let [id, epoch, timestamp, number, sequence] =
@@ -110,7 +110,7 @@ fn segments_double_and_halve_within_their_bounds() {
     let after = |length, minutes: u64| next_length(length, Span::seconds(60 * minutes), 1_000);
     assert_eq!([14, 15, 29, 30].map(|minutes| after(4_000, minutes)), [8_000, 4_000, 4_000, 2_000]);
     assert_eq!([after(512_000, 1), after(1_000, 60)], [512_000, 1_000]);
-    // 10 + 10 + 20 + … + 640 cover a thousand ids, and one more is fetched ahead.
+    // 10 + 10 + 20 + … + 640 cover a thousand IDs, and one more is fetched ahead.
     assert_eq!(under_load("way=segments&segment=10", 1_000)("fsyncs"), 9);
 }
 
@@ -127,12 +127,12 @@ fn the_skew_of_real_ids_is_that_of_the_closed_form() {
     }
 }
 
-const SOUND_WAYS: [&str; 5] =
+const SAFE_STRATEGIES: [&str; 5] =
     ["last-time=disk", "way=leaf&last-time=disk", "way=segments&segment=2", "way=sequence", "way=steps"];
 
 #[test]
-fn the_sound_ways_stand_restarts_and_clocks_that_jump() {
-    for (way, seed) in SOUND_WAYS.into_iter().flat_map(|way| (0..20).map(move |seed| (way, seed))) {
+fn safe_strategies_survive_restarts_and_clock_jumps() {
+    for (way, seed) in SAFE_STRATEGIES.into_iter().flat_map(|way| (0..20).map(move |seed| (way, seed))) {
         let mut link = format!("?{way}&seed={seed}&arrivals=random&requests=30&every=200ms&timeout=1s");
         let store = if way.contains("leaf") {
             "zk"
@@ -154,7 +154,7 @@ fn the_sound_ways_stand_restarts_and_clocks_that_jump() {
 
 #[test]
 fn no_power_loss_at_any_step_repeats_an_id() {
-    for way in SOUND_WAYS {
+    for way in SAFE_STRATEGIES {
         let link = format!("1/unique-ids?{way}&generators=1&requests=2&every=700us");
         assert_eq!(can_break(&link, UNIQUE, "power=1,restart=1"), None);
     }

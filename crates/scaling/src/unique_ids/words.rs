@@ -1,4 +1,4 @@
-//! The summary, what is modelled and what is not, and the protocol's words.
+//! The protocol's summary, scope and glossary.
 
 use super::database::Advanced;
 use super::generator::Record;
@@ -7,10 +7,10 @@ use super::registry::Registration;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Rows on many shards need ids that nobody else gives. Databases can count in steps, or hand out segments. \
-     Snowflake asks nobody: it joins the millisecond, a worker number and a sequence, and so it leans on a clock.",
+    "Sharded rows need globally unique IDs. Databases can auto-increment in steps or allocate segments. Snowflake \
+     needs no coordination: it combines a timestamp, a worker ID and a sequence number, so it depends on the clock.",
     "分库分表之后，每行数据都需要一个全局唯一的 ID。可以让多个库按步长自增，也可以按号段批量领取。\
-     雪花算法不用问任何人：把毫秒时间戳、机器号和序列号拼起来就行，代价是依赖时钟。",
+     雪花算法无需协调：把毫秒时间戳、机器号和序列号拼起来就行，代价是依赖时钟。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -25,14 +25,14 @@ pub const MODELLED: &[Text] = &[
         "每个发号器有自己的时钟，可以跳变，也可以漂移。",
     ),
     Text::new(
-        "Leaf's start: a worker number for each address, a report every 3 s, the check and the local file.",
+        "Leaf's startup: a worker ID per address, a time report every 3 s, the clock check and the local file.",
         "Leaf 的启动流程：按地址分配机器号、每 3 秒上报时间、启动检查和本地文件。",
     ),
     Text::new(
-        "Leaf's segments: two buffers, fetching ahead after a tenth, lengths that double and halve.",
+        "Leaf's segments: double buffering, prefetching at 10% used, and adaptive segment size.",
         "Leaf 的号段：双 buffer、用掉一成就预取、长度动态翻倍和减半。",
     ),
-    Text::new("Counters that are on disk before an id leaves; random UUIDs.", "先落盘再发号的自增计数器；随机 UUID。"),
+    Text::new("Counters persisted before an ID is issued; random UUIDs.", "先落盘再发号的自增计数器；随机 UUID。"),
 ];
 
 pub const NOT_MODELLED: &[Text] = &[
@@ -41,7 +41,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "ZooKeeper 集群和会话：注册中心只有一台，订单发完后也不再上报。",
     ),
     Text::new(
-        "Running out of the 1,024 worker numbers, and Twitter's checks of its peers at the start.",
+        "Running out of the 1,024 worker IDs, and Twitter's peer checks at startup.",
         "1,024 个机器号用完的情况，以及 Twitter 启动时对其他节点的检查。",
     ),
     Text::new(
@@ -49,7 +49,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "多线程：发号器等时钟时直接休眠，后来的请求排队。",
     ),
     Text::new(
-        "Limits of throughput, a database's fail-over, and what random keys cost an index.",
+        "Throughput limits, database failover, and the index cost of random keys.",
         "吞吐量上限、数据库的主从切换，以及随机主键给索引带来的开销。",
     ),
     Text::new("Retries: the client asks once for each order.", "重试：每笔订单只取一次号。"),

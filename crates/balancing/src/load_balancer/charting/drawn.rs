@@ -1,4 +1,4 @@
-//! What was folded in, as charts and as figures.
+//! Charts and figures from the accumulated counters.
 
 use super::super::measures::{Totals, lines};
 use super::{Load, Provider};
@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::Ending;
 
 impl Load {
-    pub(super) fn drawn(&self) -> Vec<Chart> {
+    pub(super) fn to_charts(&self) -> Vec<Chart> {
         let chart =
             |id: &str, title, note, unit, shape, series| Chart { id: id.to_owned(), title, note, unit, shape, series };
         let each = |line: fn(&Provider) -> &Line| -> Vec<Series> {
@@ -23,7 +23,7 @@ impl Load {
             chart(
                 "requests",
                 Text::new("Requests per provider", "各提供者的请求数"),
-                Text::new("Sent to it so far, retries too.", "累计发往该提供者的请求，包括重试。"),
+                Text::new("Cumulative, including retries.", "累计发往该提供者的请求，包括重试。"),
                 Unit::Count,
                 Shape::Steps,
                 each(|provider| &provider.calls),
@@ -31,7 +31,7 @@ impl Load {
             chart(
                 "in-flight",
                 Text::new("In flight", "在途请求数"),
-                Text::new("Sent to it, and still awaited by a balancer.", "已发出、负载均衡器仍在等待答复的请求。"),
+                Text::new("Requests awaiting a response.", "已发出、负载均衡器仍在等待响应的请求。"),
                 Unit::Count,
                 Shape::Steps,
                 each(|provider| &provider.in_flight),
@@ -39,7 +39,7 @@ impl Load {
             chart(
                 "queue",
                 Text::new("Queue length", "队列长度"),
-                Text::new("Arrived at it, and waiting for a worker.", "已到达提供者、正在排队等工作线程的请求。"),
+                Text::new("Requests waiting for a worker.", "已到达提供者、正在排队等工作线程的请求。"),
                 Unit::Count,
                 Shape::Steps,
                 each(|provider| &provider.waiting),
@@ -48,8 +48,8 @@ impl Load {
                 "latency",
                 Text::new("Latency", "延迟"),
                 say!(
-                    "From a request to its answer: percentiles over the last {over}, to three digits.",
-                    "从发出请求到收到答复的时间：最近 {over} 内的百分位数，保留三位有效数字。"
+                    "Response time percentiles over the last {over}, to three significant digits.",
+                    "从发出请求到收到响应的时间：最近 {over} 内的百分位数，保留三位有效数字。"
                 ),
                 Unit::Micros,
                 Shape::Slopes,
@@ -59,7 +59,8 @@ impl Load {
                 "fairness",
                 Text::new("Fairness", "公平性"),
                 say!(
-                    "Jain's index (Jain, Chiu and Hawe, 1984) of the requests by weight, over the last {over}, among all that could be picked: 1 if each gets its share, 1/n if one of n gets everything.",
+                    "Jain's index (Jain, Chiu and Hawe, 1984) of the requests by weight, over the last {over}, \
+                     among available providers: 1 if each gets its share, 1/n if one of n gets everything.",
                     "Jain 公平性指数（Jain、Chiu、Hawe，1984）：按最近 {over} 内各可用提供者的请求数（按权重折算）计算。完全按权重分配时为 1，全部集中到 n 个中的一个时为 1/n。"
                 ),
                 Unit::Thousandths,
@@ -73,7 +74,7 @@ impl Load {
                 "keys-moved",
                 Text::new("Keys moved", "迁移的键数"),
                 Text::new(
-                    "How often a key has gone elsewhere than the time before. Ideally only those move whose provider has gone, or that a new one takes over.",
+                    "Cumulative remappings. Ideally keys move only from a removed provider or to a new one.",
                     "键改投另一个提供者的累计次数。理想情况下，只有原提供者已下线、或由新加入者接手的键才迁移。",
                 ),
                 Unit::Count,
@@ -84,7 +85,7 @@ impl Load {
         charts
     }
 
-    pub(super) fn told(&self) -> Vec<Figure> {
+    pub(super) fn to_figures(&self) -> Vec<Figure> {
         let percentile = |hundredths| self.latencies.percentile(hundredths);
         let totals = Totals {
             latencies: [50, 95, 99].map(percentile),
@@ -101,7 +102,7 @@ impl Load {
         let longest = self.providers.iter().map(|provider| provider.waiting.greatest()).max();
         figures.push(figure(
             "queue".to_owned(),
-            Text::new("Requests that waited at one provider, at most", "单个提供者的最大排队请求数"),
+            Text::new("Peak queue length per provider", "单个提供者的最大排队请求数"),
             Unit::Count,
             longest,
         ));
@@ -109,15 +110,15 @@ impl Load {
         let called = (0..).zip(&calls).filter(|(_, calls)| **calls > 0).fold(0, |set, (place, _)| set | 1 << place);
         figures.push(figure(
             "fairness".to_owned(),
-            Text::new("Fairness by weight of all that were called (Jain's index)", "公平性（按权重折算的 Jain 指数）"),
+            Text::new("Weighted fairness (Jain's index)", "公平性（按权重折算的 Jain 指数）"),
             Unit::Thousandths,
             self.fairness(&calls, called),
         ));
         for (place, calls) in (0..).zip(calls) {
-            let name = self.settings.name(place);
+            let (id, name) = (self.settings.name(place), self.names.display_name(self.settings.provider(place)));
             figures.push(figure(
-                format!("requests-{name}"),
-                say!("Requests sent to {name}", "发往 {name} 的请求数"),
+                format!("requests-{id}"),
+                say!("Requests sent to {name}", "发往{name:#}的请求数"),
                 Unit::Count,
                 Some(calls),
             ));

@@ -2,7 +2,7 @@
 //! may have; then to the next one around the ring that has less.
 //!
 //! What a provider may have is c times the average, rounded up, of all requests in flight and this one; since these
-//! bounds together exceed the load, somebody always has room. A small c is even, a large one keeps keys where they
+//! bounds together exceed the load, some provider has room. A small c is even, a large one keeps keys where they
 //! belong.
 //!
 //! Sources: V. Mirrokni, M. Thorup, M. Zadimoghaddam, *Consistent Hashing with Bounded Loads*, SODA 2018; weights share the
@@ -34,7 +34,7 @@ pub fn capacity(factor_hundredths: u32, in_flight: u64, weight: u32, total_weigh
     most.div_ceil(100 * u128::from(total_weight.max(1))) as u64
 }
 
-/// What providers may have when one request more has come.
+/// The load bounds, including the new request.
 struct Bounds {
     factor_hundredths: u32,
     in_flight: u64,

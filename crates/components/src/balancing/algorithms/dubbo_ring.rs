@@ -41,7 +41,7 @@ impl DubboRing {
     }
 }
 
-/// Where a key stands on a ring that MD5 places.
+/// A key's position on an MD5 ring.
 pub(super) fn position(key: &[u8]) -> u64 {
     four_positions(key)[0]
 }

@@ -13,7 +13,7 @@ pub struct DubboSmooth {
     turns: Vec<Turn>,
 }
 
-/// What is remembered of a provider.
+/// Per-provider state.
 #[derive(Clone, Debug, Default, Serialize)]
 struct Turn {
     weight: u32,

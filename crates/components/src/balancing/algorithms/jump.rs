@@ -14,7 +14,7 @@ use xxhash_rust::xxh64::xxh64;
 /// The multiplier of its linear congruential generator.
 const MULTIPLIER: u64 = 2_862_933_555_777_941_757;
 
-/// Which of so many buckets a key falls into; bucket 0 if there are none.
+/// The key's bucket; 0 if there are no buckets.
 pub fn jump(mut key: u64, buckets: u32) -> u32 {
     let (mut bucket, mut next) = (0, 0);
     while next < u64::from(buckets) {

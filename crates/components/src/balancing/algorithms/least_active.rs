@@ -1,6 +1,6 @@
-//! Least active: whoever has the fewest requests of this balancer's in flight; among equals the weights draw lots.
+//! Least active: the provider with the fewest in-flight requests; ties are broken by weighted random choice.
 //!
-//! A slow provider keeps its requests longer, so it has more in flight and gets less: nobody has to say that it is slow.
+//! A slow provider accumulates in-flight requests, so it automatically gets fewer new ones.
 //! One that fails at once looks idle, and gets everything.
 //!
 //! Source: Dubbo, `LeastActiveLoadBalance`.
@@ -9,7 +9,7 @@ use super::weighted_random::draw_lots;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 
-/// Looks who is idle.
+/// The least active algorithm.
 #[derive(Clone, Debug, Serialize)]
 pub struct LeastActive;
 

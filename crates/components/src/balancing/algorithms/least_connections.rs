@@ -1,4 +1,4 @@
-//! Least connections, as nginx does it with `least_conn`: whoever has the fewest requests in flight for its weight; equals take
+//! Least connections, as nginx does it with `least_conn`: the provider with the fewest requests in flight for its weight; equals take
 //! turns by smooth weighted round robin.
 //!
 //! Source: nginx, `ngx_http_upstream_least_conn_module.c`. Each of its worker processes counts for itself, unless the

@@ -29,7 +29,7 @@ impl Maglev {
         Maglev { size, table: Table::default() }
     }
 
-    /// Whom each place belongs to; empty if nobody is available.
+    /// The owner of each slot; empty if no provider is available.
     pub fn table(&mut self, fleet: &Fleet) -> &[Index] {
         let size = u64::from(self.size);
         self.table.of(fleet, || fill(fleet, size))

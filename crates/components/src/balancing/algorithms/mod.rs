@@ -45,10 +45,10 @@ pub use weighted_random::WeightedRandom;
 use super::{Aim, Balancer, Fleet, Index, Request, Ring};
 use serde::Serialize;
 
-/// What an algorithm looks at besides membership.
+/// An algorithm's input besides membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Looks {
-    /// At nothing: it draws lots or takes turns.
+    /// None: random or round robin.
     AtNothing,
     /// At how busy each provider is.
     AtLoad,
@@ -184,7 +184,7 @@ impl Algorithm {
     }
 }
 
-/// What can be set; the defaults are the products'.
+/// Tuning parameters, with the products' defaults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Points of a provider on Dubbo's ring (`hash.nodes`, 160); taken down to a multiple of four.

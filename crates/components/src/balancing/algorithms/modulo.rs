@@ -1,4 +1,4 @@
-//! The remainder: the key's hash modulo the number of providers. Even and simple, and the counterexample: when a provider
+//! Modulo hashing: the key's hash modulo the number of providers. Even and simple, and the counterexample: when a provider
 //! comes or goes, nearly all keys move.
 //!
 //! The hash is xxHash, as elsewhere here.

@@ -22,7 +22,7 @@ impl Balancer for NaiveWeighted {
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {
         let goes_on = fleet.get(self.at).is_some_and(|provider| provider.available && self.had < provider.weight);
         if !goes_on {
-            // Before the first pick nobody has had a turn.
+            // There is no previous provider before the first pick.
             let next = if self.had == 0 { self.at } else { self.at + 1 };
             *self = NaiveWeighted { at: from(fleet, next)?, had: 0 };
         }

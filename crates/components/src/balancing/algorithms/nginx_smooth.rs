@@ -20,7 +20,7 @@ pub struct NginxSmooth {
     peers: Vec<Peer>,
 }
 
-/// What is remembered of a provider.
+/// Per-provider state.
 #[derive(Clone, Debug, Serialize)]
 struct Peer {
     current: i64,

@@ -4,7 +4,7 @@ use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use faultline_sim::random::one_of;
 use serde::Serialize;
 
-/// Draws lots among all.
+/// Uniform random choice.
 #[derive(Clone, Debug, Serialize)]
 pub struct Random;
 

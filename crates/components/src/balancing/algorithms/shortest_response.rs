@@ -1,20 +1,20 @@
-//! Shortest response: whoever would answer first, by the average of its answers times its requests in flight and this one;
-//! among equals the weights draw lots.
+//! Shortest response: the lowest mean response time multiplied by the in-flight count, including this request;
+//! ties are broken by weighted random choice.
 //!
-//! A provider that has not answered yet has an average of zero: it gets everything until its first answer.
+//! A provider without samples has an average of zero, so it gets every request until its first response.
 //!
 //! Source: Dubbo, `ShortestResponseLoadBalance`: the average in whole milliseconds over a window of 30 s, which then
-//! begins anew for all.
+//! resets for all providers.
 
 use super::weighted_random::draw_lots;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
 use serde::Serialize;
 
-/// Looks who would answer first.
+/// The shortest response algorithm.
 #[derive(Clone, Debug, Serialize)]
 pub struct ShortestResponse;
 
-/// When that provider would answer one more request, in milliseconds.
+/// The estimated latency of one more request, in milliseconds.
 fn estimate(provider: &Provider) -> u64 {
     let milliseconds = provider.average().as_micros() / 1_000;
     milliseconds.saturating_mul(u64::from(provider.in_flight) + 1)

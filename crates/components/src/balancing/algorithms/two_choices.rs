@@ -4,7 +4,7 @@
 //! run to the one that looked idle a moment ago.
 //!
 //! Sources: M. Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing*, 2001; Envoy, `least_request_lb.cc`. Each
-//! lot is drawn from all, so both may name the same provider; Dubbo's `AdaptiveLoadBalance` draws two that differ.
+//! candidate is drawn from all, so the two may coincide; Dubbo's `AdaptiveLoadBalance` draws two that differ.
 
 use crate::balancing::fleet::Table;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};

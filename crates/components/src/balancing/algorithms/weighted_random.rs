@@ -7,7 +7,7 @@ use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
 use faultline_sim::random::one_of;
 use serde::Serialize;
 
-/// Draws lots, of which each provider has as many as its weight.
+/// Random choice in proportion to weight.
 #[derive(Clone, Debug, Serialize)]
 pub struct WeightedRandom;
 
