@@ -60,8 +60,8 @@ fn balancer_card(balancer: Option<&Balancer>, moment: &Moment, settings: &Settin
         Looks::AtKey if Picks::follows_keys(settings) => {
             // The ring counts every remapped key; this counts only clients that have sent a request since.
             let moved = picks.map(|Picks { moved, .. }| moved.len()).zip(picks.map(Picks::keys_seen));
-            let moved = moved.map(|(moved, seen)| say!("{moved} of {seen}", "{moved} / {seen}"));
-            card.optional(Text::new("clients rerouted", "改派的客户端"), moved)
+            let moved = moved.map(|(moved, seen)| say!("{moved}/{seen} rerouted", "已改派 {moved}/{seen}"));
+            card.optional(Text::new("clients", "客户端"), moved)
         }
         _ => {
             let latest = picks.map(|picks| &picks.latest).filter(|latest| !latest.is_empty());
