@@ -1,8 +1,8 @@
-//! The folded axis of time: a 1 ms message and a 30 s lease readable on one screen.
+//! The folded time axis, which makes a 1 ms message and a 30 s lease readable on one screen.
 //!
-//! Its stations are the instants at which something is drawn. Neighbours are `32 px × log2(1 + gap / u)` apart, within
-//! limits, where `u` is the protocol's base latency. Each distance depends on one gap only, so an insertion moves nothing
-//! before it.
+//! Its *stations* are the instants at which something is drawn. Neighbours are `32 px × log2(1 + gap / u)` apart,
+//! clamped, where `u` is the protocol's base latency. Each distance depends on one gap only, so an insertion moves
+//! nothing before it.
 
 use super::repeat::Repeat;
 use faultline_scenario::run::Run;
@@ -10,55 +10,55 @@ use faultline_sim::sorted::sort_by;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::Ending;
 
-/// How far apart two instants stand that lie one base latency apart, in pixels.
+/// The length of one base latency.
 const UNIT_PX: f64 = 32.0;
-/// The least distance between neighbouring stations, in pixels; less where a story has chosen them, because they are few.
+/// The minimum distance between stations. It is smaller in a run with a story, which has few of them.
 pub const GAP_PX_MIN: f64 = 12.0;
 const STORY_GAP_PX_MIN: f64 = 4.0;
 /// With more bands than this, their ends are not stations.
 const BANDS_MAX: usize = 96;
-/// The greatest distance of two neighbouring instants in pixels.
+/// The maximum distance between stations.
 pub const GAP_PX_MAX: f64 = 64.0;
 
-/// A gap of this many base latencies is marked as cut.
+/// A gap of this many base latencies gets an axis break.
 const CUT_UNITS: u64 = 10;
 
-/// How instants become pixels.
+/// The mapping from time to pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Scale {
-    /// Logarithmic between neighbours, within limits.
+    /// Logarithmic between neighbours, clamped.
     #[default]
     Folded,
-    /// Proportional: one base latency is 32 px everywhere.
+    /// Linear: one base latency is 32 px.
     True,
 }
 
-/// A stretch of time that the axis cuts short: drawn with two slanted strokes and its duration.
+/// An axis break: a compressed interval, drawn as two slashes with its duration.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Gap {
     /// Where it begins and ends, in pixels along the axis.
     pub from_px: f64,
     pub to_px: f64,
-    /// How much time it stands for.
+    /// Its duration.
     pub lasting: Span,
 }
 
-/// Where every instant of a run stands, in pixels from the run's start.
+/// The position of every instant of a run, in pixels from its start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     scale: Scale,
     unit_micros: u64,
     gap_px_min: f64,
     is_shared: bool,
-    /// The instants that matter, ascending, and where each stands.
+    /// The stations in ascending order, and their positions.
     instants: Vec<Instant>,
     pixels: Vec<f64>,
-    /// A stretch of the run that only repeats itself, in a run without a story.
+    /// A periodic interval that is collapsed, in a run without a story.
     repeat: Option<Repeat>,
 }
 
 impl Axis {
-    /// The axis through ascending instants; repeated ones count once. The start of the run is always on it.
+    /// An axis through ascending instants, ignoring duplicates. It always includes the start of the run.
     pub fn through(instants: impl IntoIterator<Item = Instant>, unit: Span, scale: Scale) -> Axis {
         Axis::spaced(&mut instants.into_iter(), unit, scale, GAP_PX_MIN)
     }
@@ -79,15 +79,15 @@ impl Axis {
         axis
     }
 
-    /// The axis of one run, to its end; folded, a tail that only repeats itself is one piece.
+    /// The axis of one run. On the folded scale, a periodic tail is collapsed.
     pub fn of(run: &Run, scale: Scale) -> Axis {
         Axis::shared(&[run], scale)
     }
 
-    /// One axis for several runs that are compared: every instant that matters in any of them stands on it.
+    /// One axis with the stations of several runs, for comparing them.
     pub fn shared(runs: &[&Run], scale: Scale) -> Axis {
         let unit = runs.iter().map(|run| run.topology.base_latency).min().unwrap_or(Span::millis(1));
-        // A tail is folded only where no other run still has something of its own to show.
+        // A periodic tail is collapsed only for a single run: another one may have events there.
         let repeat = match (scale, runs) {
             (Scale::Folded, [run]) if !run.story().is_detailed => {
                 Repeat::of(&run.trace, run.ending).or_else(|| Repeat::between(run))
@@ -114,7 +114,7 @@ impl Axis {
         axis
     }
 
-    /// This axis with what lies after its end in another run appended; nothing on it moves.
+    /// This axis, extended by another run's later stations. Existing ones don't move.
     pub fn extended(&self, run: &Run) -> Axis {
         let mut axis = self.clone();
         if axis.repeat.is_none() {
@@ -133,7 +133,7 @@ impl Axis {
         }
     }
 
-    /// How far apart neighbours stand that lie `gap` apart.
+    /// The distance between stations that are `gap` apart in time.
     fn distance(&self, gap: Span) -> f64 {
         let units = gap.as_micros() as f64 / self.unit_micros as f64;
         match self.scale {
@@ -142,7 +142,7 @@ impl Axis {
         }
     }
 
-    /// Where an instant stands. Between neighbours time runs evenly; after the end it stands still.
+    /// The position of an instant: interpolated linearly between stations, and clamped at the end.
     pub fn px(&self, instant: Instant) -> f64 {
         let after = self.instants.partition_point(|station| *station <= instant);
         match (after.checked_sub(1), self.instants.get(after)) {
@@ -156,7 +156,7 @@ impl Axis {
         }
     }
 
-    /// The instant that stands at a pixel, to the microsecond; the ends' beyond the ends.
+    /// The instant at a position, rounded to the microsecond and clamped to the axis.
     pub fn instant(&self, px: f64) -> Instant {
         let after = self.pixels.partition_point(|station| *station <= px);
         match (after.checked_sub(1), self.pixels.get(after)) {
@@ -171,7 +171,7 @@ impl Axis {
         }
     }
 
-    /// The instant that matters nearest to a pixel: scrubbing snaps to it.
+    /// The station nearest to a position. Scrubbing snaps to it.
     pub fn nearest(&self, px: f64) -> Instant {
         let after = self.pixels.partition_point(|station| *station < px).min(self.pixels.len() - 1);
         let before = after.saturating_sub(1);
@@ -179,7 +179,7 @@ impl Axis {
         self.instants[if nearer_before { before } else { after }]
     }
 
-    /// The instants that matter between two pixels, with where they stand.
+    /// The stations in a pixel range, with their positions.
     pub fn stations(&self, from_px: f64, to_px: f64) -> impl Iterator<Item = (Instant, f64)> + '_ {
         let first = self.pixels.partition_point(|station| *station < from_px);
         self.instants[first..]
@@ -189,7 +189,7 @@ impl Axis {
             .take_while(move |s| s.1 <= to_px)
     }
 
-    /// The gaps at the limit that show between two pixels, without the folded stretch.
+    /// The axis breaks in a pixel range, excluding the periodic interval.
     pub fn gaps(&self, from_px: f64, to_px: f64) -> impl Iterator<Item = Gap> + '_ {
         let first = self.pixels.partition_point(|station| *station < from_px).max(1);
         let folded = self.repeat.map(|repeat| repeat.from);
@@ -204,7 +204,7 @@ impl Axis {
             .filter(|gap| self.scale == Scale::Folded && gap.lasting.as_micros() >= CUT_UNITS * self.unit_micros)
     }
 
-    /// The folded stretch, if there is one, and where it begins and ends.
+    /// The collapsed periodic interval, if any, with its start and end in pixels.
     pub fn repeat(&self) -> Option<(Repeat, f64, f64)> {
         self.repeat.map(|repeat| (repeat, self.px(repeat.from), self.px(repeat.to)))
     }
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_stand_apart_by_the_logarithm_of_their_gap_within_limits() {
+    fn station_spacing_is_logarithmic_and_clamped() {
         let axis = axis(&[5, 20, 20, 21, 30_021]);
         assert_eq!(axis.px(at(0)), 0.0);
         assert_eq!(axis.px(at(5)), 32.0, "one base latency is 32 px");
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_at_the_limit_says_how_long_it_is() {
+    fn an_axis_break_has_its_duration() {
         let axis = axis(&[5, 30_005, 30_010]);
         let gaps: Vec<Gap> = axis.gaps(0.0, axis.length()).collect();
         assert_eq!(gaps, [Gap { from_px: 32.0, to_px: 96.0, lasting: Span::seconds(30) }]);
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn scrubbing_snaps_to_the_nearest_instant_that_matters() {
+    fn scrubbing_snaps_to_the_nearest_station() {
         let axis = axis(&[5, 20]);
         assert_eq!(axis.nearest(-5.0), at(0));
         assert_eq!(axis.nearest(30.0), at(5));

@@ -1,21 +1,21 @@
-//! A chart's lines as paths, in a box that is stretched to its place: a thousand wide, as high as it is drawn.
+//! Chart lines as SVG paths, in a view box 1,000 units wide that is stretched horizontally.
 
 use super::path::written;
 use faultline_check::chart::{Point, Shape};
 use faultline_sim::time::Instant;
 
-/// How wide the box is.
+/// The width of the view box.
 pub const WIDTH: f64 = 1_000.0;
 
-/// The strokes of lines that stand together, so that they differ without colours: solid, dashed, dotted.
+/// Dash patterns that distinguish lines without colour: solid, dashed, dotted.
 pub const DASHES: [&str; 3] = ["", "6 3", "1 3"];
 
 /// The box that a line is drawn in.
 #[derive(Clone, Copy)]
 pub struct Frame<'a> {
-    /// Where an instant stands, from 0 at the left to 1 at the right.
+    /// Maps an instant to x, from 0 to 1.
     pub place: &'a dyn Fn(Instant) -> f64,
-    /// What stands at the top; nothing stands at the bottom.
+    /// The value at the top. The bottom is zero.
     pub most: u64,
     pub top: f64,
     pub bottom: f64,
@@ -32,7 +32,7 @@ impl Frame<'_> {
         (y * 10.0).round() / 10.0
     }
 
-    /// The line through these points; where there is no value, there is none. What is counted stays as it was to the end.
+    /// The line through these points, with gaps where values are missing. A step line extends to the right edge.
     pub fn line(&self, points: &[Point], shape: Shape) -> String {
         let mut path = String::new();
         let mut before: Option<f64> = None;
@@ -62,14 +62,14 @@ impl Frame<'_> {
         path
     }
 
-    /// What lies under a line of something that is counted.
+    /// The area under a step line.
     pub fn area(&self, points: &[Point]) -> String {
         let line = self.line(points, Shape::Steps);
         if line.is_empty() { line } else { format!("{line}V{}H0Z", written(self.bottom)) }
     }
 }
 
-/// So many instants at most at which a table tells all values, evenly among those at which any changes; the last is one.
+/// Samples up to `at_most` distinct instants evenly for a data table, always including the last.
 pub fn rows(all: &mut Vec<Instant>, at_most: usize) -> Vec<Instant> {
     faultline_sim::sorted::sort_by(all, Instant::cmp);
     all.dedup();
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_counted_goes_in_steps_and_stays_to_the_end() {
+    fn a_step_line_extends_to_the_right_edge() {
         let place = |at: Instant| at.as_micros() as f64 / 100_000.0;
         let counted = points(&[(0, Some(0)), (20, Some(1)), (50, Some(4))]);
         assert_eq!(frame(&place).line(&counted, Shape::Steps), "M0 40H200V30H500V0H1000");
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_was_measured_there_is_no_line() {
+    fn missing_values_leave_a_gap() {
         let place = |at: Instant| at.as_micros() as f64 / 100_000.0;
         let measured = points(&[(10, Some(2)), (20, Some(4)), (30, None), (60, Some(1)), (70, Some(1))]);
         assert_eq!(frame(&place).line(&measured, Shape::Slopes), "M100 20L200 0M600 30L700 30");
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_has_so_many_rows_and_the_last_instant() {
+    fn sampled_rows_include_the_last_instant() {
         let mut all: Vec<Instant> = (0..1_000).rev().map(Instant::from_micros).collect();
         let rows = rows(&mut all, 24);
         assert_eq!((rows.len(), rows.last()), (24, Some(&Instant::from_micros(999))));

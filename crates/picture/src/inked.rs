@@ -1,7 +1,6 @@
-//! A picture whose marks say themselves how they are painted. Programs for documents, slides and drawings know neither custom
-//! properties nor most selectors, and paint black what they do not understand. So each element has what the style sheet of
-//! the marks says of it as attributes of its own, in light or in dark; a picture for both has the dark inks in rules besides,
-//! which only browsers obey.
+//! Style inlining for exported SVG. Office and drawing applications support neither custom properties nor most
+//! selectors, and fall back to black, so each element gets its CSS as presentation attributes. A picture for both
+//! themes also has the dark colours in a media query, which only browsers apply.
 
 use super::svg::{Inks, TOKENS};
 use std::collections::BTreeMap;
@@ -9,11 +8,11 @@ use std::collections::BTreeMap;
 /// The style sheet of the marks: the page links the same file.
 const STYLE: &str = include_str!("../styles/picture.css");
 
-/// What every selector of the marks begins with.
+/// The prefix of every selector that is inlined.
 const PICTURE: &str = ".paper ";
 
-/// What a picture needs of a mark: how its strokes, faces and letters look. All else is for a page that moves.
-const SAID: [&str; 10] = [
+/// The properties that are inlined. The others matter only on the interactive page.
+const INLINED: [&str; 10] = [
     "fill",
     "stroke",
     "stroke-width",
@@ -26,21 +25,21 @@ const SAID: [&str; 10] = [
     "opacity",
 ];
 
-/// What a rule says of the elements of one name, or of all, that have its classes.
+/// A CSS rule with a simple selector: an optional element name, and classes.
 struct Rule {
     element: &'static str,
     classes: Vec<&'static str>,
-    says: Vec<(&'static str, &'static str)>,
+    declarations: Vec<(&'static str, &'static str)>,
 }
 
-/// What is said of one element.
-type Said = BTreeMap<&'static str, &'static str>;
+/// The declarations that apply to one element.
+type Declarations = BTreeMap<&'static str, &'static str>;
 
-/// Writes into each element how it is painted; gives the picture, and the rules for it in dark if it is for both.
-pub(super) fn inked(picture: &str, inks: Inks) -> (String, String) {
+/// Inlines the styles. Returns the SVG and, for [`Inks::Both`], the dark theme's rules.
+pub(super) fn inline_styles(picture: &str, inks: Inks) -> (String, String) {
     let rules = rules();
     let is_dark = inks == Inks::Dark;
-    let mut known: BTreeMap<String, Said> = BTreeMap::new();
+    let mut known: BTreeMap<String, Declarations> = BTreeMap::new();
     let mut text = String::with_capacity(2 * picture.len());
     for (number, tag) in picture.split('<').enumerate() {
         let painted = tag.split_once(" class=\"").filter(|(name, _)| matches!(*name, "path" | "rect" | "text"));
@@ -50,36 +49,38 @@ pub(super) fn inked(picture: &str, inks: Inks) -> (String, String) {
             continue;
         };
         let (classes, rest) = rest.split_once('"').unwrap_or((rest, ""));
-        let said = known.entry(format!("{name} {classes}")).or_insert_with(|| of(&rules, name, classes));
+        let declarations = known.entry(format!("{name} {classes}")).or_insert_with(|| of(&rules, name, classes));
         text.push_str(&format!("<{name} class=\"{classes}\""));
-        write(&mut text, said, is_dark);
+        write(&mut text, declarations, is_dark);
         text.push_str(rest);
     }
-    let dark = if inks == Inks::Both { in_dark(&known) } else { String::new() };
+    let dark = if inks == Inks::Both { dark_rules(&known) } else { String::new() };
     (text, dark)
 }
 
-/// The rules for single marks, the more particular ones later.
+/// The rules with simple selectors, in order of specificity.
 fn rules() -> Vec<Rule> {
     let mut rules = Vec::new();
     let mut rest = STYLE;
     while let Some((selectors, body)) = rest.split_once('{') {
         let selectors = selectors.rsplit("*/").next().unwrap_or_default().trim();
         if selectors.starts_with('@') {
-            rest = behind_block(body);
+            rest = after_block(body);
             continue;
         }
         let (body, after) = body.split_once('}').unwrap_or((body, ""));
         rest = after;
-        let says = body.split(';').filter_map(|line| line.split_once(':'));
-        let says: Vec<_> =
-            says.map(|(key, value)| (key.trim(), value.trim())).filter(|(key, _)| SAID.contains(key)).collect();
+        let declarations = body.split(';').filter_map(|line| line.split_once(':'));
+        let declarations: Vec<_> = declarations
+            .map(|(key, value)| (key.trim(), value.trim()))
+            .filter(|(key, _)| INLINED.contains(key))
+            .collect();
         for selector in selectors.split(',').filter_map(|selector| selector.trim().strip_prefix(PICTURE)) {
-            // What stands in something else is of a run that moves.
+            // Descendant, attribute and pseudo-class selectors are for the interactive page.
             if !selector.contains([' ', '[', ':']) {
                 let mut names = selector.split('.');
                 let element = names.next().unwrap_or_default();
-                rules.push(Rule { element, classes: names.collect(), says: says.clone() });
+                rules.push(Rule { element, classes: names.collect(), declarations: declarations.clone() });
             }
         }
     }
@@ -87,8 +88,8 @@ fn rules() -> Vec<Rule> {
     rules
 }
 
-/// What comes after the block that has just begun.
-fn behind_block(text: &str) -> &str {
+/// The text after the end of the current block.
+fn after_block(text: &str) -> &str {
     let mut depth = 1;
     let end = text.find(|letter| {
         depth += match letter {
@@ -101,32 +102,32 @@ fn behind_block(text: &str) -> &str {
     end.map_or("", |end| &text[end + 1..])
 }
 
-/// What the rules say of an element.
-fn of(rules: &[Rule], name: &str, classes: &str) -> Said {
+/// The cascaded declarations of an element.
+fn of(rules: &[Rule], name: &str, classes: &str) -> Declarations {
     let has = |class: &&str| classes.split(' ').any(|own| own == *class);
     let matching =
         rules.iter().filter(|rule| (rule.element.is_empty() || rule.element == name) && rule.classes.iter().all(has));
-    matching.flat_map(|rule| rule.says.iter().copied()).collect()
+    matching.flat_map(|rule| rule.declarations.iter().copied()).collect()
 }
 
-fn write(text: &mut String, said: &Said, is_dark: bool) {
-    for (key, value) in said {
+fn write(text: &mut String, declarations: &Declarations, is_dark: bool) {
+    for (key, value) in declarations {
         text.push_str(&format!(" {key}=\"{}\"", colour(value, is_dark).trim_end_matches("px")));
     }
 }
 
-/// A value, and for the name of an ink its colour.
+/// Resolves a colour token. Other values are unchanged.
 fn colour(value: &'static str, is_dark: bool) -> &'static str {
     let name = value.strip_prefix("var(--").and_then(|name| name.strip_suffix(')'));
     let token = name.and_then(|name| TOKENS.iter().find(|(own, ..)| *own == name));
     token.map_or(value, |(_, light, dark)| if is_dark { dark } else { light })
 }
 
-/// The inks of these elements for readers who prefer dark: `path.arrow.request{stroke:#A8C4FF}`.
-fn in_dark(known: &BTreeMap<String, Said>) -> String {
+/// The dark theme's rules for these elements: `path.arrow.request{stroke:#A8C4FF}`.
+fn dark_rules(known: &BTreeMap<String, Declarations>) -> String {
     let mut rules = String::new();
-    for (element, said) in known {
-        let inks = said.iter().filter(|(_, value)| value.starts_with("var(") || **value == "none");
+    for (element, declarations) in known {
+        let inks = declarations.iter().filter(|(_, value)| value.starts_with("var(") || **value == "none");
         let inks: Vec<String> = inks.map(|(key, value)| format!("{key}:{}", colour(value, true))).collect();
         if !inks.is_empty() {
             rules.push_str(&format!("{PICTURE}{}{{{}}}\n", element.replace(' ', "."), inks.join(";")));

@@ -1,21 +1,21 @@
-//! Which of many stretches of time meet a window: asked for every tile, so quick at any length of run.
+//! An interval index for window queries. It is queried for every tile, so it must be fast on long runs.
 
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
 
-/// How many stretches share one entry of the index.
+/// The number of intervals in a block.
 const BLOCK: usize = 64;
 
-/// Stretches in the order of their starts, with the latest end of each block of them.
+/// Intervals sorted by start, with the latest end of each block.
 #[derive(Clone, Debug, Default)]
 pub struct Intervals {
-    /// Start, end, and the number that the owner gave it.
+    /// Start, end and the caller's ID.
     entries: Vec<(Instant, Instant, u32)>,
     latest_end: Vec<Instant>,
 }
 
 impl Intervals {
-    /// The index over `(start, end, number)`, in any order.
+    /// Indexes `(start, end, id)` entries, given in any order.
     pub fn over(entries: impl IntoIterator<Item = (Instant, Instant, u32)>) -> Intervals {
         let mut entries: Vec<_> = entries.into_iter().collect();
         if !entries.is_sorted_by_key(|entry| entry.0) {
@@ -28,7 +28,7 @@ impl Intervals {
         Intervals { entries, latest_end }
     }
 
-    /// The numbers of those that share an instant with `[from, to]`, in the order of their starts.
+    /// The IDs of the intervals that intersect `[from, to]`, ordered by start.
     pub fn meeting(&self, from: Instant, to: Instant) -> impl Iterator<Item = u32> + '_ {
         let started = self.entries.partition_point(|entry| entry.0 <= to);
         let blocks = self.entries[..started].chunks(BLOCK).zip(&self.latest_end);
@@ -36,7 +36,7 @@ impl Intervals {
         late_enough.filter(move |entry| entry.1 >= from).map(|entry| entry.2)
     }
 
-    /// The numbers of those that start in `[from, to)`.
+    /// The IDs of the intervals that start in `[from, to)`.
     pub fn starting(&self, from: Instant, to: Instant) -> impl Iterator<Item = u32> + '_ {
         let first = self.entries.partition_point(|entry| entry.0 < from);
         self.entries[first..].iter().take_while(move |entry| entry.0 < to).map(|entry| entry.2)
@@ -50,7 +50,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_window_meets_exactly_what_a_scan_finds(
+        fn a_window_query_matches_a_linear_scan(
             stretches in prop::collection::vec((0u64..1_000, 0u64..300), 0..300),
             from in 0u64..1_000,
             length in 0u64..200,

@@ -1,17 +1,19 @@
-//! How wide and high a label is, without asking a browser: an estimate per letter that no common font exceeds.
+//! Text metrics without a browser: per-character width estimates that no common font exceeds.
+
+use faultline_text::Text;
 
 /// The font size in pixels that the estimates are for.
 pub const LABEL_PX: f64 = 13.0;
 /// How much wider bold text is.
 pub const BOLD: f64 = 1.1;
-/// How high a line of labels is with Latin letters only, and with Han characters (their fonts have tall boxes).
+/// The line height of a label, without and with Han characters, whose fonts are taller.
 pub const LATIN_HEIGHT_PX: f64 = 17.0;
 pub const HAN_HEIGHT_PX: f64 = 20.0;
 
-/// Sentences wider than this many Latin letters are set smaller on a phone, so that they stand there whole.
+/// A sentence wider than this many Latin characters gets a smaller font on a phone.
 const LONG: usize = 112;
 
-/// Whether a sentence is so long: a Han character is as wide as two letters.
+/// Whether a sentence needs the smaller font. A Han character counts as two.
 pub fn is_long(sentence: &str) -> bool {
     sentence.chars().map(|letter| if is_han(letter) { 2 } else { 1 }).sum::<usize>() > LONG
 }
@@ -26,7 +28,7 @@ pub fn height(text: &str) -> f64 {
     if text.chars().any(is_han) { HAN_HEIGHT_PX } else { LATIN_HEIGHT_PX }
 }
 
-/// Han characters and full-width punctuation stand on one em each.
+/// Whether a character is Han or full-width punctuation, and so one em wide.
 pub fn is_han(letter: char) -> bool {
     matches!(letter, '\u{2E80}'..='\u{9FFF}' | '\u{F900}'..='\u{FAFF}' | '\u{FE30}'..='\u{FE4F}' | '\u{FF00}'..='\u{FFEF}')
 }
@@ -45,8 +47,7 @@ fn width_em(letter: char) -> f64 {
     }
 }
 
-/// A sentence in lines no longer than `room` pixels when its letters are so large: broken at spaces, and between Han
-/// characters.
+/// Wraps a sentence to `room` pixels at a font size, breaking at spaces and between Han characters.
 pub fn wrapped(sentence: &str, room: f64, letter_px: f64) -> Vec<String> {
     let px = |text: &str| width(text) * letter_px / LABEL_PX;
     let mut lines = vec![String::new()];
@@ -59,8 +60,8 @@ pub fn wrapped(sentence: &str, room: f64, letter_px: f64) -> Vec<String> {
     lines.iter().map(|line| line.trim_end().to_owned()).collect()
 }
 
-/// What stays together in a line: words with the space behind them, Han characters one by one with the punctuation behind
-/// them.
+/// Splits a sentence into unbreakable units: words and single Han characters, each with its trailing space or
+/// punctuation.
 fn words(sentence: &str) -> Vec<&str> {
     const CLOSING: &str = "，。；：、！？）”";
     const OPENING: &str = "（“";
@@ -82,9 +83,21 @@ fn words(sentence: &str) -> Vec<&str> {
     words
 }
 
+/// A numbered display name for a tight space, in any language: "Server 2" is "S2". `None` for other names.
+pub(crate) fn abbreviated(name: &Text) -> Option<String> {
+    let (title, number) = name.en.rsplit_once(' ').filter(|(_, number)| number.len() <= 2)?;
+    Some(format!("{}{number}", title.chars().next()?))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_numbered_names_are_abbreviated() {
+        assert_eq!(abbreviated(&Text::new("Server 12", "服务器 12")).as_deref(), Some("S12"));
+        assert_eq!(abbreviated(&Text::same("Load balancer")), None);
+    }
 
     #[test]
     fn lines_break_at_spaces_and_between_han_characters() {

@@ -1,7 +1,7 @@
-//! What a run looks like, as plain data: the folded axis, the marks of the message flow, thumbnails, pictures as text.
+//! Runs as drawable data: the time axis, the message flow, panels, thumbnails and SVG text.
 //!
-//! Pixels are floats here, and nothing computed from them is ever fed back into a run. Nothing here knows a DOM: the page
-//! draws what this layer says, the command line writes the same thing to a file.
+//! Pixels are floats, and nothing computed from them feeds back into a run. There is no DOM access: the page displays
+//! this crate's output, and the command line writes it to files.
 
 pub mod axis;
 pub mod chart;

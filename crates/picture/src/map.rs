@@ -1,7 +1,7 @@
-//! Where nodes stand when they are drawn as a map, and what is under way between them.
+//! The topology map: node positions, and the messages in flight between them.
 //!
-//! The one who asks stands left, the one who decides in the middle, those who hold data on the right. On a narrow screen
-//! the first two share the left column.
+//! Clients are on the left, coordinators in the middle and data nodes on the right. On a narrow screen the first two
+//! share the left column.
 
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
@@ -18,7 +18,7 @@ pub struct Point {
 }
 
 impl Point {
-    /// The point a share (0 to 1) of the way to another.
+    /// Linear interpolation towards another point, by a `share` from 0 to 1.
     pub fn towards(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }
@@ -28,7 +28,7 @@ impl Point {
     }
 }
 
-/// Which way the map is laid out.
+/// The map's layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layout {
     /// From left to right.
@@ -37,7 +37,7 @@ pub enum Layout {
     Narrow,
 }
 
-/// A map: its size, and where each node stands.
+/// A map's size and node positions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Map {
     pub width: f64,
@@ -46,13 +46,13 @@ pub struct Map {
     pub nodes: Vec<Point>,
 }
 
-/// The plate that a node's name and state stand on, in pixels.
+/// The size of a node's plate, which shows its name and status, in pixels.
 pub const PLATE_WIDTH: f64 = 112.0;
 pub const PLATE_NARROW_WIDTH: f64 = 92.0;
 pub const PLATE_HEIGHT: f64 = 56.0;
 
 const MARGIN: f64 = 8.0;
-/// From one plate of a column to the next, in pixels: where there are many, and where there is room.
+/// The vertical spacing of plates, in a crowded and in a roomy column.
 const PITCH: f64 = 64.0;
 const PITCH_ROOMY: f64 = 84.0;
 
@@ -78,7 +78,7 @@ impl Map {
         let right = map.width - MARGIN - PLATE_WIDTH / 2.0;
         map.column(&group.services, right, middle, pitch);
         for node in &group.services {
-            // A shallow arc: those in the middle stand a little further out.
+            // A shallow arc, with the middle nodes furthest out.
             let Point { x, y } = map.nodes[node.index()];
             let bow = ((y - middle) / (height / 2.0)).powi(2) * 48.0;
             map.nodes[node.index()] = Point { x: x - bow, y };
@@ -86,7 +86,7 @@ impl Map {
         map
     }
 
-    /// Two columns: who asks, decides and stores on the left, who holds data on the right. No message crosses a plate.
+    /// Two columns: clients, coordinators and stores on the left, services on the right. No message crosses a plate.
     fn narrow(topology: &Topology) -> Map {
         let group = Groups::of(topology);
         let left: Vec<NodeId> = [&group.initiators[..], &group.deciders, &group.stores].concat();
@@ -114,7 +114,7 @@ impl Map {
     }
 }
 
-/// The nodes by what they are.
+/// The nodes by [`Position`].
 struct Groups {
     initiators: Vec<NodeId>,
     deciders: Vec<NodeId>,
@@ -144,13 +144,13 @@ pub fn links(trace: &Trace) -> Vec<(NodeId, NodeId)> {
     pairs.into_iter().collect()
 }
 
-/// Whether messages speak of several subjects, so that labels must say which.
+/// Whether messages have several subjects, so that labels must name them.
 pub fn several_subjects(trace: &Trace) -> bool {
     let mut subjects = trace.messages.iter().map(|message| message.name.subject).filter(|subject| subject.0 > 0);
     subjects.next().is_some_and(|first| subjects.any(|other| other != first))
 }
 
-/// A message on its way just after an event.
+/// A message in flight just after an event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     pub message: MessageIndex,
@@ -159,14 +159,14 @@ pub struct Flight {
     pub tone: Tone,
     pub left: Instant,
     pub arrives: Instant,
-    /// It will be lost on the way.
+    /// Whether it will be lost.
     pub lost: bool,
-    /// It is the second copy.
+    /// Whether it is a duplicate.
     pub copy: bool,
 }
 
 impl Flight {
-    /// How far it has come at an instant, from 0 to 1; what will be lost comes half way.
+    /// Its progress at an instant, from 0 to 1. A lost message stops halfway.
     pub fn share(&self, now: Instant) -> f64 {
         let whole = self.arrives.since(self.left).as_micros();
         if whole == 0 {
@@ -177,10 +177,10 @@ impl Flight {
     }
 }
 
-/// How many messages a map shows at once; more would be a cloud.
+/// The most messages that a map shows at once.
 pub const FLIGHTS_MAX: usize = 60;
 
-/// The messages under way just after an event: until the next event they are the same.
+/// The messages in flight between an event and the next.
 pub fn flights(trace: &Trace, event: EventIndex) -> Vec<Flight> {
     let next: StepIndex = trace.events.get(event as usize + 1).copied().unwrap_or(trace.steps.len() as StepIndex);
     let sent_by_now = trace.messages.partition_point(|message| message.sent < next);
@@ -225,13 +225,13 @@ pub fn lasting_faults(trace: &Trace, event: EventIndex) -> Vec<FaultIndex> {
     all.filter(|(_, steps)| lasts(steps)).map(|(index, _)| index as FaultIndex).collect()
 }
 
-/// What a partition does to a link: nothing passes, or only not in one direction.
+/// The blocked directions of a partitioned link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cut {
     Both,
-    /// Nothing passes from the lower node to the higher.
+    /// From the lower node to the higher.
     Forth,
-    /// Nothing passes from the higher node to the lower.
+    /// From the higher node to the lower.
     Back,
 }
 
@@ -253,7 +253,7 @@ mod tests {
     use super::*;
     use faultline_sim::time::Span;
 
-    /// A topology of one who asks, one who decides, and so many that hold data.
+    /// A topology with a client, a coordinator and some services.
     fn topology(services: u8) -> Topology {
         use faultline_sim::node::process;
         use faultline_sim::random::Distribution;
@@ -348,14 +348,14 @@ mod tests {
     }
 
     #[test]
-    fn the_one_who_asks_stands_left_and_the_one_who_decides_before_those_who_hold_data() {
+    fn client_coordinator_and_services_go_from_left_to_right() {
         let map = Map::of(&topology(3), Layout::Wide);
         assert!(map.nodes[0].x < map.nodes[1].x);
         assert!(map.nodes[2..].iter().all(|service| service.x > map.nodes[1].x));
     }
 
     #[test]
-    fn what_will_be_lost_comes_half_way() {
+    fn a_lost_message_stops_halfway() {
         let at = |millis| Instant::START + Span::millis(millis);
         let flight = Flight {
             message: 0,

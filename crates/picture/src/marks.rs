@@ -1,10 +1,10 @@
-//! Marks with classes that a style sheet knows: what the page hangs into its document, and a file has as text.
+//! A tree of marks with CSS classes. The page renders it as DOM elements, and exports write it as SVG text.
 
 use super::letters;
 use super::path::{Path, written};
 use super::svg::{Inks, TOKENS, escaped, words};
 
-/// Something that is drawn.
+/// A drawable element.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Mark {
     Path { class: &'static str, path: String },
@@ -15,13 +15,13 @@ pub enum Mark {
 /// Marks that belong together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
-    /// What tells it apart from its neighbours, from step to step.
+    /// Identifies it among its siblings, across steps.
     pub key: u32,
     pub class: String,
     pub marks: Vec<Mark>,
 }
 
-/// Marks as they are put together.
+/// A builder for a list of marks.
 #[derive(Default)]
 pub(super) struct Marks(pub Vec<Mark>);
 
@@ -49,23 +49,23 @@ pub(super) fn corners(x: f64, y: f64, width: f64, height: f64) -> [(f64, f64); 4
     [(x, y), (x + width, y), (x + width, y + height), (x, y + height)]
 }
 
-/// Around the marks of a file, and the size of its title's letters, in pixels.
+/// A file's margin and title font size, in pixels.
 const MARGIN: f64 = 16.0;
 const TITLE: f64 = 16.0;
 
-/// A picture that stands by itself.
+/// A standalone SVG file.
 pub(super) struct File<'a> {
     pub class: &'a str,
     pub width: f64,
     pub height: f64,
-    /// What it says; it stands above the marks.
+    /// Drawn above the marks.
     pub title: &'a str,
-    /// How the marks look: the page loads the same rules.
+    /// The style sheet, which the page loads too.
     pub style: &'a str,
 }
 
 impl File<'_> {
-    /// Its text.
+    /// The SVG text.
     pub fn write(&self, marks: &[Group], inks: Inks) -> String {
         let tokens = |pick: fn(&(&str, &str, &str)) -> String| TOKENS.iter().map(pick).collect::<String>();
         let light = tokens(|(name, light, _)| format!("--{name}:{light};"));

@@ -1,4 +1,5 @@
-//! How fast a run plays: the playhead crosses the axis evenly, and pauses at each key step so that its sentence can be read.
+//! Playback pacing. The playhead moves at a constant speed, and pauses at each key step so that its narration can be
+//! read.
 
 use super::axis::Axis;
 use super::letters::is_han;
@@ -6,15 +7,15 @@ use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 
-/// How far the pen goes in a second at normal speed, in pixels along the axis.
+/// The playhead's normal speed, in pixels along the axis.
 pub const PX_PER_SECOND: f64 = 96.0;
 
 /// The longest that the playhead takes from one key step to the next, in milliseconds.
-const WAY_MS_MAX: f64 = 2_000.0;
+const TRAVEL_MS_MAX: f64 = 2_000.0;
 
-/// How far the pen goes in a second on a way of so many pixels without a rest.
-pub fn px_per_second(way_px: f64) -> f64 {
-    PX_PER_SECOND.max(way_px * 1_000.0 / WAY_MS_MAX)
+/// The playhead's speed over the distance between two key steps.
+pub fn px_per_second(distance_px: f64) -> f64 {
+    PX_PER_SECOND.max(distance_px * 1_000.0 / TRAVEL_MS_MAX)
 }
 
 #[deprecated = "playback pauses at `Story::steps`"]
@@ -64,8 +65,8 @@ mod tests {
         let decisive = run.story().decisive;
         let (mut at, mut ms) = (0, 0.0);
         while let Some(stop) = next_rest(run, at).filter(|stop| *stop <= decisive) {
-            let way = px(stop) - px(at);
-            ms += way / px_per_second(way) * 1_000.0;
+            let distance = px(stop) - px(at);
+            ms += distance / px_per_second(distance) * 1_000.0;
             if stop < decisive {
                 let sentence = run.scene(stop).narration;
                 let pause = |language| rest_ms(run, stop, sentence.in_language(language));
@@ -88,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_repeats_itself_is_told_with_its_period() {
+    fn periodic_events_are_narrated_with_their_period() {
         let entry = Catalogue(CATALOGUE).entry("2pc-coordinator-dies").unwrap();
         let run = Run::of(entry.scenario());
         let mut sentences = (0..run.len()).map(|event| run.scene(event).narration);

@@ -1,15 +1,15 @@
-//! The text of an SVG path, written with integers: a tenth of a pixel is finer than any eye, and short.
+//! SVG path data, with coordinates rounded to tenths of a pixel and formatted as integers.
 
-/// A path under construction. Every point but the first is written by its way from the one before: that is shorter.
+/// A path builder. It uses relative coordinates after the first point, because they are shorter.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Path {
     text: String,
-    /// Where the last point is and where its outline began, in tenths of a pixel.
+    /// The current point and the start of its subpath, in tenths of a pixel.
     at: (i32, i32),
     start: (i32, i32),
 }
 
-/// Tenths of a pixel; as far as they go for what is farther than 214 million pixels.
+/// Rounds to tenths of a pixel, saturating at 214 million pixels.
 fn tenths(px: f64) -> i32 {
     (px * 10.0 + 0.5).floor() as i32
 }
@@ -20,7 +20,7 @@ fn write(text: &mut String, tenths: i32) {
     }
     let size = tenths.unsigned_abs();
     let (mut whole, rest) = (size / 10, (size % 10) as u8);
-    // The digits from the last to the first: thousands of numbers are written in a frame, so none is allocated.
+    // A stack buffer, filled backwards: thousands of numbers are written per frame, so avoid allocating.
     let mut digits = [0u8; 10];
     let mut first = digits.len();
     loop {
@@ -53,16 +53,16 @@ pub fn written(value: f64) -> String {
 }
 
 impl Path {
-    /// Writes a number of a command.
+    /// Appends an argument.
     fn add(&mut self, tenths: i32) {
-        // A sign parts numbers too.
+        // A minus sign also separates numbers.
         if tenths >= 0 && self.text.as_bytes().last().is_some_and(u8::is_ascii_digit) {
             self.text.push(' ');
         }
         write(&mut self.text, tenths);
     }
 
-    /// Writes a command to the last of some points.
+    /// Appends a command. Its last point becomes the current point.
     fn go(&mut self, command: char, points: &[(f64, f64)]) -> &mut Path {
         self.text.push(command);
         let (from_x, from_y) = self.at;
@@ -91,17 +91,17 @@ impl Path {
         self
     }
 
-    /// A bow to a point, drawn towards another.
+    /// A quadratic Bézier curve through the control point (`by_x`, `by_y`).
     pub fn bow(&mut self, by_x: f64, by_y: f64, x: f64, y: f64) -> &mut Path {
         self.go('q', &[(by_x, by_y), (x, y)])
     }
 
-    /// A straight piece.
+    /// A line segment.
     pub fn stroke(&mut self, from: (f64, f64), to: (f64, f64)) -> &mut Path {
         self.to(from.0, from.1).line(to.0, to.1)
     }
 
-    /// A closed outline.
+    /// A closed polygon.
     pub fn outline(&mut self, corners: &[(f64, f64)]) -> &mut Path {
         for (index, (x, y)) in corners.iter().enumerate() {
             if index == 0 {
@@ -117,18 +117,18 @@ impl Path {
     pub fn circle(&mut self, x: f64, y: f64, radius: f64) -> &mut Path {
         self.to(x - radius, y);
         let (radius, width) = (tenths(radius), tenths(2.0 * radius));
-        for way in [width, -width] {
+        for delta in [width, -width] {
             self.text.push('a');
             self.add(radius);
             self.add(radius);
             self.text.push_str(" 0 1 0");
-            self.add(way);
+            self.add(delta);
             self.add(0);
         }
         self.close()
     }
 
-    /// Everything of another path too.
+    /// Appends another path.
     pub fn join(&mut self, other: &Path) -> &mut Path {
         self.text.push_str(&other.text);
         (self.at, self.start) = (other.at, other.start);
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn points_are_written_by_their_way_from_the_one_before() {
+    fn points_use_relative_coordinates() {
         let mut path = Path::default();
         path.stroke((0.0, 1.5), (-2.0, 3.25)).circle(5.0, 5.0, 2.0).bow(4.0, 4.0, 5.0, 6.5);
         let mut other = Path::default();
@@ -167,14 +167,14 @@ mod tests {
     }
 
     #[test]
-    fn no_rounding_adds_up_along_a_path() {
+    fn rounding_errors_do_not_accumulate() {
         let mut path = Path::default();
         path.to(0.0, 0.0);
         for step in 1..=30 {
             path.line(f64::from(step) * 0.14, 0.0);
         }
         let sum: f64 =
-            path.text().split('l').skip(1).map(|way| way.split(' ').next().unwrap().parse::<f64>().unwrap()).sum();
+            path.text().split('l').skip(1).map(|delta| delta.split(' ').next().unwrap().parse::<f64>().unwrap()).sum();
         assert!((sum - 4.2).abs() < 1e-9, "{sum}");
     }
 }

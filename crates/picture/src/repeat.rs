@@ -1,42 +1,42 @@
-//! Stretches that only repeat themselves: a blocked participant asks again every second. They fold into one piece, at the
-//! end of a run or before something else happens at last.
+//! Detection of periodic intervals, such as a blocked participant that polls every second. The axis collapses one, at
+//! the end of a run or between two key events.
 
 use faultline_scenario::run::Run;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, NodeId, StepIndex, StepKind, Trace};
 
-/// A stretch in which the same recurs.
+/// A periodic interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Repeat {
-    /// From here on it is folded; one round stands before, so that one sees what repeats.
+    /// The start of the collapsed part. One round stays visible before it.
     pub from: Instant,
-    /// Where something else happens; later than any run where nothing does before the horizon.
+    /// Its end, or later than any run if it lasts to the horizon.
     pub to: Instant,
     /// The time from one round to the next.
     pub period: Span,
 }
 
-/// How many whole rounds are shown before the fold, and how many more must be the same; the unfinished one comes on top.
+/// The complete rounds shown before the fold, and the minimum number folded. A final partial round is not counted.
 const SHOWN_ROUNDS: usize = 1;
 const FOLDED_ROUNDS_MIN: usize = 1;
 
-/// How many rounds in the middle of a run are worth a fold.
+/// The minimum number of rounds for a fold in the middle of a run.
 const ROUNDS_BETWEEN_MIN: usize = 6;
 
-/// How many events may lie between the last round and the beat that ends the stretch.
-const EVENTS_BEFORE_BEAT_MAX: u32 = 16;
+/// The most events between the last round and the key event that ends the interval.
+const TRAILING_EVENTS_MAX: u32 = 16;
 
 /// Later than any run.
 const NEVER: Instant = Instant::from_micros(u64::MAX);
 
-/// What a step does, without the ordinals that tell rounds apart.
+/// A step's signature, without the ordinals that differ between rounds.
 type Key = (NodeId, u8, &'static str, NodeId, u32);
 
 impl Repeat {
-    /// The tail of a run that its horizon cut off, if the same steps recur in it with a fixed period.
+    /// The periodic tail of a run that reached its horizon, if it has one.
     ///
-    /// Rounds are counted from the last timer that fires: timers keep their period to the microsecond, while messages
-    /// within a round may take a little longer or shorter and overtake each other.
+    /// Rounds are counted back from the last timer that fires: timers keep their period exactly, while messages jitter
+    /// and can be reordered.
     pub fn of(trace: &Trace, ending: Ending) -> Option<Repeat> {
         if ending == Ending::Quiescent {
             return None;
@@ -44,24 +44,24 @@ impl Repeat {
         Repeat::before(trace, trace.events.len(), SHOWN_ROUNDS + FOLDED_ROUNDS_MIN)
     }
 
-    /// The longest stretch between two beats of a run, if nothing but the same recurs in it.
+    /// The periodic part, if any, of the longest interval between two key events.
     pub fn between(run: &Run) -> Option<Repeat> {
         let trace = &run.trace;
         let at = |event| trace.event(event).at;
         let stretches = run.beats.windows(2).map(|beats| (beats[0].event, beats[1].event));
         let (from, to) = stretches.max_by_key(|(from, to)| at(*to).since(at(*from)))?;
-        let ends = (to.saturating_sub(EVENTS_BEFORE_BEAT_MAX).max(from)..=to).rev();
+        let ends = (to.saturating_sub(TRAILING_EVENTS_MAX).max(from)..=to).rev();
         ends.filter_map(|end| Some(Repeat { to: at(end), ..Repeat::before(trace, end as usize, ROUNDS_BETWEEN_MIN)? }))
             .find(|repeat| repeat.from >= at(from))
     }
 
-    /// What recurs in the events before this one, for so many rounds at least.
+    /// The periodic interval of at least `rounds_min` rounds that ends before event `end`.
     fn before(trace: &Trace, end: usize, rounds_min: usize) -> Option<Repeat> {
         let (anchor, last) = trace.events[..end].iter().enumerate().rev().find_map(|(event, step)| {
             let key = key(trace, *step);
             matches!(trace.steps[*step as usize].kind, StepKind::Fire(_)).then_some((key, event))
         })?;
-        // The events at which rounds begin, the last first, as long as they lie one period apart.
+        // The first event of each round, latest first, while the period is constant.
         let mut starts = vec![last];
         let mut period = None;
         for event in (0..last).rev() {
@@ -76,7 +76,7 @@ impl Repeat {
             starts.push(event);
         }
         let period = period?;
-        // The rounds that do the same as the last whole one; the unfinished one at the end has nothing new either.
+        // Count the rounds that match the last complete one. The partial round must contain nothing new.
         let round = |from: usize, to: usize| {
             let end = trace.events.get(to).map_or(trace.steps.len() as StepIndex, |step| *step);
             let mut keys: Vec<Key> = (trace.events[from]..end).map(|step| key(trace, step)).collect();
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn what_backs_off_or_ends_by_itself_or_is_short_does_not_fold() {
+    fn backoff_quiescent_and_short_runs_do_not_fold() {
         let backing_off = firing_at(&[1_000, 2_000, 4_000, 8_000, 16_000, 32_000]);
         assert_eq!(Repeat::of(&backing_off, Ending::Horizon), None);
         let steady = firing_at(&[1_000, 2_000, 3_000, 4_000, 5_000]);
@@ -187,14 +187,14 @@ mod tests {
         assert_eq!(Repeat::of(&firing_at(&[]), Ending::Horizon), None);
     }
 
-    /// A database that lacks a decision asks every second, until the coordinator's patience of 60 s ends.
+    /// A participant polls for the decision every second, until the coordinator's 60 s timeout.
     #[test]
-    fn what_recurs_until_something_else_happens_at_last_folds_too() {
+    fn a_periodic_interval_in_the_middle_of_a_run_folds() {
         let link = "1/2pc-all-yes?crash=p1@2.5ms&until=61s";
         let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let run = Run::of(link.scenario);
         assert_eq!(Repeat::of(&run.trace, run.ending), None);
-        let repeat = Repeat::between(&run).expect("a minute of questions");
+        let repeat = Repeat::between(&run).expect("a minute of polling");
         assert_eq!(repeat.period, Span::seconds(1));
         assert!(repeat.from < Instant::START + Span::seconds(4), "{repeat:?}");
         assert!(repeat.to > Instant::START + Span::seconds(59) && repeat.to <= run.trace.end(), "{repeat:?}");

@@ -1,4 +1,4 @@
-//! SVG text: the elements that pictures are made of, and a flow as a file of its own.
+//! SVG output: basic elements, and the message flow as a standalone file.
 
 use super::flow::camera::Camera;
 use super::flow::draw::Drawn;
@@ -6,7 +6,7 @@ use super::flow::labels::Label;
 use super::flow::ruler::Tick;
 use super::flow::sheet::{LEAD_PX, Sheet};
 use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
-use super::inked::inked;
+use super::inked::inline_styles;
 use super::letters::{self, BOLD};
 use super::path::{Path, written};
 use faultline_sim::sorted::sort_by_key;
@@ -22,16 +22,16 @@ pub const HEADS_DOWN_PX: f64 = 122.0;
 /// The font size and the line height of a file's title, and its margin.
 const TITLE_PX: (f64, f64, f64) = (16.0, 22.0, 10.0);
 
-/// The colours of a picture.
+/// The colour theme of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Inks {
     Light,
     Dark,
-    /// As whoever looks at it prefers.
+    /// Follows `prefers-color-scheme`.
     Both,
 }
 
-/// The colour tokens: name, light, dark. A test holds them equal to the page's style sheet.
+/// The colour tokens: name, light, dark. A test checks them against the page's style sheet.
 pub const TOKENS: [(&str, &str, &str); 23] = [
     ("ground", "#F5F7F8", "#0F161B"),
     ("panel", "#E9EEF1", "#1A242B"),
@@ -63,23 +63,23 @@ pub struct View<'a> {
     pub inks: Inks,
     /// The playhead's event. Without one there is no playhead, and the cards show the end of the window.
     pub at: Option<EventIndex>,
-    /// From where to where, in pixels along the axis.
+    /// The visible range, in pixels along the axis.
     pub window: (f64, f64),
-    /// What it says to those who cannot see it.
+    /// The title, which is also the accessible name.
     pub title: &'a str,
-    /// What leads back to the run from the picture; may be empty.
+    /// The run's link to embed. May be empty.
     pub address: &'a str,
     pub extras: Extras,
 }
 
-/// What a picture has besides the flow.
+/// Additions to a picture.
 #[derive(Default)]
 pub struct Extras {
-    /// Rules for it.
+    /// Extra CSS.
     pub style: String,
     /// Over the flow, in the coordinates of its [`Layout`].
     pub over: String,
-    /// Beneath everything, with its height in pixels; its zero is its own corner.
+    /// SVG to append below the picture, in its own coordinates, with its height in pixels.
     pub beneath: (String, f64),
 }
 
@@ -118,7 +118,7 @@ impl View<'_> {
     }
 }
 
-/// A sheet as a file of its own, under its title.
+/// Writes a sheet as a standalone file, under its title.
 pub fn write(sheet: &Sheet, view: &View) -> String {
     write_in(&view.layout(sheet), sheet, view)
 }
@@ -148,7 +148,7 @@ pub fn write_in(layout: &Layout, sheet: &Sheet, view: &View) -> String {
         "\n<g transform=\"translate(0 {top})\">{}{over}\n<g transform=\"translate(0 {flow_px})\">{beneath}</g></g>\n",
         layout.compose(&layers)
     );
-    let (text, dark) = inked(&text, view.inks);
+    let (text, dark) = inline_styles(&text, view.inks);
     let rules =
         if dark.is_empty() && style.is_empty() { String::new() } else { format!("<style>\n{dark}{style}</style>\n") };
     format!(
@@ -160,8 +160,8 @@ pub fn write_in(layout: &Layout, sheet: &Sheet, view: &View) -> String {
     )
 }
 
-/// Writes marks, the lower layers first. Of one layer, what is painted alike is one path, because every element costs
-/// time on long runs; it names everything that its marks speak of: `data-message="3 4 7"`.
+/// Writes marks, lower layers first. Marks of a layer with the same classes share one path, because elements are
+/// expensive on long runs. The path lists their targets: `data-message="3 4 7"`.
 pub fn marks(text: &mut String, drawn: &[Drawn]) {
     let mut order: Vec<&Drawn> = drawn.iter().collect();
     sort_by_key(&mut order, |mark| mark.layer);
@@ -172,7 +172,7 @@ pub fn marks(text: &mut String, drawn: &[Drawn]) {
             text.push(' ');
             text.push_str(stroke.class.1);
             text.push('"');
-            for (name, values) in &stroke.speaks_of {
+            for (name, values) in &stroke.targets {
                 text.push(' ');
                 text.push_str(name);
                 text.push_str("=\"");
@@ -186,12 +186,12 @@ pub fn marks(text: &mut String, drawn: &[Drawn]) {
     }
 }
 
-/// Everything in one layer that is painted alike.
+/// The merged path of all pieces in a layer that have the same classes.
 struct Stroke {
     class: (&'static str, &'static str),
     path: String,
     /// Attributes and their values: for tests, and for scripts that follow a run.
-    speaks_of: Vec<(&'static str, String)>,
+    targets: Vec<(&'static str, String)>,
 }
 
 /// The strokes of a layer: a mark's pieces keep their order.
@@ -204,13 +204,13 @@ fn strokes(layer: &[&Drawn]) -> Vec<Stroke> {
             let class = (mark.class, piece.class);
             let at = strokes.iter().skip(next).position(|stroke| stroke.class == class).map(|at| next + at);
             let at = at.unwrap_or_else(|| {
-                strokes.insert(next, Stroke { class, path: String::new(), speaks_of: Vec::new() });
+                strokes.insert(next, Stroke { class, path: String::new(), targets: Vec::new() });
                 next
             });
             strokes[at].path.push_str(&piece.path);
             // A mark is named once, on its first piece.
             if let Some((name, value)) = target.take().map(Target::attribute) {
-                strokes[at].speak_of(name, value);
+                strokes[at].add_target(name, value);
             }
             next = at + 1;
         }
@@ -219,10 +219,10 @@ fn strokes(layer: &[&Drawn]) -> Vec<Stroke> {
 }
 
 impl Stroke {
-    fn speak_of(&mut self, name: &'static str, value: u32) {
-        match self.speaks_of.iter_mut().find(|(own, _)| *own == name) {
+    fn add_target(&mut self, name: &'static str, value: u32) {
+        match self.targets.iter_mut().find(|(own, _)| *own == name) {
             Some((_, values)) => values.push_str(&format!(" {value}")),
-            None => self.speaks_of.push((name, value.to_string())),
+            None => self.targets.push((name, value.to_string())),
         }
     }
 }
@@ -255,7 +255,7 @@ pub fn path(text: &mut String, class: &str, path: Path) {
     text.push_str(&format!("<path class=\"{class}\" d=\"{}\"/>", path.text()));
 }
 
-/// A class of text, and how wide that is set.
+/// A text style: its CSS classes and font size.
 #[derive(Clone, Copy)]
 pub struct Style<'a> {
     pub class: &'a str,
@@ -301,13 +301,13 @@ impl Style<'_> {
     }
 }
 
-/// Writes words at a point of their baseline.
+/// Writes a text element at a point on its baseline.
 pub fn words(text: &mut String, class: &str, x: f64, y: f64, words: &str) {
     let words = escaped(words);
     text.push_str(&format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{words}</text>", written(x), written(y)));
 }
 
-/// Words in which XML finds nothing of its own.
+/// Escapes XML text content.
 pub fn escaped(words: &str) -> String {
     words.replace('&', "&amp;").replace('<', "&lt;")
 }

@@ -1,4 +1,8 @@
-//! A run as a table of events: number, time, node, event, effect, cause. It filters; it never sorts.
+//! The event table: number, time, node, event, effect and cause. It can be filtered, and is always in event order.
+
+mod causes;
+
+pub use causes::{Cause, Causes};
 
 use faultline_protocol::Protocol;
 use faultline_scenario::run::Run;
@@ -7,20 +11,11 @@ use faultline_sim::fault::Fault;
 use faultline_sim::payload::Subject;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::time::Span;
-use faultline_sim::trace::{EventIndex, FaultIndex, Loss, MessageIndex, NodeId, Step, StepIndex, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, Step, StepKind};
 use faultline_text::{Language, Text};
 use std::fmt::Write;
 
-/// What an event follows from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
-    /// It was sent, set, written or begun at this event.
-    Event(EventIndex),
-    /// A fault of the scenario.
-    Fault(FaultIndex),
-}
-
-/// A sort of events, to filter by.
+/// An event category, for filtering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sort {
     Deliveries,
@@ -50,7 +45,7 @@ impl Sort {
             Sort::Deliveries => Text::new("messages received", "收到消息"),
             Sort::Losses => Text::new("messages lost", "消息丢失"),
             Sort::Timers => Text::new("timers", "定时器"),
-            Sort::Disks => Text::new("durable writes", "落盘"),
+            Sort::Disks => Text::new("disk writes", "落盘"),
             Sort::Faults => Text::new("faults", "故障"),
             Sort::Others => Text::new("starts and connections", "启动与连接"),
         }
@@ -62,7 +57,7 @@ impl Sort {
 pub struct Filter {
     pub node: Option<NodeId>,
     pub sort: Option<Sort>,
-    /// Must occur in the row's words, capitals or not.
+    /// Must occur in the row's event or effects, ignoring case.
     pub text: String,
 }
 
@@ -72,21 +67,34 @@ impl Filter {
     }
 }
 
-/// The table of one run in one language. Rows are written when they are asked for.
+/// The table of one run in one language. Rows are formatted on demand.
 pub struct Table<'a> {
     run: &'a Run,
     language: Language,
     labels: SortedMap<&'static str, &'a str>,
+    /// Indexed by node.
+    names: Vec<String>,
 }
 
 impl<'a> Table<'a> {
+    /// A table for readers, which calls nodes by their display names.
     pub fn of(run: &'a Run, language: Language) -> Table<'a> {
-        let terms = run.scenario.protocol.terms().iter();
-        let labels = terms.map(|term| (term.kind, term.label.in_language(language))).collect();
-        Table { run, language, labels }
+        let name = |index: usize| run.topology.display_name(NodeId(index as u8)).in_language(language).to_owned();
+        Table::with_names(run, language, (0..run.topology.nodes.len()).map(name).collect())
     }
 
-    /// The words of the header.
+    /// A table for tools, which calls nodes by their IDs.
+    pub fn with_ids(run: &'a Run, language: Language) -> Table<'a> {
+        Table::with_names(run, language, run.topology.nodes.iter().map(|node| node.name.to_owned()).collect())
+    }
+
+    fn with_names(run: &'a Run, language: Language, names: Vec<String>) -> Table<'a> {
+        let terms = run.scenario.protocol.terms().iter();
+        let labels = terms.map(|term| (term.kind, term.label.in_language(language))).collect();
+        Table { run, language, labels, names }
+    }
+
+    /// The column headings.
     pub fn header() -> [Text; 6] {
         [
             Text::new("Number", "序号"),
@@ -98,9 +106,9 @@ impl<'a> Table<'a> {
         ]
     }
 
-    /// The events that a filter lets through, from `first` on, looking at no more than `count`.
+    /// The events that match a filter, among the `count` events from `first` on.
     pub fn matching(&self, filter: &Filter, first: EventIndex, count: u32) -> Vec<EventIndex> {
-        let sought = filter.text.trim().to_lowercase();
+        let query = filter.text.trim().to_lowercase();
         let mut row = String::new();
         let last = first.saturating_add(count).min(self.run.len());
         let passes = |event: &EventIndex| {
@@ -111,7 +119,7 @@ impl<'a> Table<'a> {
             if filter.sort.is_some_and(|sort| sort != Sort::of(step.kind)) {
                 return false;
             }
-            if sought.is_empty() {
+            if query.is_empty() {
                 return true;
             }
             row.clear();
@@ -119,36 +127,37 @@ impl<'a> Table<'a> {
             row.push('\t');
             self.write_effects(&mut row, *event);
             row.make_ascii_lowercase();
-            row.contains(&sought)
+            row.contains(&query)
         };
         (first..last).filter(passes).collect()
     }
 
-    /// What happened: "receives prepare from c".
+    /// The event: "receives prepare from Coordinator".
     pub fn event(&self, event: EventIndex) -> String {
-        let mut words = String::new();
-        self.write_event(&mut words, event);
-        words
+        let mut text = String::new();
+        self.write_event(&mut text, event);
+        text
     }
 
-    /// What the node did about it at once: "writes prepared; sends yes to c".
+    /// Its immediate effects: "writes prepared; sends yes to Coordinator".
     pub fn effects(&self, event: EventIndex) -> String {
-        let mut words = String::new();
-        self.write_effects(&mut words, event);
-        words
+        let mut text = String::new();
+        self.write_effects(&mut text, event);
+        text
     }
 
-    /// A message in the protocol's words: "commit", "commit #2".
+    /// A message's label: "commit", "commit #2".
     pub fn message_word(&self, message: MessageIndex) -> String {
         self.message(message).to_string()
     }
 
-    /// The rows of some events as tab-separated text under the header's words: what a spreadsheet opens.
+    /// Some rows as tab-separated values, with a header. Tools read this, so nodes are called by their IDs.
     pub fn tab_separated(&self, events: impl Iterator<Item = EventIndex>, causes: &Causes) -> String {
         let mut text = Table::header().each_ref().map(|word| word.in_language(self.language)).join("\t");
         text.push('\n');
+        let table = Table::with_ids(self.run, self.language);
         for event in events {
-            text.push_str(&self.row(event, causes));
+            text.push_str(&table.row(event, causes));
             text.push('\n');
         }
         text
@@ -162,7 +171,7 @@ impl<'a> Table<'a> {
         format!("{number}\t{at}\t{node}\t{}\t{}\t{cause}", self.event(event), self.effects(event))
     }
 
-    /// A cause in words: the number of an event, or of a fault in the scenario's list.
+    /// A cause as text: the number of an event, or of a fault in the scenario's list.
     pub fn cause(&self, cause: Cause) -> String {
         match (cause, self.language) {
             (Cause::Event(event), _) => number(event).to_string(),
@@ -173,29 +182,29 @@ impl<'a> Table<'a> {
 
     /// Writes in the table's language.
     fn put(&self, row: &mut String, en: std::fmt::Arguments, zh: std::fmt::Arguments) {
-        let words = match self.language {
-            Language::English => en,
-            Language::SimplifiedChinese => zh,
+        let written = match self.language {
+            Language::English => row.write_fmt(en),
+            Language::SimplifiedChinese => Spaced(row).write_fmt(zh),
         };
-        row.write_fmt(words).expect("a string takes whatever is written");
+        written.expect("writing to a String cannot fail");
     }
 
     fn label(&self, kind: &'static str) -> &str {
         self.labels.get(kind).copied().unwrap_or(kind)
     }
 
-    fn name(&self, node: NodeId) -> &'static str {
-        self.run.topology.name(node)
+    fn name(&self, node: NodeId) -> &str {
+        &self.names[node.index()]
     }
 
-    fn message(&self, index: MessageIndex) -> Word<'_> {
+    fn message(&self, index: MessageIndex) -> Label<'_> {
         let name = self.run.trace.message(index).name;
-        Word { label: self.label(name.kind), subject: name.subject, protocol: self.run.scenario.protocol }
+        Label { label: self.label(name.kind), subject: name.subject, protocol: self.run.scenario.protocol }
     }
 
-    fn local(&self, index: u32) -> Word<'_> {
+    fn local(&self, index: u32) -> Label<'_> {
         let name = self.run.trace.local(index).name;
-        Word { label: self.label(name.kind), subject: name.subject, protocol: self.run.scenario.protocol }
+        Label { label: self.label(name.kind), subject: name.subject, protocol: self.run.scenario.protocol }
     }
 
     fn write_event(&self, row: &mut String, event: EventIndex) {
@@ -206,9 +215,9 @@ impl<'a> Table<'a> {
             StepKind::Deliver(index) => {
                 let (word, message) = (self.message(index), trace.message(index));
                 let from = self.name(message.name.from);
-                self.put(row, format_args!("receives {word} from {from}"), format_args!("收到 {from} 的{word}"));
+                self.put(row, format_args!("receives {word} from {from}"), format_args!("收到{from}的{word}"));
                 if message.ends.first().is_some_and(|first| trace.event_of(*first) != event) {
-                    self.put(row, format_args!(", a second time"), format_args!("（第二份）"));
+                    self.put(row, format_args!(" (duplicate)"), format_args!("（重复）"));
                 }
             }
             StepKind::Fire(index) => {
@@ -221,18 +230,18 @@ impl<'a> Table<'a> {
             }
             StepKind::Disconnected(peer) => {
                 let peer = self.name(peer);
-                self.put(row, format_args!("loses its connection to {peer}"), format_args!("与 {peer} 的连接断开"));
+                self.put(row, format_args!("loses its connection to {peer}"), format_args!("与{peer}的连接断开"));
             }
             StepKind::Lose(index, loss) => {
                 let (word, from) = (self.message(index), self.name(trace.message(index).name.from));
                 let (en, zh) = match loss {
-                    Loss::Dropped => ("the network drops it", "被网络丢弃"),
-                    Loss::Partitioned => ("a partition is in the way", "被网络分区挡住"),
-                    Loss::ReceiverDown => ("nobody is there", "接收方已宕机"),
-                    Loss::ConnectionBroken => ("its connection broke", "连接已断开"),
+                    Loss::Dropped => ("dropped", "被网络丢弃"),
+                    Loss::Partitioned => ("network partition", "网络分区"),
+                    Loss::ReceiverDown => ("receiver down", "接收方已宕机"),
+                    Loss::ConnectionBroken => ("connection broken", "连接已断开"),
                 };
                 let (en, zh) =
-                    (format_args!("never gets {word} from {from}: {en}"), format_args!("收不到 {from} 的{word}：{zh}"));
+                    (format_args!("{word} from {from} is lost: {en}"), format_args!("来自{from}的{word}丢失：{zh}"));
                 self.put(row, en, zh);
             }
             StepKind::Strike(index) => match self.run.scenario.faults.get(usize::from(index)) {
@@ -240,7 +249,7 @@ impl<'a> Table<'a> {
                 None => self.put(row, format_args!("fault"), format_args!("故障")),
             },
             StepKind::Heal(index) => match self.run.scenario.faults.get(usize::from(index)) {
-                Some(Fault::Pause { .. }) => self.put(row, format_args!("runs again"), format_args!("恢复运行")),
+                Some(Fault::Pause { .. }) => self.put(row, format_args!("resumes"), format_args!("恢复运行")),
                 Some(Fault::Partition { .. }) => {
                     self.put(row, format_args!("the partition heals"), format_args!("网络分区恢复"));
                 }
@@ -248,14 +257,14 @@ impl<'a> Table<'a> {
                     let (from, to) = (self.name(*from), self.name(*to));
                     self.put(
                         row,
-                        format_args!("link {from} to {to} is fast again"),
-                        format_args!("{from} 到 {to} 的链路恢复"),
+                        format_args!("link from {from} to {to} recovers"),
+                        format_args!("{from}到{to}的链路恢复"),
                     );
                 }
                 _ => self.put(row, format_args!("the fault ends"), format_args!("故障结束")),
             },
             effect => {
-                debug_assert!(!effect.is_event(), "{effect:?} of {node:?} is an event without words");
+                debug_assert!(!effect.is_event(), "{effect:?} of {node:?} is an event without a description");
             }
         }
     }
@@ -268,33 +277,34 @@ impl<'a> Table<'a> {
                 format_args!("loses power; {kept} unsynced writes survive"),
                 format_args!("断电，未落盘的写入保留 {kept} 条"),
             ),
-            Fault::Restart { .. } => self.put(row, format_args!("is restarted"), format_args!("重启")),
+            Fault::Restart { .. } => self.put(row, format_args!("restarts"), format_args!("重启")),
             Fault::Pause { lasting, .. } => {
                 let lasting = span(*lasting);
-                self.put(row, format_args!("stops for {lasting}"), format_args!("停顿 {lasting}"));
+                self.put(row, format_args!("pauses for {lasting}"), format_args!("停顿 {lasting}"));
             }
             Fault::Partition { groups, one_way, .. } => {
+                let comma = if self.language == Language::English { ", " } else { "、" };
                 let side =
-                    |group: &Vec<NodeId>| group.iter().map(|node| self.name(*node)).collect::<Vec<_>>().join(" ");
+                    |group: &Vec<NodeId>| group.iter().map(|node| self.name(*node)).collect::<Vec<_>>().join(comma);
                 let sides = groups.iter().map(side).collect::<Vec<_>>();
                 if *one_way {
-                    let (first, rest) = (&sides[0], sides[1..].join(" "));
+                    let (first, rest) = (&sides[0], sides[1..].join(comma));
                     self.put(
                         row,
                         format_args!("{first} cannot reach {rest}"),
-                        format_args!("{first} 发给 {rest} 的消息全部丢失"),
+                        format_args!("{first}发给{rest}的消息全部丢失"),
                     );
                 } else {
                     let sides = sides.join(" | ");
-                    self.put(row, format_args!("partition {sides}"), format_args!("网络分区 {sides}"));
+                    self.put(row, format_args!("partition: {sides}"), format_args!("网络分区：{sides}"));
                 }
             }
             Fault::SlowLink { from, to, by, .. } => {
                 let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
                 self.put(
                     row,
-                    format_args!("link {from} to {to} is slower by {by}"),
-                    format_args!("{from} 到 {to} 的链路慢 {by}"),
+                    format_args!("link from {from} to {to} slows by {by}"),
+                    format_args!("{from}到{to}的链路延迟增加 {by}"),
                 );
             }
             Fault::ClockJump { by_micros, .. } => {
@@ -305,8 +315,8 @@ impl<'a> Table<'a> {
             Fault::ClockRate { error_ppm, .. } => {
                 self.put(
                     row,
-                    format_args!("clocks run {error_ppm:+} ppm off"),
-                    format_args!("时钟速率偏差 {error_ppm:+} ppm"),
+                    format_args!("clock drifts by {error_ppm:+} ppm"),
+                    format_args!("时钟漂移 {error_ppm:+} ppm"),
                 );
             }
             Fault::Intervention { key, .. } => {
@@ -315,7 +325,7 @@ impl<'a> Table<'a> {
                     faultline_protocol::disk::intervention(all, key).map(|known| known.name.in_language(self.language));
                 row.push_str(name.unwrap_or(key));
             }
-            // These strike with their message and have no event of their own.
+            // These apply to a message and have no event of their own.
             Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } | Fault::First { .. } => {}
         }
     }
@@ -324,7 +334,7 @@ impl<'a> Table<'a> {
         let steps = &self.run.trace.steps_of(event)[1..];
         let mut before: Option<(&'static str, Subject)> = None;
         for step in steps {
-            // "sends prepare to p1, p2, p3" rather than three times the same word.
+            // Merge a broadcast: "sends prepare to Stock, Orders".
             if let (StepKind::Send(index), Some(same)) = (step.kind, before) {
                 let name = self.run.trace.message(index).name;
                 if (name.kind, name.subject) == same {
@@ -342,7 +352,7 @@ impl<'a> Table<'a> {
                     let name = self.run.trace.message(index).name;
                     before = Some((name.kind, name.subject));
                     let (word, to) = (self.message(index), self.name(name.to));
-                    self.put(row, format_args!("sends {word} to {to}"), format_args!("发送{word}给 {to}"));
+                    self.put(row, format_args!("sends {word} to {to}"), format_args!("发送{word}给{to}"));
                 }
                 StepKind::Write(index) => {
                     let word = self.local(index);
@@ -354,7 +364,7 @@ impl<'a> Table<'a> {
                     let after = span(self.run.trace.local(index).due.since(step.at));
                     self.put(
                         row,
-                        format_args!("sets timer {word}, {after}"),
+                        format_args!("sets timer {word} for {after}"),
                         format_args!("设置定时器“{word}”，{after}"),
                     );
                 }
@@ -373,66 +383,36 @@ pub fn number(event: EventIndex) -> u32 {
     event + 1
 }
 
-/// A protocol's word with its subject, where that is not the first: "commit", "commit #2".
-struct Word<'a> {
+/// A label with its subject, unless that is the first: "commit", "commit #2".
+struct Label<'a> {
     label: &'a str,
     subject: Subject,
     protocol: &'static dyn Protocol,
 }
 
-impl std::fmt::Display for Word<'_> {
+impl std::fmt::Display for Label<'_> {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         formatter.write_str(self.label)?;
         if self.subject.0 <= 1 {
             return Ok(());
         }
-        // A closing full-width bracket brings its own space.
+        // A full-width bracket includes its own spacing.
         let space = if self.label.ends_with('）') { "" } else { " " };
         write!(formatter, "{space}#{}", self.protocol.number(self.subject))
     }
 }
 
-/// Where timers were set, and which event each event follows from: read once per run.
-pub struct Causes {
-    /// For each record and timer the step that wrote or set it.
-    origins: Vec<StepIndex>,
-}
+/// A writer for Chinese that puts a space wherever a Han character and a Latin letter or digit meet at an argument.
+struct Spaced<'a>(&'a mut String);
 
-impl Causes {
-    pub fn of_run(run: &Run) -> Causes {
-        let mut origins = vec![StepIndex::MAX; run.trace.locals.len()];
-        for (index, step) in run.trace.steps.iter().enumerate() {
-            if let StepKind::Write(local) | StepKind::Set(local) = step.kind {
-                origins[local as usize] = index as StepIndex;
-            }
+impl Write for Spaced<'_> {
+    fn write_str(&mut self, piece: &str) -> std::fmt::Result {
+        let is_han = |letter: char| ('\u{4E00}'..='\u{9FFF}').contains(&letter);
+        if let (Some(last), Some(next)) = (self.0.chars().next_back(), piece.chars().next())
+            && ((is_han(last) && next.is_ascii_alphanumeric()) || (last.is_ascii_alphanumeric() && is_han(next)))
+        {
+            self.0.push(' ');
         }
-        Causes { origins }
-    }
-
-    /// What an event follows from; nothing for what simply begins.
-    pub fn of(&self, run: &Run, event: EventIndex) -> Option<Cause> {
-        let trace = &run.trace;
-        let origin = |local: u32| {
-            let step = self.origins.get(local as usize).copied().filter(|step| *step != StepIndex::MAX);
-            step.map(|step| Cause::Event(trace.event_of(step)))
-        };
-        match trace.event(event).kind {
-            StepKind::Deliver(message) | StepKind::Lose(message, _) => {
-                Some(Cause::Event(trace.event_of(trace.message(message).sent)))
-            }
-            StepKind::Fire(local) | StepKind::Durable(local) => origin(local),
-            StepKind::Strike(fault) | StepKind::Heal(fault) => Some(Cause::Fault(fault)),
-            StepKind::Start => {
-                // A restart is the event just before, at the same node.
-                let before = event.checked_sub(1)?;
-                match (trace.event(before), trace.event(event)) {
-                    (Step { at, node, kind: StepKind::Strike(fault) }, now) if (at, node) == (now.at, now.node) => {
-                        Some(Cause::Fault(fault))
-                    }
-                    _ => None,
-                }
-            }
-            _ => None,
-        }
+        self.0.write_str(piece)
     }
 }

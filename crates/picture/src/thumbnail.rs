@@ -1,4 +1,4 @@
-//! A whole run in 144 × 32 pixels: its lanes, its arrows, and where it breaks.
+//! A run's thumbnail, 144 × 32 pixels: its lanes, arrows and violation marker.
 
 use super::axis::{Axis, Scale};
 use super::flow::lanes::Orientation;
@@ -15,16 +15,16 @@ use faultline_sim::trace::{NodeId, StretchKind};
 pub const WIDTH_PX: f64 = 144.0;
 pub const HEIGHT_PX: f64 = 32.0;
 
-/// The most arrows that so small a picture can show; of longer runs it shows every so many.
+/// Longer runs are sampled down to this many arrows.
 const ARROWS_MAX: usize = 240;
-/// The most waits that are looked at, likewise.
+/// Likewise for stretches.
 const STRETCHES_MAX: usize = 4_000;
-/// Bare paper at the edges.
+/// The margin at the edges.
 const MARGIN_PX: f64 = 3.0;
-/// A break displaces by less than in the flow, in proportion to the lanes.
+/// The vertical offset of everything after the violation marker.
 const BREAK_PX: f64 = 3.0;
 
-/// A picture as one path for each ink, in the order in which they lie on each other. All paths are stroked.
+/// A thumbnail as one stroked path per colour.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Thumbnail {
     pub lanes: String,
@@ -33,7 +33,7 @@ pub struct Thumbnail {
     pub decisions: String,
     pub losses: String,
     pub breaks: String,
-    /// Bars of those who wait, as lines beside their lanes.
+    /// Waiting periods, as lines beside their lanes.
     pub waits: String,
 }
 
@@ -113,7 +113,7 @@ impl Thumbnail {
     }
 }
 
-/// When each node waits, in pixels along the axis: waits that no pixel of the picture parts are one.
+/// Each node's waiting periods, in pixels along the axis. Those less than a thumbnail pixel apart are merged.
 fn waits(run: &Run, axis: &Axis, scale: f64) -> Vec<(NodeId, f64, f64)> {
     let trace = &run.trace;
     let every = trace.stretches.len().div_ceil(STRETCHES_MAX).max(1);
@@ -172,7 +172,7 @@ impl View<'_> {
         (self.x(along), across + self.shift(along))
     }
 
-    /// A line along a lane, displaced after each break.
+    /// A line along a lane, offset after the violation marker.
     fn level(&self, path: &mut Path, node: NodeId, by: f64, from: f64, to: f64) {
         let across = self.geometry.lane(node) + by;
         let inside = self.flow.breaks().iter().map(|at| at.px).filter(|px| *px > from && *px < to);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 pub use resvg::tiny_skia::{IntSize, Pixmap};
 
-/// Fonts that suit the page, the best first, for each language.
+/// Font families for each language, in order of preference.
 const LATIN: [&str; 8] =
     ["Inter", "SF Pro Text", "Helvetica Neue", "Segoe UI", "Noto Sans", "Liberation Sans", "Arial", "DejaVu Sans"];
 const CHINESE: [&str; 7] = [
@@ -27,7 +27,7 @@ pub struct Font {
 }
 
 impl Font {
-    /// Renders a picture at a multiple of its size. The error is a sentence.
+    /// Renders a picture at a multiple of its size.
     pub fn render(&self, svg: &str, scale: f32) -> Result<Pixmap, String> {
         let options = Options { fontdb: self.all.clone(), font_family: self.family.clone(), ..Options::default() };
         let tree = Tree::from_str(svg, &options).map_err(|error| format!("The picture is not valid SVG: {error}."))?;
@@ -45,7 +45,7 @@ pub struct Fonts {
 }
 
 impl Fonts {
-    /// The system's own, and one that is always there.
+    /// Loads the system fonts and a bundled fallback.
     pub fn of_this_machine() -> Fonts {
         let mut all = fontdb::Database::new();
         all.load_system_fonts();

@@ -1,4 +1,4 @@
-//! What is in reach of a pointer, and where each thing is that can be pointed at.
+//! Hit testing, and the bounding boxes of selectable targets.
 
 use super::lanes::{Area, Point};
 use super::marks::{Arrow, Mark, Shape, Target};
@@ -8,18 +8,18 @@ use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId};
 
-/// How far a fine pointer reaches: targets are 24 px wide. A finger reaches [`REACH_TOUCH_PX`].
+/// The hit radius of a mouse, which makes targets 24 px wide. For touch, see [`REACH_TOUCH_PX`].
 pub const REACH_PX: f64 = 12.0;
 /// See [`REACH_PX`].
 pub const REACH_TOUCH_PX: f64 = 22.0;
 
-/// A place on the sheet in the run's own terms.
+/// A position on the sheet as a time, node and event.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Here {
     /// In pixels along the axis.
     pub along: f64,
     pub at: Instant,
-    /// The node whose lane is nearest, and how far away that is.
+    /// The node with the nearest lane, and the distance to that lane.
     pub node: NodeId,
     pub away: f64,
     /// The node's event nearest along the axis; the last event before it if the node has none.
@@ -27,7 +27,7 @@ pub struct Here {
 }
 
 impl Sheet<'_> {
-    /// A point on the sheet in the run's own terms.
+    /// Converts a point on the sheet to a time, node and event.
     pub fn here(&self, point: Point) -> Here {
         let (along, across) = self.geometry.along_across(point);
         let node = self.geometry.nearest_lane(across);
@@ -41,9 +41,9 @@ impl Sheet<'_> {
         }
     }
 
-    /// The node's event nearest to a place along the axis, looked for a little on both sides.
+    /// The node's event nearest to a position along the axis, within a bounded search.
     fn nearest_event(&self, node: NodeId, along: f64) -> EventIndex {
-        /// How many events are looked at on each side: as many as may lie within a screen.
+        /// The number of events searched on each side: about a screenful.
         const LOOK: u32 = 512;
         let trace = &self.run.trace;
         let here = trace.event_at(self.axis.instant(along.clamp(0.0, self.flow.length())));
@@ -60,7 +60,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Everything in reach of a point, the nearest first: messages, then what stands on lifelines.
+    /// The targets within `reach` of a point, nearest first.
     pub fn targets(&self, point: Point, reach: f64) -> Vec<Target> {
         let (along, _) = self.geometry.along_across(point);
         let around = (reach + 6.0) / self.geometry.zoom;
@@ -80,7 +80,7 @@ impl Sheet<'_> {
         targets
     }
 
-    /// How far a point is from a mark; none from what cannot be pointed at.
+    /// The distance from a point to a mark. `None` if the mark is not selectable.
     fn distance(&self, mark: &Mark, point: Point) -> Option<f64> {
         if let Shape::Arrow(arrow) = &mark.shape {
             return self.segments(arrow).into_iter().map(|segment| from_segment(point, segment)).min_by(f64::total_cmp);
@@ -135,7 +135,7 @@ impl Sheet<'_> {
         })
     }
 
-    /// Where a target is on the sheet, at least 24 px wide and high: for the ring of focus and the popover beside it.
+    /// A target's bounding box, at least 24 px each way, for the focus ring and the popover.
     pub fn area(&self, target: Target) -> Option<Area> {
         let trace = &self.run.trace;
         let on_lane = |node: NodeId, event: EventIndex| {
@@ -165,7 +165,7 @@ impl Sheet<'_> {
 
     /// The outline of a target, as a path: along an arrow, around anything else.
     pub fn ring(&self, target: Target) -> Option<String> {
-        /// How far the outline stands from what it surrounds.
+        /// The padding around the target.
         const AROUND_PX: f64 = 6.0;
         let mut path = Path::default();
         let arrow = match target {
@@ -192,8 +192,8 @@ impl Sheet<'_> {
         Some(path.text())
     }
 
-    /// What can be pointed at because of one event: its own mark, the messages that it sends, delivers or loses, the
-    /// fault that strikes.
+    /// The targets of an event: its own mark, the messages that it sends, delivers or loses, and the fault that it
+    /// injects.
     pub fn targets_of(&self, event: EventIndex) -> Vec<Target> {
         use faultline_sim::trace::StepKind;
         let steps = self.run.trace.steps_of(event);

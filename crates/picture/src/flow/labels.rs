@@ -1,23 +1,23 @@
-//! Labels, page by page. None overlaps another.
+//! Labels, page by page, without overlaps.
 //!
-//! [`super::wanted`] gathers them and [`super::place`] finds room. One that finds none is still shown while the playhead is
-//! at its event, in the place of those in its way.
+//! [`super::wanted`] collects them and [`super::place`] positions them. A label that doesn't fit is still shown while
+//! the playhead is at its event, and hides those that it overlaps.
 
 use super::lanes::{Area, Point};
 use super::marks::{Shape, Target};
 use super::place::{Anchor, Placing};
 use super::sheet::Sheet;
-use super::wanted::Gathering;
+use super::wanted::Collector;
 use faultline_sim::trace::EventIndex;
 
-/// A label with the room that it takes.
+/// A label with its bounding box.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     /// The event at which it appears.
     pub event: EventIndex,
     pub target: Option<Target>,
     pub text: String,
-    /// What it is painted as.
+    /// Its CSS classes.
     pub class: &'static str,
     /// Its box on the sheet, by the estimate of [`crate::letters`].
     pub area: Area,
@@ -28,7 +28,7 @@ pub struct Label {
 }
 
 impl Label {
-    /// Where the text's anchor stands: on its baseline.
+    /// The text's anchor point, on its baseline.
     pub fn point(&self) -> Point {
         let x = match self.anchor {
             Anchor::Start => self.area.x,
@@ -44,13 +44,13 @@ impl Label {
 pub struct Page {
     /// None of them overlaps another.
     pub placed: Vec<Label>,
-    /// Those that found no room, each where it would stand if it were alone.
+    /// Labels that didn't fit, each at the position it would have alone.
     pub crowded: Vec<Label>,
 }
 
 impl Page {
-    /// The labels to be seen while the pen stands at an event and a piece of the paper is in view: those of the event
-    /// first, past ones where they leave room, none cut by the edge of the view, none that begins beyond `until`.
+    /// The labels visible in a window with the playhead at an event: the event's own first, then past ones that don't
+    /// overlap them. Labels that would be clipped or start beyond `until` are omitted.
     pub fn visible(&self, sheet: &Sheet, at: EventIndex, (from, to): (f64, f64), until: f64) -> Vec<&Label> {
         let inside = |label: &&Label| {
             let (start, end) = sheet.geometry.along_of(&label.area);
@@ -72,7 +72,7 @@ impl Page {
     }
 }
 
-/// The labels that a page would like to have, about to be placed.
+/// Collects a page's labels for placement.
 pub(super) fn placing(sheet: &Sheet, page: usize) -> Placing {
     let (from, to) = sheet.page_ends(page);
     let (run, axis, flow) = (sheet.run, sheet.axis, sheet.flow);
@@ -80,17 +80,17 @@ pub(super) fn placing(sheet: &Sheet, page: usize) -> Placing {
     let entering = flow.arrows_entering(run, axis, from);
     let points = flow.points(run, axis, from, to);
     let lasting = flow.lasting(run, axis, from, to);
-    let mut gathering = Gathering { sheet, wanted: Vec::new() };
-    gathering.messages(&arrows);
+    let mut collector = Collector { sheet, wanted: Vec::new() };
+    collector.messages(&arrows);
     for mark in arrows.iter().chain(&entering) {
         if let Shape::Arrow(arrow) = &mark.shape {
-            gathering.fate(arrow);
+            collector.fate(arrow);
         }
     }
     for mark in points.iter().chain(&lasting) {
-        gathering.mark(mark);
+        collector.mark(mark);
     }
-    let mut wanted = gathering.wanted;
+    let mut wanted = collector.wanted;
     wanted.retain(|wanted| wanted.along >= from && wanted.along < to);
     let obstacles = arrows.iter().chain(&entering).chain(&points).chain(&lasting);
     Placing::new(sheet, (from, to), wanted, obstacles)

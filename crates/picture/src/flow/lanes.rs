@@ -1,8 +1,8 @@
-//! Where lanes and instants stand on a sheet of given size, whichever way time runs.
+//! The geometry of lanes and time on a sheet, in either orientation.
 
 use faultline_sim::trace::NodeId;
 
-/// Which way time runs.
+/// The direction of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Orientation {
     /// To the right: tablets and wide screens.
@@ -19,7 +19,7 @@ pub struct Point {
     pub y: f64,
 }
 
-/// An upright rectangle on the sheet in pixels.
+/// An axis-aligned rectangle on the sheet, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Area {
     pub x: f64,
@@ -37,7 +37,7 @@ impl Area {
             && other.y < self.y + self.height
     }
 
-    /// The area of at least `least` by `least` pixels around the same middle.
+    /// This area, grown around its centre to at least `least` pixels each way.
     pub fn at_least(&self, least: f64) -> Area {
         let (width, height) = (self.width.max(least), self.height.max(least));
         Area { x: self.x - (width - self.width) / 2.0, y: self.y - (height - self.height) / 2.0, width, height }
@@ -56,24 +56,24 @@ const LANE_GAP_DOWN_PX_MIN: f64 = 46.0;
 /// The greatest distance between lanes when time runs right.
 pub const LANE_GAP_PX_MAX: f64 = 168.0;
 
-/// Where lanes and instants stand. *Along* is the way of time, *across* the way of the lanes.
+/// The positions of lanes and instants. *Along* is the direction of time; *across* is perpendicular to it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Geometry {
     pub orientation: Orientation,
     pub lanes: usize,
-    /// The place along the axis that is zero on the sheet: pieces of long runs are drawn near zero, where numbers are exact.
+    /// The axis position of the sheet's zero. Tiles of long runs are drawn near zero, to preserve precision.
     pub origin: f64,
-    /// Pixels on the sheet for each pixel along the axis: 1, unless a short run is made to fit or somebody looks closer.
+    /// Sheet pixels per axis pixel: 1, unless a short run is fitted or the user zooms.
     pub zoom: f64,
     /// The sheet across the lanes, in pixels, without the ruler.
     pub across: f64,
-    /// The first lane's line, and from one to the next, in pixels across.
+    /// The position of the first lane and the lane spacing, in pixels across.
     pub first_lane: f64,
     pub lane_gap: f64,
 }
 
 impl Geometry {
-    /// Gives each lane an equal share of so many pixels across. If the lanes would be too close, the sheet grows. The last
+    /// Distributes the lanes evenly over `across` pixels. If they would be too close, the sheet grows. The last
     /// argument is unused.
     pub fn fit(orientation: Orientation, lanes: usize, across: f64, _breaks: usize) -> Geometry {
         let (least, most) = match orientation {
@@ -91,7 +91,7 @@ impl Geometry {
         Geometry { zoom, ..self }
     }
 
-    /// The same lanes on a sheet whose zero lies elsewhere along the axis.
+    /// The same lanes with another origin along the axis.
     pub fn from_origin(self, origin: f64) -> Geometry {
         Geometry { origin, ..self }
     }
@@ -101,7 +101,7 @@ impl Geometry {
         self.at_lane(f64::from(node.0))
     }
 
-    /// Where a lane stands, or a place between two: 1.5 is midway between the second and the third.
+    /// The position of a fractional lane: 1.5 is midway between the second and the third.
     pub fn at_lane(&self, lane: f64) -> f64 {
         self.first_lane + self.lane_gap * lane
     }
@@ -112,7 +112,7 @@ impl Geometry {
         NodeId(lane.clamp(0.0, self.lanes.saturating_sub(1) as f64) as u8)
     }
 
-    /// A place along and across, as a point on the sheet.
+    /// Converts (along, across) to a point on the sheet.
     pub fn point(&self, along: f64, across: f64) -> Point {
         match self.orientation {
             Orientation::Right => Point { x: (along - self.origin) * self.zoom, y: across },
@@ -128,7 +128,7 @@ impl Geometry {
         }
     }
 
-    /// How long a stretch of the axis is on the sheet.
+    /// Converts a length along the axis to sheet pixels.
     pub fn along_px(&self, extent: f64) -> f64 {
         extent * self.zoom
     }
@@ -142,7 +142,7 @@ impl Geometry {
         (from / self.zoom + self.origin, (from + extent) / self.zoom + self.origin)
     }
 
-    /// A rectangle from one place along and across to another.
+    /// The rectangle between two (along, across) positions.
     pub fn area(&self, from_along: f64, to_along: f64, from_across: f64, to_across: f64) -> Area {
         let (a, b) = (self.point(from_along, from_across), self.point(to_along, to_across));
         Area { x: a.x.min(b.x), y: a.y.min(b.y), width: (b.x - a.x).abs(), height: (b.y - a.y).abs() }

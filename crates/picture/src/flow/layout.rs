@@ -151,8 +151,7 @@ impl Layout {
         format!("<g class=\"heads\" transform=\"{}\">{cards}</g><g class=\"recap\">{recap}</g>", translate(x, y))
     }
 
-    /// What shows state rather than time, in one scene: the cards and the panel, each opaque and with its area.
-    /// Animations lay these over a still frame.
+    /// The cards and the panel in one scene, each opaque and with its area. Animations overlay them on a still frame.
     pub fn state(&self, sheet: &Sheet, start: f64, scene: &Scene) -> Vec<(Area, String)> {
         let opaque = |class: &str, area: Area, contents: String| {
             let mut text = String::new();

@@ -1,4 +1,4 @@
-//! The marks of the message flow as plain data: where each stands along the axis and among the lanes.
+//! The marks of the message flow as plain data, positioned along the axis and across the lanes.
 
 use faultline_protocol::card::BandKind;
 use faultline_sim::fault::Fault;
@@ -7,7 +7,7 @@ use faultline_sim::show::ConditionKind;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex, Loss, MessageIndex, NodeId};
 
-/// What a mark speaks of, so that pointing at it selects that.
+/// The object that a click on a mark selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {
     Message(MessageIndex),
@@ -17,7 +17,7 @@ pub enum Target {
         event: EventIndex,
     },
     Fault(FaultIndex),
-    /// The place of a stretch in the trace.
+    /// The index of a stretch in the trace.
     Stretch(u32),
 }
 
@@ -43,7 +43,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    /// Whether two arrows, of whichever runs, look the same: indices do not count.
+    /// Whether two marks look the same, ignoring message indices, so that runs can be compared.
     pub fn is_like(&self, other: &Mark) -> bool {
         match (&self.shape, &other.shape) {
             (Shape::Arrow(own), Shape::Arrow(other)) => {
@@ -78,17 +78,17 @@ pub enum Shape {
     Down { node: NodeId },
     /// The node starts again.
     Restart { node: NodeId },
-    /// A clock was moved or changed its pace.
+    /// A clock jump or a change of clock rate.
     Clock { node: NodeId },
-    /// What the protocol lets be done from outside.
+    /// A protocol-specific intervention, such as a failover.
     Intervention { node: NodeId },
     /// The node learns that a connection is broken.
     Disconnected { node: NodeId },
-    /// A wall in the gap after this lane: nothing passes, or only not towards one side.
+    /// A partition or slow link in the gap after this lane, in both directions or one.
     Wall { after: NodeId, one_way: Option<Side>, slow: bool, opens: bool, closes: bool },
-    /// Time that the axis cuts short.
+    /// An axis break.
     Gap { lasting: Span },
-    /// The tail that only repeats itself.
+    /// The collapsed periodic tail.
     Repeat { period: Span },
     /// The event that causes a failure.
     Break { event: EventIndex },
@@ -103,16 +103,16 @@ pub enum Side {
     After,
 }
 
-/// A message's way.
+/// A message's path.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
     pub message: MessageIndex,
     pub tone: Tone,
     pub sender: NodeId,
     pub receiver: NodeId,
-    /// Where it left, along the axis.
+    /// The position of its send, along the axis.
     pub sent: f64,
-    /// Its ends in the order of time: two when it was duplicated.
+    /// Its ends in time order: two if it was duplicated.
     pub legs: Vec<Leg>,
     /// Where it was due, if it arrived later than that.
     pub due: Option<f64>,
@@ -123,7 +123,7 @@ pub struct Arrow {
 pub struct Leg {
     /// Along the axis.
     pub at: f64,
-    /// Where across: a lane's number, or between two lanes.
+    /// A lane number, fractional between lanes.
     pub lane: f64,
     pub end: End,
 }
@@ -133,11 +133,11 @@ pub struct Leg {
 pub enum End {
     Delivered,
     Lost(Loss),
-    /// Still on its way when the run ended.
+    /// Still in flight when the run ended.
     UnderWay,
 }
 
-/// Every kind of mark that has a word of its own: the first of a kind in a run carries it.
+/// The kinds of mark that have a name in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
     Durable,
@@ -189,7 +189,7 @@ impl From<Loss> for MarkKind {
     }
 }
 
-/// The kind of mark with which a fault on a node strikes, if it has one.
+/// The kind of mark for an injected fault, if it has one.
 pub fn struck_kind(fault: &Fault) -> Option<MarkKind> {
     match fault {
         Fault::Crash { .. } => Some(MarkKind::Down),

@@ -1,7 +1,8 @@
-//! The message flow of a run: its marks, for whichever window of time is looked at.
+//! The message flow (space-time diagram) of a run.
 //!
-//! Nothing is laid out ahead: an index over messages and stretches says what meets a window, and only that is made into
-//! marks ([`marks`]), drawn ([`draw`]) and labelled ([`labels`]). So a run of 100,000 events costs what is on screen.
+//! Layout is lazy. An interval index finds the messages and stretches in a window, and only those become marks
+//! ([`marks`]), paths ([`draw`]) and labels ([`labels`]). The cost depends on what is on screen, even with 100,000
+//! events.
 
 mod arrow;
 mod bands;
@@ -16,6 +17,7 @@ pub mod labels;
 pub mod lanes;
 pub mod layout;
 pub mod marks;
+mod messages;
 pub(crate) mod note;
 pub mod pending;
 pub mod place;
@@ -25,7 +27,6 @@ pub mod ruler;
 pub mod sheet;
 mod walls;
 mod wanted;
-mod ways;
 pub mod words;
 
 pub use lanes::{Area, Geometry, Orientation, Point};
@@ -45,7 +46,7 @@ use folds::Fold;
 use marks::struck_kind;
 use walls::Wall;
 
-/// The event at which what the run is asked about breaks. All else that breaks is told in the list of what is checked.
+/// The event that violates the scenario's main property. Other violations appear only in the property list.
 pub fn broken_at(run: &Run) -> Option<EventIndex> {
     match run.asked()?.verdict {
         Verdict::Violated { at, .. } => Some(at),
@@ -53,7 +54,7 @@ pub fn broken_at(run: &Run) -> Option<EventIndex> {
     }
 }
 
-/// The event that causes the violation of what the run is asked about.
+/// The violation marker: the event that causes the main property's violation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Break {
     pub event: EventIndex,
@@ -61,7 +62,7 @@ pub struct Break {
     pub px: f64,
 }
 
-/// The index over a run from which any window of its flow is made.
+/// An index over a run, from which any window of its flow is built.
 #[derive(Clone, Debug)]
 pub struct Flow {
     messages: Intervals,
@@ -73,11 +74,11 @@ pub struct Flow {
     /// Whether room is kept for a note.
     has_note: bool,
     walls: Vec<Wall>,
-    /// Where what is asked about breaks.
+    /// The violation marker.
     broken: Option<Break>,
     /// Where each kind of mark first appears: the index of the message, stretch, event or fault.
     first: SortedMap<MarkKind, u32>,
-    /// What only repeats itself, and is folded.
+    /// The collapsed periodic interval.
     repeat: Option<Repeat>,
     length: f64,
 }
@@ -143,7 +144,7 @@ impl Flow {
         }
     }
 
-    /// The kinds of marks in use, for a list of what they mean.
+    /// The kinds of mark in use, for the legend.
     pub fn kinds(&self) -> impl Iterator<Item = MarkKind> + '_ {
         self.first.keys().copied()
     }
@@ -152,7 +153,7 @@ impl Flow {
         self.repeat.is_some_and(|repeat| (repeat.from..repeat.to).contains(&at))
     }
 
-    /// Every mark that meets a window, in the order of where they begin. Lines, bars and walls are cut at its edges.
+    /// The marks in a window, ordered by their start. Lines, bars and walls are clipped to it.
     pub fn marks(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = self.lasting(run, axis, from, to);
         marks.extend(self.arrows_entering(run, axis, from));
@@ -162,7 +163,7 @@ impl Flow {
         marks
     }
 
-    /// Lifelines, bars, walls, gaps and the folded tail in a window, cut at its edges.
+    /// The marks that span time in a window, clipped to it: lifelines, bands, walls, axis breaks and folds.
     pub fn lasting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = self.lifelines(run, axis, from, to);
         // A gap or a fold belongs to the window that holds its middle.
@@ -257,7 +258,7 @@ impl Flow {
         marks
     }
 
-    /// Whether a node is down at a place along the axis.
+    /// Whether a node is down at a position along the axis.
     pub fn is_down(&self, run: &Run, axis: &Axis, node: NodeId, along: f64) -> bool {
         let at = axis.instant(along);
         self.stretches.meeting(at, at).any(|index| {
@@ -266,7 +267,7 @@ impl Flow {
         })
     }
 
-    /// Squares, diamonds, crosses and breaks in a window: from its start, up to but not at its end.
+    /// The point marks in `from..to`: disk writes, timers, faults and the violation marker.
     pub fn points(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let trace = &run.trace;
         let mut marks = Vec::new();
@@ -344,7 +345,7 @@ fn first_appearances(run: &Run) -> SortedMap<MarkKind, u32> {
     for (event, step) in trace.events.iter().enumerate() {
         match trace.steps[*step as usize].kind {
             StepKind::Durable(_) => see(MarkKind::Durable, event),
-            // One that is over at once, when the run begins, has been waited for by nobody.
+            // Ignore timers that fire at time zero.
             StepKind::Fire(_) if trace.event(event as u32).at > Instant::START => see(MarkKind::Timer, event),
             StepKind::Disconnected(_) => see(MarkKind::Disconnected, event),
             StepKind::Strike(fault) => {

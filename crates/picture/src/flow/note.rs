@@ -10,7 +10,7 @@ use crate::svg;
 use faultline_scenario::story::Note;
 use faultline_text::Text;
 
-/// A note is wide enough to lie between two lanes, or narrow enough to stand ahead of the playhead.
+/// A wide note fits between two lanes, and a narrow one ahead of the playhead.
 const WIDE_PX: f64 = 360.0;
 pub(super) const NARROW_PX: f64 = 188.0;
 const LINE_PX: f64 = 16.5;
@@ -23,7 +23,7 @@ pub(super) fn height(lines: usize) -> f64 {
     lines as f64 * LINE_PX + 2.0 * PADDING_PX.1
 }
 
-/// What a note may say: everything if there is room, and its heading alone.
+/// The candidate texts of a note: in full if that fits, then its heading alone.
 pub(super) fn texts(sheet: &Sheet, note: &Note) -> Vec<String> {
     let geometry = sheet.geometry;
     let forms = match geometry.orientation {

@@ -1,5 +1,5 @@
-//! Finds room for labels: the same input always gives the same places. Each label has a list of places that it could
-//! take, the best first; it takes the one that costs least among those that overlap no other label and leave no edge.
+//! Deterministic, greedy label placement. Each label takes its cheapest candidate position that stays on the page and
+//! overlaps no other label.
 
 use super::labels::{Label, Page};
 use super::lanes::{Area, Orientation, Point};
@@ -40,7 +40,7 @@ pub(super) enum Spot {
     Note,
 }
 
-/// A label that a page would like to have.
+/// A label that is waiting to be placed.
 #[derive(Clone, Debug)]
 pub(super) struct Wanted {
     pub event: EventIndex,
@@ -48,19 +48,19 @@ pub(super) struct Wanted {
     pub along: f64,
     pub across: f64,
     pub spot: Spot,
-    /// What it may say, the longest first.
+    /// Its candidate texts, longest first.
     pub texts: Vec<String>,
     pub class: &'static str,
     pub priority: Priority,
 }
 
-/// What it costs a label to cover an arrow, an arrowhead or a small mark, a band, and a lifeline.
+/// The penalties for covering an arrow, an arrowhead or small mark, a band, and a lifeline.
 const OVER_ARROW: f64 = 2.0;
 const OVER_MARK: f64 = 9.0;
 const OVER_BAND_RIGHT: f64 = 40.0;
 const OVER_BAND_DOWN: f64 = 1.0;
 const OVER_LANE: f64 = 1.5;
-/// What it costs to use a shorter text, and the most that a label may cost.
+/// The penalty for a shorter text, and the maximum cost of a label.
 const SHORTER: f64 = 7.0;
 const COST_MAX: f64 = 36.0;
 
@@ -73,11 +73,11 @@ pub(super) fn label_width(text: &str, class: &str) -> f64 {
     letters::width(text) * LABEL_FONT_PX / letters::LABEL_PX * if is_regular { 1.0 } else { letters::BOLD } + 7.0
 }
 
-/// A page whose labels are being placed: so many of them take long that it is done in pieces.
+/// Label placement in progress. It is incremental, because a dense page takes longer than a frame.
 pub struct Placing {
     /// By priority, then by distance from the decisive event.
     wanted: IntoIter<Wanted>,
-    room: Room,
+    room: Occupancy,
     page: Page,
 }
 
@@ -90,11 +90,12 @@ impl Placing {
     ) -> Placing {
         let distance = |wanted: &Wanted| wanted.event.abs_diff(sheet.run.story().decisive);
         sort_by(&mut wanted, |a, b| a.priority.cmp(&b.priority).then(distance(a).cmp(&distance(b))));
-        let room = Room::new(sheet, ends, obstacles);
+        let room = Occupancy::new(sheet, ends, obstacles);
         Placing { wanted: wanted.into_iter(), room, page: Page::default() }
     }
 
-    /// Finds room for so many more labels on the sheet that they were gathered from; says whether others are left.
+    /// Places up to `count` more labels, and returns whether any remain. `sheet` must be the one they were collected
+    /// from.
     pub fn go_on(&mut self, sheet: &Sheet, count: usize) -> bool {
         for wanted in self.wanted.by_ref().take(count) {
             match self.room.best(sheet, &wanted, true) {
@@ -117,37 +118,37 @@ impl Placing {
     }
 }
 
-/// How long a stretch of the axis shares one entry of the index over obstacles, in pixels.
+/// The length of a bucket of the obstacle index, in pixels along the axis.
 const BUCKET_PX: f64 = 96.0;
 
-struct Room {
+struct Occupancy {
     bounds: Area,
-    /// One for each stretch of the page.
+    /// The obstacle index.
     buckets: Vec<Bucket>,
     from: f64,
 }
 
-/// What meets a stretch of the page.
+/// The obstacles in one interval of the page.
 #[derive(Default)]
 struct Bucket {
-    /// Each arrow and mark with what it costs to cover it.
-    arrows: Vec<Standing<((Point, Point), f64)>>,
-    marks: Vec<Standing<(Area, f64)>>,
+    /// Arrows and marks, each with the penalty for covering it.
+    arrows: Vec<Obstacle<((Point, Point), f64)>>,
+    marks: Vec<Obstacle<(Area, f64)>>,
     labels: Vec<Area>,
 }
 
-/// What a label should not stand over, and the first bucket in which it is.
+/// A shape that labels avoid, and the first bucket that holds it.
 #[derive(Clone, Copy)]
-struct Standing<T> {
+struct Obstacle<T> {
     shape: T,
     first_bucket: usize,
 }
 
-impl Room {
-    fn new<'m>(sheet: &Sheet, (from, to): (f64, f64), marks: impl Iterator<Item = &'m Mark>) -> Room {
+impl Occupancy {
+    fn new<'m>(sheet: &Sheet, (from, to): (f64, f64), marks: impl Iterator<Item = &'m Mark>) -> Occupancy {
         let geometry = sheet.geometry;
         let buckets = ((to - from) / BUCKET_PX).ceil().max(1.0) as usize;
-        let mut room = Room {
+        let mut room = Occupancy {
             bounds: geometry.area(from, to, 0.0, geometry.across),
             buckets: (0..buckets).map(|_| Bucket::default()).collect(),
             from,
@@ -181,7 +182,7 @@ impl Room {
                 for leg in &arrow.legs {
                     let (start, end) = sheet.segment(arrow, leg);
                     let buckets = self.buckets_of(arrow.sent, leg.at);
-                    let line = Standing { shape: ((start, end), weight * OVER_ARROW), first_bucket: *buckets.start() };
+                    let line = Obstacle { shape: ((start, end), weight * OVER_ARROW), first_bucket: *buckets.start() };
                     for bucket in &mut self.buckets[buckets] {
                         bucket.arrows.push(line);
                     }
@@ -220,7 +221,7 @@ impl Room {
     fn add_area(&mut self, sheet: &Sheet, area: Area, cost: f64) {
         let (from, to) = sheet.geometry.along_of(&area);
         let buckets = self.buckets_of(from, to);
-        let mark = Standing { shape: (area, cost), first_bucket: *buckets.start() };
+        let mark = Obstacle { shape: (area, cost), first_bucket: *buckets.start() };
         for bucket in &mut self.buckets[buckets] {
             bucket.marks.push(mark);
         }
@@ -234,7 +235,7 @@ impl Room {
         }
     }
 
-    /// The label at the best of its places; none if all would overlap a label (when that matters) or leave the page.
+    /// The label at its cheapest position. `None` if all leave the page or, with `among_labels`, overlap a label.
     fn best(&self, sheet: &Sheet, wanted: &Wanted, among_labels: bool) -> Option<Label> {
         let is_note = wanted.spot == Spot::Note;
         let is_vital = wanted.priority <= Priority::Fault;
@@ -274,7 +275,7 @@ impl Room {
                     .all(|bucket| bucket.labels.iter().all(|label| !label.meets(area))))
     }
 
-    /// What it costs to stand there; anything from `limit` on is too much to be told exactly.
+    /// The cost of a position. The sum stops early once it reaches `limit`.
     fn cost(&self, sheet: &Sheet, area: &Area, limit: f64) -> f64 {
         let geometry = sheet.geometry;
         let (from, to) = sheet.geometry.along_of(area);
@@ -290,7 +291,7 @@ impl Room {
         let buckets = self.buckets_of(from, to);
         let first = *buckets.start();
         for (index, bucket) in buckets.clone().zip(&self.buckets[buckets]) {
-            // What stands in several buckets counts in the first of them that the area meets.
+            // Count an obstacle that spans several buckets only once.
             let marks =
                 bucket.marks.iter().filter(|one| one.shape.0.meets(area) && one.first_bucket.max(first) == index);
             let arrows =
@@ -308,7 +309,7 @@ impl Room {
 
 /// Whether a segment passes through an area.
 fn crosses((start, end): (Point, Point), area: &Area) -> bool {
-    // Most pass far from it, which comparisons alone tell: the least of two numbers is a call in WebAssembly.
+    // Fast rejection with comparisons only: `f64::min` is a function call in WebAssembly.
     let (right, bottom) = (area.x + area.width, area.y + area.height);
     if (start.y <= area.y && end.y <= area.y)
         || (start.y >= bottom && end.y >= bottom)
@@ -317,18 +318,18 @@ fn crosses((start, end): (Point, Point), area: &Area) -> bool {
     {
         return false;
     }
-    // The part of the segment that lies between the area's edges, one pair of edges after the other.
+    // Liang–Barsky clipping, one axis at a time.
     let (mut first, mut last) = (0.0_f64, 1.0_f64);
-    for (from, way, low, high) in
+    for (from, delta, low, high) in
         [(start.x, end.x - start.x, area.x, right), (start.y, end.y - start.y, area.y, bottom)]
     {
-        if way == 0.0 {
+        if delta == 0.0 {
             if from <= low || from >= high {
                 return false;
             }
             continue;
         }
-        let (a, b) = ((low - from) / way, (high - from) / way);
+        let (a, b) = ((low - from) / delta, (high - from) / delta);
         first = first.max(a.min(b));
         last = last.min(a.max(b));
     }

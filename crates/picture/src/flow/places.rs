@@ -1,4 +1,4 @@
-//! The candidate positions of a label, whichever way time runs.
+//! The candidate positions of a label, in either orientation.
 
 use super::lanes::{Area, Orientation, Point};
 use super::place::{Spot, Wanted};
@@ -7,7 +7,7 @@ use super::sheet::Sheet;
 /// Where along an arrow its label may sit, the best first.
 const FRACTIONS: [f64; 9] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82, 0.11, 0.89];
 
-/// The areas that a label of this size could take, each with what it costs to be so far from the best one.
+/// The candidate areas for a label of this size, each with its penalty.
 pub(super) fn places(sheet: &Sheet, wanted: &Wanted, width: f64, height: f64) -> Vec<(Area, f64)> {
     let geometry = sheet.geometry;
     let is_down = geometry.orientation == Orientation::Down;

@@ -18,23 +18,23 @@ pub const RULER_DOWN_PX: f64 = 0.0;
 /// How much of the ruler the playhead's time covers on either side.
 const PLAYHEAD_REACH_PX: f64 = 40.0;
 
-/// So far before a page an instant is looked for that its first one may read like, in pixels along the axis.
+/// How far before a page to look for a tick with the same text as its first, in pixels along the axis.
 const EDGE_PX: f64 = 200.0;
 
-/// One word on the ruler.
+/// A label on the ruler.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// The middle of the word, in pixels along the axis.
+    /// Its centre, in pixels along the axis.
     pub along: f64,
-    /// How much of the axis its box takes, in pixels along it.
+    /// Its width, in pixels along the axis.
     pub extent: f64,
-    /// Where its stroke stands; none for the period of a folded tail.
+    /// The position of its tick mark. `None` for the label of a periodic tail.
     pub stroke: Option<f64>,
     pub text: String,
 }
 
 impl Tick {
-    /// Whether its word stands whole between two places along the axis.
+    /// Whether it lies entirely within a range of the axis.
     pub fn fits(&self, from: f64, to: f64) -> bool {
         self.along - self.extent / 2.0 >= from && self.along + self.extent / 2.0 <= to
     }
@@ -68,7 +68,7 @@ pub(super) fn page(sheet: &Sheet, page: usize) -> Vec<Tick> {
         ticks.push(tick((px + end) / 2.0, None, repeats(repeat.period).in_language(sheet.language).to_string()));
     }
     ticks.retain(inside);
-    // Instants that read the same are one, across the edge of a page too.
+    // Skip ticks with the same text as the previous one, even across pages.
     let before = sheet.axis.stations(from - EDGE_PX, from).take_while(|(_, px)| *px < from).last();
     let mut last: Option<String> = before.map(|(at, _)| instant(at));
     let folded = sheet.axis.repeat().map(|(repeat, ..)| repeat.from..repeat.to);

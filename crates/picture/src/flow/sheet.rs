@@ -1,5 +1,4 @@
-//! A sheet: a run's flow on an axis, with lanes of given places and words of one language. Everything that is drawn or
-//! pointed at is asked of it.
+//! The sheet: a run's flow with its axis, geometry and language. It is the entry point for drawing and hit testing.
 
 use super::bands::band_of;
 use super::camera::LABEL_AHEAD_PX;
@@ -17,13 +16,13 @@ use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Language;
 
-/// How long a page of labels is in pixels along the axis: labels avoid each other within a page and never cross its
-/// edges, so that pages are placed independently. A run up to [`SINGLE_PAGE_PX_MAX`] is one page.
+/// The length of a page of labels, in pixels along the axis. Labels never cross a page's edges, so pages are placed
+/// independently. A run up to [`SINGLE_PAGE_PX_MAX`] is one page.
 pub const PAGE_PX: f64 = 960.0;
 /// See [`PAGE_PX`].
 pub const SINGLE_PAGE_PX_MAX: f64 = 4_800.0;
 
-/// Blank paper before the first instant and after the last one, in pixels along the axis, for marks and labels.
+/// The margins before the first instant and after the last, in pixels along the axis.
 pub const LEAD_PX: f64 = 32.0;
 pub const TRAIL_PX: f64 = 64.0;
 
@@ -38,12 +37,12 @@ pub struct Sheet<'a> {
 }
 
 impl Sheet<'_> {
-    /// The same sheet with its zero elsewhere along the axis.
+    /// The same sheet with another origin along the axis.
     pub fn from_origin(self, origin: f64) -> Self {
         Sheet { geometry: self.geometry.from_origin(origin), ..self }
     }
 
-    /// Where the paper ends, in pixels along the axis.
+    /// The end of the canvas, in pixels along the axis.
     pub fn end(&self) -> f64 {
         self.flow.length() + self.trail() / self.geometry.zoom
     }
@@ -63,17 +62,17 @@ impl Sheet<'_> {
         self.drawn(self.flow.arrows_starting(self.run, self.axis, from, to))
     }
 
-    /// The arrows under way at a place that left before it.
+    /// The arrows in flight at a position.
     pub fn draw_entering(&self, at: f64) -> Vec<Drawn> {
         self.drawn(self.flow.arrows_entering(self.run, self.axis, at))
     }
 
-    /// Squares, diamonds, crosses and breaks of a window, the highest layer.
+    /// The point marks of a window, the highest layer.
     pub fn draw_points(&self, from: f64, to: f64) -> Vec<Drawn> {
         self.drawn(self.flow.points(self.run, self.axis, from, to))
     }
 
-    /// What this run has in a window that `present` has not, for a ghost drawn behind it: its arrows only.
+    /// This run's arrows in a window that `present` doesn't have, to draw behind it as a ghost.
     pub fn draw_ghost(&self, present: &Sheet, from: f64, to: f64) -> Vec<Drawn> {
         let there = present.flow.arrows_starting(present.run, present.axis, from, to);
         let mut own = self.flow.arrows_starting(self.run, self.axis, from, to);
@@ -96,12 +95,12 @@ impl Sheet<'_> {
         drawn
     }
 
-    /// The number of pages that labels stand on.
+    /// The number of label pages.
     pub fn pages(&self) -> usize {
         if self.end() <= SINGLE_PAGE_PX_MAX { 1 } else { (self.end() / PAGE_PX).ceil() as usize }
     }
 
-    /// The page at a place along the axis.
+    /// The page at a position along the axis.
     pub fn page_at(&self, along: f64) -> usize {
         if self.pages() == 1 { 0 } else { ((along / PAGE_PX).max(0.0) as usize).min(self.pages() - 1) }
     }
@@ -142,8 +141,7 @@ impl Sheet<'_> {
     }
 }
 
-/// The same marks with bars that look the same and overlap on one side of a lane drawn as one: of many that hold or wait
-/// only their union can be seen.
+/// Merges overlapping bars of the same look on a lane, because only their union is visible.
 fn joined(marks: Vec<Mark>) -> Vec<Mark> {
     let mut bars = Vec::new();
     let mut others = Vec::new();

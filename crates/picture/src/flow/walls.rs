@@ -14,12 +14,12 @@ pub(super) struct Wall {
     pub one_way: Option<Side>,
     pub slow: bool,
     pub from: f64,
-    /// Infinite if nothing ends it.
+    /// Infinite if the fault never heals.
     pub to: f64,
 }
 
 impl Wall {
-    /// The piece of it in a window.
+    /// The wall clipped to a window.
     pub fn mark(&self, from: f64, to: f64) -> Mark {
         let shape = Shape::Wall {
             after: self.after,
@@ -50,7 +50,7 @@ pub(super) fn walls(run: &Run, axis: &Axis) -> Vec<Wall> {
         match fault {
             Fault::Partition { groups, one_way, .. } => {
                 for (before, after) in gaps_between(groups, run.topology.nodes.len()) {
-                    // The first group cannot reach the others: what it sends stops at the wall.
+                    // In a one-way partition, messages from the first group are dropped.
                     let first_is_before = groups.first().is_some_and(|group| group.contains(&before));
                     let side = if first_is_before { Side::After } else { Side::Before };
                     wall(NodeId(after.0 - 1), one_way.then_some(side), false);
@@ -66,7 +66,7 @@ pub(super) fn walls(run: &Run, axis: &Axis) -> Vec<Wall> {
     walls
 }
 
-/// Neighbours among the lanes that a partition names, if they are on different sides: a wall stands before the second.
+/// Pairs of adjacent partitioned nodes that are in different groups. A wall is drawn before the second of each pair.
 fn gaps_between(groups: &[Vec<NodeId>], nodes: usize) -> Vec<(NodeId, NodeId)> {
     let group_of = |node: NodeId| groups.iter().position(|group| group.contains(&node));
     let named: Vec<NodeId> = (0..nodes as u8).map(NodeId).filter(|node| group_of(*node).is_some()).collect();
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_wall_stands_between_neighbours_on_different_sides() {
+    fn a_wall_separates_adjacent_nodes_of_different_groups() {
         let groups = [vec![NodeId(0), NodeId(1)], vec![NodeId(2), NodeId(3)]];
         assert_eq!(gaps_between(&groups, 4), [(NodeId(1), NodeId(2))]);
         let islands = [vec![NodeId(1)], vec![NodeId(0), NodeId(3)]];

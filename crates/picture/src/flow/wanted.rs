@@ -1,4 +1,4 @@
-//! Gathers the labels of a page: what each says, what it belongs to, and which are placed first.
+//! The labels of a page before placement: their texts, anchors and priorities.
 
 use super::lanes::Orientation;
 use super::marks::{Arrow, End, Mark, MarkKind, Shape, Target, struck_kind};
@@ -29,12 +29,12 @@ pub(super) enum Priority {
 /// Arrows with the same label that leave this close to each other are one fan, in pixels along the axis.
 const FAN_PX: f64 = 24.0;
 
-pub(super) struct Gathering<'a> {
+pub(super) struct Collector<'a> {
     pub sheet: &'a Sheet<'a>,
     pub wanted: Vec<Wanted>,
 }
 
-impl Gathering<'_> {
+impl Collector<'_> {
     fn text(&self, text: &Text) -> String {
         text.in_language(self.sheet.language).to_owned()
     }
@@ -121,7 +121,7 @@ impl Gathering<'_> {
                 let StepKind::Fire(timer) = trace.event(event).kind else { return };
                 let word = term(run.scenario.protocol, trace.local(timer).name.kind, self.sheet.language);
                 let word = faultline_protocol::card::literal(without_gloss(&word));
-                // A timer that only paces the workload is no news; one that gives up waiting is.
+                // Only timeouts are labelled, not timers that pace the workload.
                 let label = term(run.scenario.protocol, trace.local(timer).name.kind, Language::English);
                 let is_timeout = label.contains("timeout") || label.contains("time-out");
                 if story.is_detailed && is_timeout && !self.wanted.iter().any(|other| other.texts[0] == word.en) {

@@ -15,7 +15,7 @@ impl MarkKind {
             MarkKind::Durable => Text::new("fsync", "落盘"),
             MarkKind::Timer => Text::new("Timer", "定时器"),
             MarkKind::Holds => Text::new("Holds", "持有"),
-            MarkKind::BelievesToHold => Text::new("Thinks it holds", "自以为持有"),
+            MarkKind::BelievesToHold => Text::new("Stale holder", "误以为持锁"),
             MarkKind::WaitsForLock => Text::new("Waiting", "等待中"),
             MarkKind::InDoubt => Text::new("In doubt", "存疑"),
             MarkKind::Leads => Text::new("Leader", "Leader"),
@@ -60,10 +60,10 @@ impl MarkKind {
                 Text::new("Purple band: the node considers itself the leader", "紫色条：节点认为自己是 Leader")
             }
             MarkKind::Disconnected => {
-                Text::new("Two strokes: the node learns that a connection broke", "两道斜线：节点得知连接已断开")
+                Text::new("Two slashes: the node detects a broken connection", "双斜线：节点检测到连接断开")
             }
             MarkKind::Paused => {
-                Text::new("Hatching: the node is paused while time goes on", "斜纹：节点停顿，时间照常流逝")
+                Text::new("Hatching: the node is paused; clocks keep running", "斜纹：节点停顿，时间照常流逝")
             }
             MarkKind::Down | MarkKind::PowerLoss => {
                 Text::new("Hatching without a lifeline: the node is down", "没有生命线的斜纹：节点已宕机")
@@ -78,8 +78,8 @@ impl MarkKind {
             MarkKind::Delayed => Text::new("Ring: when a delayed message was due", "圆环：延迟的消息本应在此到达"),
             MarkKind::Partition => Text::new("Zigzag: a network partition", "锯齿线：网络分区"),
             MarkKind::OneWay => Text::new(
-                "Zigzag with feet: messages from that side are dropped",
-                "带脚的锯齿线：这一侧发出的消息全部丢失",
+                "Zigzag with end ticks: messages from that side are dropped",
+                "带短线的锯齿线：这一侧发出的消息全部丢失",
             ),
             MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),
             MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
@@ -128,13 +128,13 @@ pub(super) fn message_word(run: &Run, name: &MessageName) -> Text {
     }
 }
 
-/// The protocol's own word for a message, record, timer or intervention kind; the kind itself if it has none.
+/// The protocol's label for a message, record, timer or intervention kind, or else the kind itself.
 pub fn term(protocol: &dyn Protocol, kind: &str, language: Language) -> String {
     let term = protocol.terms().iter().find(|term| term.kind == kind);
     term.map_or_else(|| kind.to_string(), |term| term.label.in_language(language).to_string())
 }
 
-/// What is done from outside, as the protocol names it: its short term, or else the words on its button.
+/// An intervention's name: its short term, or else its button's label.
 pub fn intervention(protocol: &dyn Protocol, key: &str, language: Language) -> String {
     let named = faultline_protocol::disk::intervention(protocol.interventions(), key);
     match (protocol.terms().iter().any(|term| term.kind == key), named) {
@@ -143,7 +143,7 @@ pub fn intervention(protocol: &dyn Protocol, key: &str, language: Language) -> S
     }
 }
 
-/// What the folded tail says.
+/// The label of a periodic tail.
 pub fn repeats(period: Span) -> Text {
     let period = period.short();
     say!("repeats every {period}", "每 {period} 重复一次")

@@ -1,4 +1,4 @@
-//! A bar for each operation, from its call to its answer.
+//! One bar per operation, from invocation to response.
 
 use super::{Frame, Shown};
 use faultline_sim::sorted::SortedMap;
@@ -7,7 +7,7 @@ use faultline_sim::trace::NodeId;
 /// An operation on its client's lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// Its place in the history.
+    /// Its index in the history.
     pub operation: u32,
     pub lane: usize,
     pub from: f64,
@@ -25,23 +25,23 @@ pub enum Look {
     Changes,
     /// Hollow.
     Reads,
-    /// Hatched: there is no answer.
+    /// Hatched: no response.
     Open,
 }
 
-/// How much an operation matters.
+/// An operation's emphasis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// Others have the word.
+    /// Dimmed: not part of the violation.
     Aside,
     Plain,
-    /// It excludes the answer of another.
+    /// It conflicts with the violating operation.
     Excludes,
-    /// No order explains its answer.
+    /// It can't be linearized.
     Wrong,
 }
 
-/// The bars that are in the picture, in the order of their calls.
+/// The visible bars, in invocation order.
 pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
     let history = shown.history;
     let not = shown.contradiction();
@@ -49,7 +49,7 @@ pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
         None => Weight::Plain,
         Some(not) if not.operation == place => Weight::Wrong,
         Some(not) if not.excluded_by.contains(&place) => Weight::Excludes,
-        Some(_) if frame.tear.is_none() => Weight::Plain,
+        Some(_) if frame.violation.is_none() => Weight::Plain,
         Some(_) => Weight::Aside,
     };
     let mut next: SortedMap<NodeId, f64> = SortedMap::new();
@@ -64,11 +64,11 @@ pub(super) fn bars(shown: &Shown, frame: &Frame) -> Vec<Bar> {
         let (to, look) = match operation.answered.map(|answered| answered.min(frame.last + 1)) {
             Some(answered) if answered < frame.first => continue,
             Some(answered) => (frame.x(answered), if operation.changes { Look::Changes } else { Look::Reads }),
-            // Up to now, or until the client went on without its answer.
+            // A pending operation extends to the present, or to the client's next one.
             None => (next.map_or(frame.x(frame.last) + frame.step, |next| next - 2.0), Look::Open),
         };
         if to < from {
-            // Its client had gone on before the picture begins.
+            // It ended before the window.
             continue;
         }
         let operation = place as u32;

@@ -1,29 +1,29 @@
-//! The instants at which operations took effect, and what was held in between.
+//! Linearization points, and the values between them.
 
 use super::bars::Bar;
 use super::labels::Label;
 use super::{Frame, Weight};
 use faultline_sim::show::{Effect, History};
 
-/// An order that explains all answers.
+/// A linearization.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Effects {
-    /// Where each operation took effect, in this order.
+    /// The linearization points, in order.
     pub at: Vec<(f64, f64)>,
     pub held: Vec<Held>,
 }
 
-/// A value, from where it was held.
+/// A value, and the position at which it takes effect.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Held {
     pub x: f64,
-    /// None where the next value comes too soon.
+    /// `None` if there is no room before the next value.
     pub value: Option<Label>,
 }
 
 impl Effects {
     pub(super) fn of(history: &History, order: &[Effect], bars: &[Bar], frame: &Frame) -> Effects {
-        // Each takes effect as soon as it was called and all before it have: in that gap between calls and answers.
+        // Each point is as early as possible: after its invocation and after all earlier points.
         let mut gaps: Vec<u32> = Vec::new();
         for effect in order {
             let called = history.operations.get(effect.operation as usize).map_or(0, |operation| operation.called);
@@ -40,7 +40,7 @@ impl Effects {
                 at.push((x, frame.y(bar.lane, 0.0)));
             }
             if values.last().is_some_and(|(_, value)| *value != effect.holds) {
-                // What was held before the picture begins stands at its edge.
+                // The value from before the window is drawn at its left edge.
                 match is_drawn {
                     true => values.push((x, &effect.holds)),
                     false => values = vec![(frame.lanes, &effect.holds)],

@@ -1,11 +1,11 @@
-//! Histories to draw: registers and counters, explained or not, short, long and empty.
+//! Test histories: linearizable or not, short, long and empty.
 
 use faultline_sim::show::{Contradiction, Effect, Explained, History, Operation};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
-/// A history from lines of "client what value call answer": `w` writes, `r` reads; `-` is no answer.
+/// A history from lines of "client kind value invocation response": `w` writes, `r` reads, and `-` is no response.
 pub fn history(lines: &[&str], explained: Explained) -> History {
     let operation = |line: &&str| {
         let [client, what, value, called, answered] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
@@ -21,7 +21,7 @@ pub fn history(lines: &[&str], explained: Explained) -> History {
         }
     };
     History {
-        title: Text::new("What clients were told", "客户端得到的答复"),
+        title: Text::new("Client history", "客户端操作历史"),
         clients: (0..4).map(NodeId).collect(),
         initially: "0".to_owned(),
         operations: lines.iter().map(operation).collect(),
@@ -34,7 +34,7 @@ fn in_order(effects: &[(u32, &str)]) -> Explained {
     Explained::InOrder(effects.iter().map(effect).collect())
 }
 
-/// Eleven operations on a register that one order explains; a write has no answer and no effect.
+/// Eleven linearizable operations on a register. One write has no response and no effect.
 pub fn healthy() -> History {
     let lines = [
         "0 w 1 1 4",
@@ -53,7 +53,7 @@ pub fn healthy() -> History {
     history(&lines, in_order(&order))
 }
 
-/// A value is read that was replaced before.
+/// A stale read.
 pub fn broken() -> History {
     let lines = [
         "0 w 8 1 -",
@@ -79,7 +79,7 @@ pub fn broken() -> History {
     )
 }
 
-/// It broke at once.
+/// A violation in the first operation.
 pub fn broken_at_once() -> History {
     let not = Contradiction {
         operation: 0,
@@ -90,7 +90,7 @@ pub fn broken_at_once() -> History {
     history(&["0 r 7 1 2", "1 r 0 3 4", "0 r 0 5 6"], Explained::Not(not))
 }
 
-/// So many operations, one client after the other.
+/// Sequential operations by four clients in turn.
 pub fn long(count: u32) -> History {
     let lines: Vec<String> = (0..count)
         .map(|place| {

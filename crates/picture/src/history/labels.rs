@@ -1,12 +1,12 @@
-//! What stands over the bars: the words where they fit, otherwise the value alone, otherwise nothing.
+//! The labels above the bars: the full text if it fits, or else the value alone, or else nothing.
 
 use super::bars::Bar;
 use super::{Frame, Shown, Weight};
 
-/// Words that have found their place.
+/// A positioned label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// Where they begin, the line that they stand on, and how wide they are at most.
+    /// Its left edge, baseline and maximum width.
     pub x: f64,
     pub y: f64,
     pub width: f64,
@@ -14,16 +14,16 @@ pub struct Label {
     pub weight: Weight,
 }
 
-/// Between two labels.
+/// The gap between labels.
 const APART: f64 = 6.0;
 
-/// A label for each bar that has room for one; those that matter choose first. Where not all have room for their words, each
-/// client's first ones say what a value means.
+/// Labels the bars, the most emphasized first. If space is short, only each client's first read and first write get
+/// their full text.
 pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
     let operation = |bar: &Bar| &shown.history.operations[bar.operation as usize];
     let says = |bar: &Bar| operation(bar).says.in_language(shown.language);
     let widest = bars.iter().map(|bar| frame.wide(says(bar))).fold(0.0, f64::max);
-    // From a call to the client's next one there are two steps at least.
+    // A client's invocations are at least two steps apart.
     let all_fit = widest + APART <= 2.0 * frame.step;
     let mut explained: Vec<(usize, bool)> = Vec::new();
     let mut labels: Vec<(usize, Label)> = Vec::new();
@@ -31,8 +31,8 @@ pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
         for bar in bars.iter().filter(|bar| bar.weight == weight) {
             let (kind, value) = ((bar.lane, operation(bar).changes), operation(bar).value.as_str());
             let taken = || labels.iter().filter(|(lane, _)| *lane == bar.lane).map(|(_, label)| label);
-            let in_words = all_fit || value.is_empty() || bar.weight > Weight::Plain || !explained.contains(&kind);
-            let label = in_words.then(|| place(bar, says(bar), frame, taken())).flatten();
+            let is_full = all_fit || value.is_empty() || bar.weight > Weight::Plain || !explained.contains(&kind);
+            let label = is_full.then(|| place(bar, says(bar), frame, taken())).flatten();
             if label.is_some() && !value.is_empty() {
                 explained.push(kind);
             }
@@ -43,14 +43,14 @@ pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
     labels.into_iter().map(|(_, label)| label).collect()
 }
 
-/// Where words stand over a bar, if they fit between those that are there.
+/// Positions a label above a bar, if it fits between the existing ones.
 fn place<'a>(bar: &Bar, words: &str, frame: &Frame, taken: impl Iterator<Item = &'a Label> + Clone) -> Option<Label> {
     let width = frame.wide(words);
-    // No words go through the break.
-    let tear = frame.tear.filter(|tear| bar.from <= *tear).map_or(frame.width, |tear| tear - 5.0);
+    // Labels don't cross the violation marker.
+    let tear = frame.violation.filter(|tear| bar.from <= *tear).map_or(frame.width, |tear| tear - 5.0);
     let behind = taken.clone().filter(|other| other.x >= bar.from).map(|other| other.x - APART);
     let end = behind.fold(tear, f64::min);
-    // Those that matter may begin before their bar; others end before the client's next one, now or soon.
+    // An emphasized label may start before its bar. Others must end before the client's next operation.
     let (x, end) = match bar.weight > Weight::Plain {
         true => (bar.from.min(end - width), end),
         false => (bar.from, end.min(bar.next.unwrap_or(bar.to + frame.step) - APART / 2.0)),

@@ -5,11 +5,11 @@ use super::{Frame, Label, Picture, Tear, Weight};
 use crate::marks::{Group, Marks, corners};
 use crate::path::Path;
 
-/// From one stroke of a hatched bar to the next.
+/// The spacing of the hatching.
 const HATCH: f64 = 5.0;
 
 impl Picture {
-    /// A group for the lanes, one for each operation, then what joins them.
+    /// Groups for the lanes, each operation, the linearization or violation marker, and the labels.
     pub fn marks(&self) -> Vec<Group> {
         let bars = self.bars.iter().map(|bar| self.bar(bar));
         let effects = self.effects.as_ref().map(|_| self.order());
@@ -103,7 +103,7 @@ impl Picture {
         marks.group(u32::MAX, "tear".to_owned())
     }
 
-    /// Over everything else: lines may pass behind them.
+    /// The labels, drawn last so that lines pass behind them.
     fn words(&self) -> Group {
         let mut marks = Marks::default();
         self.labels.iter().for_each(|label| self.label(&mut marks, label));
@@ -124,9 +124,9 @@ fn weight(weight: Weight) -> &'static str {
     }
 }
 
-/// What goes across the break is drawn in two pieces.
+/// Splits a span at the violation marker.
 fn pieces(frame: &Frame, from: f64, to: f64, mut draw: impl FnMut(f64, f64)) {
-    match frame.tear.filter(|tear| from < *tear && *tear < to) {
+    match frame.violation.filter(|tear| from < *tear && *tear < to) {
         Some(tear) => {
             draw(from, tear);
             draw(tear, to);

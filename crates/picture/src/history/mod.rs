@@ -1,16 +1,18 @@
-//! What clients asked and were told, as plain data: a lane for each client, a bar for each operation.
+//! A client history as plain data: a lane per client and a bar per operation.
 //!
-//! More ink is more certain: a filled bar changed the value, a hollow one read it, a hatched one has no answer. Where one order
-//! explains all answers, a line joins the operations in it, and the values that were held stand beneath. Where none does, the
-//! paper breaks at the first answer that none explains, and all but the operations that exclude it stand back.
+//! A filled bar is a write, a hollow one a read, and a hatched one has no response. In a linearizable history, a line
+//! joins the linearization points, with the values below. Otherwise a violation marker is drawn at the first response
+//! that can't be linearized, and operations that don't conflict with it are dimmed.
+//!
+//! A *step* is an invocation or a response.
 
 mod bars;
+mod caption;
 mod effects;
 mod labels;
 mod marks;
 mod overview;
 mod svg;
-mod told;
 mod window;
 
 #[cfg(test)]
@@ -19,11 +21,11 @@ mod fixture;
 mod tests;
 
 pub use bars::{Bar, Look, Weight};
+pub use caption::told;
 pub use effects::{Effects, Held};
 pub use labels::Label;
 pub use overview::{OVERVIEW_HEIGHT, overview};
 pub use svg::write;
-pub use told::told;
 pub use window::Window;
 
 use super::letters;
@@ -31,7 +33,7 @@ use faultline_sim::show::{Contradiction, Explained, History};
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text};
 
-/// What is shown.
+/// The input of a picture.
 #[derive(Clone, Copy)]
 pub struct Shown<'a> {
     pub history: &'a History,
@@ -48,75 +50,75 @@ impl Shown<'_> {
     }
 }
 
-/// The room that a picture has, in pixels.
+/// The space available to a picture, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
     pub width: f64,
-    /// From one client to the next.
+    /// The lane spacing.
     pub pitch: f64,
-    /// How many calls and answers there will be: each has its place from the start, so that none moves in a play.
+    /// The final number of steps, so that bars don't move during playback.
     pub steps: u32,
-    /// The last call or answer that is drawn, if somebody has chosen it.
+    /// The last step to draw, if the user has chosen one.
     pub last: Option<u32>,
 }
 
-/// From one client to the next, in pixels: as near as words allow, and as far as is of use.
+/// The limits of the lane spacing, in pixels.
 const PITCH_MIN: f64 = 42.0;
 const PITCH_MAX: f64 = 120.0;
-/// What is above the first lane and under the last.
+/// The margins above the first lane and below the last.
 const TOP: f64 = 38.0;
 const FOOT: f64 = 48.0;
-/// From one call or answer to the next. What does not fit so is moved through its room.
+/// The limits of the step width. A picture that doesn't fit scrolls.
 const STEP_MIN: f64 = 5.5;
 const STEP_MAX: f64 = 96.0;
-/// No more calls and answers than these are drawn.
+/// The most steps that are drawn.
 const STEPS_MAX: u32 = 400;
-/// Before the first of them there is room for the value that was held, after the last for whatever goes on.
+/// The margins for the initial value and for pending operations.
 const LEAD: f64 = 16.0;
 const MARGIN: f64 = 12.0;
-/// What no order explains displaces all that comes after it, as everywhere.
-const TORN: f64 = 6.0;
-/// How large letters and bars are.
+/// The vertical offset of everything after the violation marker.
+const VIOLATION_OFFSET: f64 = 6.0;
+/// A size class for text and bars.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Size {
-    /// From this distance between lanes and between calls on.
+    /// The minimum lane spacing and step width for this class.
     pitch: f64,
     step: f64,
-    letters: f64,
+    font_px: f64,
     class: &'static str,
     /// Half of a bar's height.
     half: f64,
 }
 
 const SIZES: [Size; 3] = [
-    Size { pitch: 96.0, step: 40.0, letters: 24.0, class: "huge ", half: 9.0 },
-    Size { pitch: 64.0, step: 14.0, letters: 18.0, class: "large ", half: 7.0 },
-    Size { pitch: 0.0, step: 0.0, letters: letters::LABEL_PX, class: "", half: 4.5 },
+    Size { pitch: 96.0, step: 40.0, font_px: 24.0, class: "huge ", half: 9.0 },
+    Size { pitch: 64.0, step: 14.0, font_px: 18.0, class: "large ", half: 7.0 },
+    Size { pitch: 0.0, step: 0.0, font_px: letters::LABEL_PX, class: "", half: 4.5 },
 ];
 
 static VALUE: Text = Text::new("value", "值");
 
 impl Room {
-    /// Room for so many clients in a height that is given, or in as much as they need.
+    /// Fits the lanes to a height, or uses the minimum spacing without one.
     pub fn new(width: f64, height: Option<f64>, clients: usize, steps: u32) -> Room {
         let pitch = height.map_or(PITCH_MIN, |height| (height - TOP - FOOT) / clients.max(1) as f64);
         Room { width, pitch: pitch.clamp(PITCH_MIN, PITCH_MAX).floor(), steps, last: None }
     }
 }
 
-/// Where things stand, in pixels.
+/// The picture's geometry, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Frame {
     width: f64,
     pitch: f64,
-    /// Where the lanes begin, and from one call or answer to the next.
+    /// The left edge of the lanes, and the step width.
     lanes: f64,
     step: f64,
-    /// The first call or answer that is drawn, and the last there is so far.
+    /// The first and last steps drawn.
     first: u32,
     last: u32,
     size: Size,
-    tear: Option<f64>,
+    violation: Option<f64>,
 }
 
 impl Frame {
@@ -125,7 +127,7 @@ impl Frame {
         let names = history.clients.iter().map(|client| bold((shown.name)(*client), 15.0));
         let lanes = names.fold(letters::width(VALUE.in_language(shown.language)), f64::max) + 10.0;
         let wrong = shown.contradiction().and_then(|not| history.operations.get(not.operation as usize)?.answered);
-        // What came long after the break is not drawn: the break is.
+        // Keep the violation in view by omitting steps long after it.
         let last = history.steps().min(wrong.map_or(u32::MAX, |wrong| wrong.saturating_add(STEPS_MAX / 2)));
         let last = room.last.unwrap_or(last);
         let steps = room.steps.clamp(1, STEPS_MAX);
@@ -138,52 +140,52 @@ impl Frame {
             first: last.saturating_sub(steps) + 1,
             last,
             size: SIZES.into_iter().find(|size| room.pitch >= size.pitch && step >= size.step).unwrap_or(SIZES[2]),
-            tear: None,
+            violation: None,
         };
-        frame.tear = wrong.filter(|wrong| (frame.first..=last).contains(wrong)).map(|wrong| frame.x(wrong) + 3.0);
+        frame.violation = wrong.filter(|wrong| (frame.first..=last).contains(wrong)).map(|wrong| frame.x(wrong) + 3.0);
         frame
     }
 
-    /// Where a call or an answer stands; those before the first that is drawn stand with it.
+    /// The position of a step, clamped to the first one drawn.
     fn x(&self, step: u32) -> f64 {
         self.lanes + LEAD + f64::from(step.saturating_sub(self.first)) * self.step
     }
 
-    /// The middle of a lane, at a place along it.
+    /// The centre line of a lane at `x`.
     fn y(&self, lane: usize, x: f64) -> f64 {
-        let fall = if self.tear.is_some_and(|tear| x > tear) { TORN } else { 0.0 };
+        let fall = if self.violation.is_some_and(|violation| x > violation) { VIOLATION_OFFSET } else { 0.0 };
         TOP + lane as f64 * self.pitch + fall
     }
 
-    /// The line on which the values stand.
+    /// The baseline of the values.
     fn values(&self, clients: usize) -> f64 {
         self.y(clients.saturating_sub(1), 0.0) + FOOT - 12.0
     }
 
-    /// How wide words are.
+    /// The width of a text.
     fn wide(&self, words: &str) -> f64 {
-        bold(words, self.size.letters)
+        bold(words, self.size.font_px)
     }
 }
 
-/// How wide words are in letters of a size, bold or not, at most.
+/// An upper bound on the width of a text at a font size, bold or not.
 fn bold(words: &str, size: f64) -> f64 {
     letters::width(words) / letters::LABEL_PX * size * 1.1
 }
 
-/// The break.
+/// The violation marker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tear {
     pub x: f64,
-    /// Where it ends, over what could have been told.
+    /// Its lower end, above the possible values.
     pub foot: f64,
-    /// From each answer that excludes the wrong one to the call of the next, where that came after it.
+    /// Real-time order edges between the conflicting operations, from a response to the next invocation.
     pub why: Vec<[(f64, f64); 2]>,
-    /// What could have been told instead of the wrong answer.
+    /// The values that the operation could have returned.
     pub possible: Option<Label>,
 }
 
-/// A history as it is drawn.
+/// A history, laid out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub width: f64,
@@ -192,12 +194,12 @@ pub struct Picture {
     pub clients: Vec<String>,
     pub bars: Vec<Bar>,
     pub labels: Vec<Label>,
-    /// None where no order explains all answers.
+    /// `None` without a linearization.
     pub effects: Option<Effects>,
     pub tear: Option<Tear>,
-    /// What the bottom row is about, where it says what was held.
+    /// The label of the row of values.
     pub value: Option<&'static str>,
-    /// Where one looks if it does not all fit: at the break, otherwise at the newest call or answer.
+    /// The scroll target: the violation marker, or else the latest step.
     pub focus: f64,
     frame: Frame,
 }
@@ -221,14 +223,14 @@ impl Picture {
             labels,
             value: effects.is_some().then(|| VALUE.in_language(shown.language)),
             effects,
-            focus: frame.tear.unwrap_or(frame.x(frame.last)),
+            focus: frame.violation.unwrap_or(frame.x(frame.last)),
             frame,
         }
     }
 }
 
 fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<Tear> {
-    let (not, x) = (shown.contradiction()?, frame.tear?);
+    let (not, x) = (shown.contradiction()?, frame.violation?);
     let bar = |place: u32| bars.iter().find(|bar| bar.operation == place);
     let few: Vec<&Bar> = not.excluded_by.iter().chain([&not.operation]).copied().filter_map(bar).collect();
     let pairs = few.iter().zip(few.iter().skip(1)).filter(|(one, next)| one.look != Look::Open && one.to < next.from);
@@ -240,5 +242,5 @@ fn tear(shown: &Shown, bars: &[Bar], frame: &Frame) -> Option<Tear> {
         let width = frame.wide(&words);
         Label { x: (x - width).max(0.0), y, width, words, weight: Weight::Wrong }
     });
-    Some(Tear { x, foot: y - frame.size.letters, why, possible })
+    Some(Tear { x, foot: y - frame.size.font_px, why, possible })
 }

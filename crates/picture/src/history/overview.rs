@@ -1,5 +1,5 @@
-//! All of a long history in one strip. A column is as high as the slowest answer to what was called there, counted in calls
-//! and answers of others; it has full height where none came.
+//! An overview strip of a long history. A column's height is the longest operation invoked there, in steps. It has full
+//! height if an operation got no response.
 
 use super::Window;
 use crate::marks::{Group, Marks, corners};
@@ -10,7 +10,7 @@ pub const OVERVIEW_HEIGHT: f64 = 56.0;
 const COLUMN: f64 = 3.0;
 const AMPLITUDE: f64 = 20.0;
 
-/// The strip in so many pixels, with the window that is drawn beneath it and the break.
+/// The strip, with the current window and the violation marker.
 pub fn overview(history: &History, window: Window, width: f64) -> Group {
     let steps = f64::from(history.steps() + 1);
     let x = |step: u32| f64::from(step) / steps * width;

@@ -1,10 +1,10 @@
-//! The picture as the text of an SVG file that stands by itself, from the same marks that the page draws.
+//! The history picture as a standalone SVG file, from the same marks as on the page.
 
 use super::Picture;
 use crate::marks::File;
 use crate::svg::Inks;
 
-/// Writes a picture under the sentence that says what it shows.
+/// Writes a picture under its title.
 pub fn write(picture: &Picture, title: &str, inks: Inks) -> String {
     let style = include_str!("../../styles/history.css");
     let file = File { class: "client-history", width: picture.width, height: picture.height, title, style };

@@ -2,7 +2,7 @@ use super::*;
 use crate::svg::Inks;
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
-/// A small phone's width without its margins, a panel beside the words, a tablet, the picture's place on a wide screen.
+/// Picture widths: two phones, a side panel, a tablet and a wide screen.
 const WIDTHS: [f64; 5] = [288.0, 328.0, 440.0, 740.0, 1100.0];
 
 fn name(node: NodeId) -> &'static str {
@@ -13,7 +13,7 @@ fn shown(history: &History, language: Language) -> Shown<'_> {
     Shown { history, name: &|node| name(node), language }
 }
 
-/// Every picture of every sample: in both languages, at every width, as high as it needs and as high as a screen.
+/// Visits every fixture in both languages, at every width, with and without a fixed height.
 fn each(mut look: impl FnMut(&str, &Picture)) {
     for (name, history) in fixture::all() {
         for width in WIDTHS {
@@ -27,17 +27,17 @@ fn each(mut look: impl FnMut(&str, &Picture)) {
     }
 }
 
-fn all_words(picture: &Picture) -> Vec<&Label> {
+fn all_labels(picture: &Picture) -> Vec<&Label> {
     let held = picture.effects.iter().flat_map(|effects| &effects.held).filter_map(|held| held.value.as_ref());
     let possible = picture.tear.iter().filter_map(|tear| tear.possible.as_ref());
     picture.labels.iter().chain(held).chain(possible).collect()
 }
 
 #[test]
-fn no_words_cover_others_or_leave_the_picture() {
+fn labels_neither_overlap_nor_leave_the_picture() {
     each(|name, picture| {
-        let all = all_words(picture);
-        let size = picture.frame.size.letters;
+        let all = all_labels(picture);
+        let size = picture.frame.size.font_px;
         for (place, one) in all.iter().enumerate() {
             assert!(one.x >= 0.0 && one.x + one.width <= picture.width, "{name}: {one:?}");
             assert!(one.y - size >= 0.0 && one.y + 4.0 <= picture.height, "{name}: {one:?}");
@@ -50,20 +50,20 @@ fn no_words_cover_others_or_leave_the_picture() {
 }
 
 #[test]
-fn no_words_stand_on_a_bar_or_in_the_break() {
+fn labels_avoid_bars_and_the_violation_marker() {
     each(|name, picture| {
         let frame = &picture.frame;
-        for label in all_words(picture) {
+        for label in all_labels(picture) {
             if let Some(tear) = &picture.tear {
                 let is_apart =
-                    label.x > tear.x || label.x + label.width < tear.x || label.y - frame.size.letters >= tear.foot;
+                    label.x > tear.x || label.x + label.width < tear.x || label.y - frame.size.font_px >= tear.foot;
                 assert!(is_apart, "{name}: {label:?} is torn at {}", tear.x);
             }
             for bar in &picture.bars {
                 let y = frame.y(bar.lane, bar.from);
                 let is_beside = label.x + label.width <= bar.from || label.x >= bar.to;
                 assert!(
-                    is_beside || label.y + 3.0 <= y - frame.size.half || label.y - frame.size.letters >= y,
+                    is_beside || label.y + 3.0 <= y - frame.size.half || label.y - frame.size.font_px >= y,
                     "{name}: {label:?}"
                 );
             }
@@ -84,7 +84,7 @@ fn a_client_does_one_thing_at_a_time() {
 }
 
 #[test]
-fn each_operation_takes_effect_between_its_call_and_its_answer() {
+fn linearization_points_lie_between_invocation_and_response() {
     let history = fixture::healthy();
     let picture = Picture::of(&shown(&history, Language::English), &Room::new(740.0, None, 4, history.steps()));
     let effects = picture.effects.expect("an order");
@@ -100,7 +100,7 @@ fn each_operation_takes_effect_between_its_call_and_its_answer() {
 }
 
 #[test]
-fn a_play_moves_nothing() {
+fn the_layout_is_stable_during_playback() {
     let whole = fixture::long(20);
     let room = Room::new(740.0, Some(400.0), 4, whole.steps());
     let end = Picture::of(&shown(&whole, Language::English), &room);
@@ -123,11 +123,11 @@ fn a_play_moves_nothing() {
 }
 
 #[test]
-fn what_no_order_explains_breaks_the_paper() {
+fn a_non_linearizable_history_has_a_violation_marker() {
     for width in WIDTHS {
         let history = fixture::broken();
         let picture = Picture::of(&shown(&history, Language::English), &Room::new(width, None, 4, history.steps()));
-        let tear = picture.tear.as_ref().expect("a tear");
+        let tear = picture.tear.as_ref().expect("a violation marker");
         assert!(picture.effects.is_none() && tear.why.len() == 1);
         let strong: Vec<_> = picture.labels.iter().filter(|label| label.weight > Weight::Plain).collect();
         let said: Vec<_> = strong.iter().map(|label| (label.words.as_str(), label.weight)).collect();
@@ -167,15 +167,14 @@ fn a_window_opens_on_the_operations_that_contradict_each_other() {
         let window = Window::opening(&history, width);
         let tear =
             |window: Window| Picture::of(&shown(&history, Language::English), &window.room(&history, width)).tear;
-        assert_eq!(tear(window).expect("a tear").why.len(), 1);
+        assert_eq!(tear(window).expect("a violation marker").why.len(), 1);
         assert_eq!([tear(window.around(100)), tear(window.around(19_000))], [None, None]);
     }
 }
 
-/// Writes the pictures into a folder, for whoever wants to see them:
-/// `FAULTLINE_PICTURES=/tmp cargo test --lib picture::history`.
+/// To inspect the pictures, write them to a folder: `FAULTLINE_PICTURES=/tmp cargo test -p faultline-picture history`.
 #[test]
-fn each_picture_is_a_file_that_stands_by_itself() {
+fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, history) in fixture::all() {
         for (width, inks, language) in

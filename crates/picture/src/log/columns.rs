@@ -1,31 +1,31 @@
-//! The columns: one for each entry where they fit. Where they do not, long stretches in which no server changes are folded
-//! into one column each; where even that is too much, the oldest of them are one.
+//! Log columns, one per entry if they fit. Otherwise long uniform ranges are folded into one column each, and if that
+//! is not enough, the oldest ranges are merged.
 
 use super::{Frame, bold};
 use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{LogEntry, Logs, ServerLog};
 
-/// The gap that a comb stands in, and how far into it.
+/// The width of the gap for a quorum line, and the line's offset in it.
 pub(super) const GAP: f64 = 12.0;
 const IN_GAP: f64 = 5.0;
-/// So many gaps have their room from the start, so that nothing moves when a comb comes.
+/// Room for this many gaps is reserved, so that nothing moves when a quorum appears.
 const GAPS_USUAL: usize = 2;
-/// Longer stretches are folded, to a width that tells a little of their length.
+/// Longer ranges are folded, to a width that grows with the logarithm of their length.
 const UNFOLDED_MAX: u32 = 3;
 const FOLDED_MIN: f64 = 44.0;
 const FOLDED_MAX: f64 = 96.0;
-/// How wide an entry is in a log that is folded, and how wide it is at most.
+/// The maximum width of a single entry in a folded log.
 const FOLDED_ENTRY: f64 = 28.0;
 
-/// A column: an entry, or a stretch of them.
+/// A column: one entry or a folded range.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Column {
-    /// The first of its entries, and how many they are.
+    /// Its first index and number of entries.
     pub first: u32,
     pub count: u32,
-    /// It stands for stretches that differ.
+    /// Whether it merges ranges that differ.
     pub is_mixed: bool,
-    /// From where the logs begin.
+    /// Relative to the start of the logs.
     pub x: f64,
     pub width: f64,
 }
@@ -44,12 +44,12 @@ impl Column {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Columns {
     pub all: Vec<Column>,
-    /// Where combs stand, in the order in which gaps were asked for.
+    /// The positions of the quorum lines, in the order requested.
     pub gaps: Vec<f64>,
     pub width: f64,
 }
 
-/// Entries that are drawn as one column, or as several that are alike.
+/// A range of entries, drawn as one folded column or as a column each.
 #[derive(Clone, Copy)]
 struct Stretch {
     first: u32,
@@ -61,7 +61,7 @@ struct Stretch {
 impl Stretch {
     fn width(&self, entry: f64) -> f64 {
         match (self.is_folded, self.is_mixed) {
-            // What is left of the oldest entries leaves the room to the newest.
+            // Merged old entries get the minimum, to leave room for new ones.
             (_, true) => FOLDED_MIN,
             (true, false) => f64::from(8 * self.count.ilog2()).clamp(FOLDED_MIN, FOLDED_MAX),
             (false, false) => f64::from(self.count) * entry,
@@ -69,13 +69,13 @@ impl Stretch {
     }
 }
 
-/// The last entry that a server has.
+/// A server's last log index.
 pub(super) fn last(server: &ServerLog) -> u32 {
     server.snapshot + server.entries.len() as u32
 }
 
 impl Columns {
-    /// Columns with gaps after these entries, for a width and for as many entries as there will be.
+    /// Lays out columns in `width`, with gaps after the given indices and room for `planned` entries.
     pub(super) fn of(logs: &Logs, gaps: &[u32], width: f64, frame: &Frame, planned: u32) -> Columns {
         let end = logs.servers.iter().map(last).max().unwrap_or(0);
         let widest = labels(logs).map(|label| bold(label, 1.0)).fold(0.0, f64::max);
@@ -85,13 +85,13 @@ impl Columns {
         let mut room = width - GAP * gaps.len().max(GAPS_USUAL) as f64;
         let is_folded = f64::from(end) * least > room;
         if is_folded {
-            // Whoever ends in a folded stretch says where, behind it.
+            // Reserve room for the last index of a log that ends in a folded range.
             room -= bold(&grouped(end.into()), 13.0) + 8.0;
             stretches = fold(stretches, gaps, least, room);
         }
         let entries: u32 = stretches.iter().filter(|stretch| !stretch.is_folded).map(|stretch| stretch.count).sum();
         let folded: f64 = stretches.iter().filter(|stretch| stretch.is_folded).map(|stretch| stretch.width(0.0)).sum();
-        // On the narrowest screens even that may be too much.
+        // On the narrowest screens, folded columns shrink further.
         let shrunk = ((room - f64::from(entries) * least) / folded.max(1.0)).clamp(0.2, 1.0);
         let share = |entries: u32| ((room - folded * shrunk) / f64::from(entries.max(1))).floor();
         let entry = match share(planned.max(entries)) {
@@ -113,17 +113,17 @@ impl Columns {
     }
 }
 
-/// Every word that stands in an entry.
+/// The labels of all entries.
 fn labels(logs: &Logs) -> impl Iterator<Item = &str> {
     logs.servers.iter().flat_map(|server| server.entries.iter().flatten()).map(label)
 }
 
-/// What stands in an entry.
+/// An entry's label: its value, or else its epoch.
 pub(super) fn label(entry: &LogEntry) -> &str {
     entry.value.as_deref().unwrap_or(&entry.epoch.name)
 }
 
-/// The stretches in which no server changes.
+/// The maximal ranges that are uniform on every server.
 fn stretches(logs: &Logs, end: u32, gaps: &[u32]) -> Vec<Stretch> {
     let mut begins = vec![false; end as usize + 2];
     let mut begin = |entry: u32| {
@@ -153,7 +153,7 @@ fn stretches(logs: &Logs, end: u32, gaps: &[u32]) -> Vec<Stretch> {
     stretches
 }
 
-/// Folds what is long, then joins the oldest until all is within the room; never across a gap.
+/// Folds long ranges, then merges the oldest until they fit. It never merges across a gap.
 fn fold(mut stretches: Vec<Stretch>, gaps: &[u32], entry: f64, room: f64) -> Vec<Stretch> {
     for stretch in &mut stretches {
         stretch.is_folded = stretch.count > UNFOLDED_MAX;

@@ -1,4 +1,4 @@
-//! Logs to draw: figures 7 and 8 of the Raft paper, slots with a hole, a vote that is split, ten thousand entries.
+//! Test logs: Figures 7 and 8 of the Raft paper, slots with a hole, a split vote and 10,000 entries.
 
 use faultline_sim::show::{EntryState, Epoch, Lease, LogEntry, Logs, Place, Quorum, QuorumOn, ServerLog};
 use faultline_sim::time::{Instant, Span};
@@ -8,14 +8,15 @@ use faultline_text::say;
 
 pub const NOW: Instant = Instant::from_micros(6_000);
 
-/// A server as a line: entries by epoch and count, an epoch of 0 for a hole; the rest by the numbers of entries.
+/// A compact server description. `entries` holds (epoch, count) pairs, with epoch 0 for a hole; other fields are log
+/// indices.
 #[derive(Clone, Copy)]
 pub struct Server {
     pub place: Place,
     pub epoch: u32,
     pub entries: &'static [(u32, u32)],
     pub snapshot: u32,
-    /// The first ones, and some that stand alone.
+    /// The committed prefix, and entries chosen out of order.
     pub decided: u32,
     pub chosen: &'static [u32],
     pub on_disk: u32,
@@ -62,7 +63,7 @@ impl Server {
     }
 }
 
-/// Who agrees, on what, and what follows.
+/// A quorum: its subject, its members, whether it decides, and its label.
 type Agreed = (QuorumOn, &'static [u8], bool, Text);
 
 fn logs(servers: &[Server], agreed: Vec<Agreed>) -> Logs {
@@ -89,7 +90,7 @@ fn committed(entry: u32, on: &'static [u8], of: u8) -> Agreed {
     (QuorumOn::Entry(entry), on, true, say!("committed: on {servers} of {of}", "已提交：{servers}/{of} 台"))
 }
 
-/// Figure 8, step c: on three of five, and not committed.
+/// Figure 8(c): an entry is on three of five servers, but not committed.
 pub fn eight() -> Logs {
     let follower = Server { epoch: 4, entries: &[(1, 1), (2, 1)], decided: 1, ..SERVER };
     let servers = [
@@ -105,7 +106,7 @@ pub fn eight() -> Logs {
     logs(&servers, agreed)
 }
 
-/// Figure 8, step d, after entry 2 had been counted as committed.
+/// Figure 8(d), after entry 2 was wrongly counted as committed.
 pub fn eight_broken() -> Logs {
     let follower = Server { epoch: 5, entries: &[(1, 1), (2, 1)], decided: 2, ..SERVER };
     let servers = [
@@ -119,7 +120,7 @@ pub fn eight_broken() -> Logs {
     Logs { broken: Some(2), ..logs(&servers, agreed) }
 }
 
-/// Figure 7: a leader and six followers after years of accidents.
+/// Figure 7: a leader and six followers with divergent logs.
 pub fn seven() -> Logs {
     let server = Server { epoch: 8, ..SERVER };
     let servers = [
@@ -134,7 +135,7 @@ pub fn seven() -> Logs {
     logs(&servers, vec![elected(&[0, 1, 2, 5, 6], 7), committed(9, &[0, 1, 3, 4], 7)])
 }
 
-/// Slots with a hole, and what stands in them.
+/// Slots with values and a hole.
 pub fn slots() -> Logs {
     let acceptor = Server { epoch: 2, entries: &[(1, 1), (0, 1), (1, 1)], decided: 1, chosen: &[3], ..SERVER };
     let servers =

@@ -1,24 +1,24 @@
 //! The picture as marks with the classes of `crates/picture/styles/logs.css`.
 
 use super::rows::{Bar, Cell, Ink, Look, News, Row};
-use super::{Comb, Frame, Handle, Picture, TORN, Tear, Turn, bold};
+use super::{Comb, Frame, Handle, Picture, Tear, Turn, VIOLATION_OFFSET, bold};
 use crate::marks::{Group, Mark, Marks, corners};
 use crate::path::Path;
 use faultline_sim::show::{EntryState, Place};
 
-/// Epochs take turns with so many inks; from the second time round on they have a stripe.
-const INKS: u32 = 4;
+/// Epochs cycle through this many colours. After the first cycle they also get a stripe.
+const COLOURS: u32 = 4;
 
-/// The class that has an epoch's ink.
-fn ink(ink: Ink) -> String {
-    match ink {
-        Ink::Epoch(number) => format!("ink-{}", number.saturating_sub(1) % INKS),
+/// The CSS class of an epoch's colour.
+fn colour_class(colour: Ink) -> String {
+    match colour {
+        Ink::Epoch(number) => format!("ink-{}", number.saturating_sub(1) % COLOURS),
         Ink::Mixed => "ink-mixed".to_owned(),
     }
 }
 
 impl Picture {
-    /// A group for each server, then the numbers over them and what joins them.
+    /// A group per server, then one for the indices and quorum lines.
     pub fn marks(&self) -> Vec<Group> {
         let size = self.size();
         let rows = self.rows.iter().enumerate();
@@ -35,7 +35,7 @@ impl Picture {
         groups
     }
 
-    /// The largest letters in which all words fit their entries.
+    /// The largest font at which every label fits its entry.
     fn size(&self) -> (&'static str, f64) {
         let cells = || self.rows.iter().flat_map(|row| &row.bars).flat_map(|bar| &bar.cells);
         let fits = |size: f64| {
@@ -54,8 +54,8 @@ impl Picture {
                 path.outline(&corners(0.0, middle - 13.0, plate, 26.0));
             });
         }
-        marks.words("name", plate / 2.0, middle + 5.0, row.name);
-        marks.words(format!("epoch {}", ink(row.epoch.0)), epoch, middle + 6.0, &row.epoch.1);
+        marks.words("name", plate / 2.0, middle + 5.0, &self.names[key as usize]);
+        marks.words(format!("epoch {}", colour_class(row.epoch.0)), epoch, middle + 6.0, &row.epoch.1);
         if row.place != Place::Down {
             marks.path("lane", |path| {
                 path.stroke((log - 28.0, middle), (log + self.columns.width, middle));
@@ -100,7 +100,7 @@ impl Picture {
 
     fn bar(&self, row: &Row, bar: &Bar, (size, letters): (&'static str, f64), is_last_replaced: bool) -> Group {
         let height = self.frame.height;
-        let top = row.top + if bar.is_torn { TORN } else { 0.0 };
+        let top = row.top + if bar.is_torn { VIOLATION_OFFSET } else { 0.0 };
         let middle = top + height / 2.0;
         let mut marks = Marks::default();
         let Look::Entries(colour, state) = bar.look else {
@@ -109,8 +109,8 @@ impl Picture {
             });
             return marks.group(bar.first, String::new());
         };
-        // The second time round.
-        let has_stripe = matches!(colour, Ink::Epoch(number) if number > INKS);
+        // The colour has been used by an earlier epoch.
+        let has_stripe = matches!(colour, Ink::Epoch(number) if number > COLOURS);
         marks.path("item", |path| {
             path.outline(&corners(bar.x + 2.0, top + 1.0, bar.width - 5.0, height - 2.0));
         });
@@ -159,7 +159,7 @@ impl Picture {
             News::Came => " comes",
             News::Decided => " passes",
         };
-        marks.group(bar.first, format!("{} {state}{news}", ink(colour)))
+        marks.group(bar.first, format!("{} {state}{news}", colour_class(colour)))
     }
 
     fn tear(&self, tear: &Tear) -> Group {
@@ -186,7 +186,7 @@ fn comb(comb: &Comb) -> Group {
     marks.group(0, if comb.decides { "comb" } else { "comb void" }.to_owned())
 }
 
-/// The line that leads down to the words.
+/// The line down to a label.
 fn lead(path: &mut Path, x: f64, top: f64, handle: &Handle) {
     match handle.turn {
         Turn::Right => path.stroke((x, top), (x, handle.y)).line(x + 8.0, handle.y),
@@ -195,7 +195,7 @@ fn lead(path: &mut Path, x: f64, top: f64, handle: &Handle) {
     };
 }
 
-/// The words, from the side on which the line is: their true width is not known here.
+/// Writes a label, anchored on the side of its line because its exact width is unknown.
 fn say(marks: &mut Marks, handle: &Handle) {
     let (side, x) = match handle.turn {
         Turn::Right => ("start", handle.x),

@@ -1,15 +1,14 @@
-//! Copies of one log side by side, as plain data: a row for each server, a column for each entry.
+//! Replicated logs as plain data: a row per server and a column per entry.
 //!
-//! More ink is more certain: dashes are memory, an outline is disk, a filled entry is known to be decided. Whoever agrees is
-//! joined by a comb, with a tooth on each server that counts; it stands in a gap of its own, so that a decision is an entry
-//! that passes it. Where no server differs from the others' course a long log is folded.
+//! A dashed entry is in memory, an outlined one is on disk, and a filled one is known to be committed. A quorum is a
+//! vertical line with a dot on each member, in a gap between columns. Long uniform ranges are folded.
 
 mod columns;
-mod combs;
+mod description;
 mod marks;
+mod quorums;
 mod rows;
 mod svg;
-mod told;
 
 #[cfg(test)]
 mod fixture;
@@ -17,58 +16,60 @@ mod fixture;
 mod tests;
 
 pub use columns::{Column, Columns};
-pub use combs::{Comb, Handle, Tear, Turn};
+pub use description::{describe, told};
+pub use quorums::{Comb, Handle, Tear, Turn};
 pub use rows::{Bar, Cell, Ink, Look, News, Row};
 pub use svg::write;
-pub use told::told;
 
 use super::letters;
 use faultline_scenario::fault_search::grouped;
-use faultline_sim::show::Logs;
+use faultline_sim::show::{Logs, ServerLog};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
-use faultline_text::Language;
+use faultline_text::{Language, Text};
 
-/// What is shown.
+/// The input of a picture.
 #[derive(Clone, Copy)]
 pub struct Shown<'a> {
     pub logs: &'a Logs,
-    /// How they stood before: what has been decided since takes ink.
+    /// The previous state, for animating newly committed entries.
     pub before: Option<&'a Logs>,
     pub name: &'a dyn Fn(NodeId) -> &'static str,
     pub now: Instant,
     pub language: Language,
 }
 
-/// The room that a picture has, in pixels.
+/// The space available to a picture, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
     pub width: f64,
-    /// From one server to the next.
+    /// The row spacing.
     pub pitch: f64,
-    /// How many entries there will be: where they fit, each has its place from the start, so that none moves in a play.
+    /// The final number of entries, so that columns don't move during playback.
     pub entries: u32,
 }
 
-/// From one server to the next, in pixels: as near as words allow, usually, and as far as is of use.
+/// The minimum, default and maximum row spacing, in pixels.
 const PITCH_MIN: f64 = 34.0;
 const PITCH: f64 = 42.0;
 const PITCH_MAX: f64 = 72.0;
-/// What stands between the entries of two servers: how far one has come, and that the next has news.
+/// The gap between rows, for the applied line and the new-entry markers.
 const BETWEEN: f64 = 14.0;
-/// Entries are no higher than this.
+/// The maximum height of an entry.
 const HEIGHT_MAX: f64 = 44.0;
-/// The numbers of the entries stand over the first server, the handles of the combs under the last.
+/// The margins for the indices above the rows and the quorum labels below.
 const TOP: f64 = 28.0;
 const FOOT: f64 = 18.0;
-/// So many handles at most, each on a line of its own. There is always room for all: nothing around the picture moves.
+/// The most quorum labels. Room for all is always reserved, so that the picture's height is constant.
 const HANDLES_MAX: usize = 4;
 const HANDLE_PITCH: f64 = 20.0;
-/// What was lost displaces all that comes after it, as everywhere.
-const TORN: f64 = 6.0;
+/// The vertical offset of everything from a lost entry on.
+const VIOLATION_OFFSET: f64 = 6.0;
+/// The narrowest picture that has room for full display names.
+const FULL_NAMES_WIDTH_MIN: f64 = 440.0;
 
 impl Room {
-    /// Room for so many servers in a height that is given, or in as much as they usually need.
+    /// Fits the rows to a height, or uses the default spacing without one.
     pub fn new(width: f64, height: Option<f64>, servers: usize, entries: u32) -> Room {
         let beside = TOP + FOOT + HANDLES_MAX as f64 * HANDLE_PITCH - BETWEEN;
         let pitch = height.map_or(PITCH, |height| (height - beside) / servers.max(1) as f64);
@@ -76,25 +77,25 @@ impl Room {
     }
 }
 
-/// Where the rows stand, in pixels.
+/// The picture's geometry, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Frame {
     width: f64,
     pitch: f64,
-    /// How high an entry is.
+    /// The height of an entry.
     height: f64,
-    /// How wide a server's name is with its plate, where the middle of its epoch stands, and where its log begins.
+    /// The width of a name plate, the centre of the epoch, and the left edge of the logs.
     plate: f64,
     epoch: f64,
     log: f64,
 }
 
 impl Frame {
-    fn of(shown: &Shown, room: &Room) -> Frame {
+    fn of(shown: &Shown, names: &[String], room: &Room) -> Frame {
         let widest = |all: &mut dyn Iterator<Item = f64>| all.fold(0.0, f64::max);
         let servers = || shown.logs.servers.iter();
-        let plate = widest(&mut servers().map(|server| bold((shown.name)(server.node), 15.0) + 6.0)).max(30.0);
-        // Two digits from the start, so that the tenth epoch moves nothing.
+        let plate = widest(&mut names.iter().map(|name| bold(name, 15.0) + 6.0)).max(30.0);
+        // Reserve two digits, so that nothing moves at epoch 10.
         let epoch = widest(&mut servers().map(|server| bold(&server.epoch.name, 18.0))).max(26.0);
         let votes =
             shown.logs.quorums.iter().filter(|quorum| quorum.on == faultline_sim::show::QuorumOn::Epoch).count();
@@ -104,8 +105,8 @@ impl Frame {
             height: (room.pitch - BETWEEN).min(HEIGHT_MAX),
             plate,
             epoch: plate + 5.0 + epoch / 2.0,
-            // Two candidates usually share the place that one comb needs.
-            log: plate + epoch + 32.0 + combs::VOTES_APART * votes.saturating_sub(2) as f64,
+            // There is room for two election quorums by default.
+            log: plate + epoch + 32.0 + quorums::VOTES_APART * votes.saturating_sub(2) as f64,
         }
     }
 
@@ -118,27 +119,27 @@ impl Frame {
         self.top(row) + self.height / 2.0
     }
 
-    /// Where the handles begin.
+    /// The y of the first quorum label.
     fn foot(&self, servers: usize) -> f64 {
         self.top(servers.saturating_sub(1)) + self.height + FOOT
     }
 }
 
-/// How wide bold letters of a size are.
+/// The width of bold text at a font size.
 fn bold(words: &str, size: f64) -> f64 {
     letters::width(words) / letters::LABEL_PX * size * 1.1
 }
 
-/// The number of an entry, over its column.
+/// A log index above its column.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Index {
     pub x: f64,
     pub number: String,
-    /// As far as something is decided.
+    /// Whether it is the commit index.
     pub is_decided: bool,
 }
 
-/// Logs as they are drawn.
+/// Logs, laid out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub width: f64,
@@ -147,19 +148,33 @@ pub struct Picture {
     pub rows: Vec<Row>,
     pub indexes: Vec<Index>,
     pub combs: Vec<Comb>,
-    /// Where a decided entry was lost.
+    /// The violation marker for a lost committed entry.
     pub tear: Option<Tear>,
-    /// What the numbers of the servers count, and over which place that stands.
+    /// The position and text of the epoch column's heading.
     pub epochs: (f64, String),
+    /// The name on each row.
+    names: Vec<String>,
     frame: Frame,
 }
 
 impl Picture {
+    /// Lays out the logs, calling servers by [`Shown::name`].
     pub fn of(shown: &Shown, room: &Room) -> Picture {
-        let frame = Frame::of(shown, room);
-        let stands = combs::Stands::of(shown.logs);
-        let columns = Columns::of(shown.logs, &stands.gaps, room.width - frame.log, &frame, room.entries);
-        let (combs, tear) = stands.drawn(shown, &columns, &frame);
+        Picture::named(shown, room, &|node| Text::same((shown.name)(node)))
+    }
+
+    /// Lays out the logs, calling servers by their display names. A narrow picture abbreviates them.
+    pub fn named(shown: &Shown, room: &Room, name: &dyn Fn(NodeId) -> Text) -> Picture {
+        let name = |server: &ServerLog| {
+            let name = name(server.node);
+            let short = letters::abbreviated(&name).filter(|_| room.width < FULL_NAMES_WIDTH_MIN);
+            short.unwrap_or_else(|| name.in_language(shown.language).to_owned())
+        };
+        let names: Vec<String> = shown.logs.servers.iter().map(name).collect();
+        let frame = Frame::of(shown, &names, room);
+        let lines = quorums::Lines::of(shown.logs);
+        let columns = Columns::of(shown.logs, &lines.gaps, room.width - frame.log, &frame, room.entries);
+        let (combs, tear) = lines.drawn(shown, &columns, &frame);
         let servers = shown.logs.servers.len();
         Picture {
             width: room.width,
@@ -170,14 +185,15 @@ impl Picture {
             tear,
             columns,
             epochs: (frame.epoch, shown.logs.epochs.in_language(shown.language).to_owned()),
+            names,
             frame,
         }
     }
 }
 
-/// The numbers over the columns: how far it is decided, then the last, then whatever finds room.
+/// The indices above the columns, by priority: the commit index, the last index, then any others that fit.
 fn indexes(logs: &Logs, columns: &Columns, frame: &Frame) -> Vec<Index> {
-    let decided = combs::decided(logs);
+    let decided = quorums::decided(logs);
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let mut indexes = Vec::new();
     let single = |column: &&Column| !column.is_folded();
@@ -185,7 +201,7 @@ fn indexes(logs: &Logs, columns: &Columns, frame: &Frame) -> Vec<Index> {
     for column in first.chain(columns.all.last().filter(single)).chain(&columns.all) {
         let number = grouped(column.first.into());
         let half = bold(&number, letters::LABEL_PX) / 2.0;
-        // That of a stretch stands where it begins.
+        // A folded range's index is left-aligned.
         let middle = if column.is_folded() { half + 2.0 } else { column.width / 2.0 };
         let x = frame.log + column.x + middle;
         if taken.iter().all(|(other, wide)| (other - x).abs() > half + wide + 4.0) {

@@ -1,32 +1,32 @@
-//! The rows: what each server has, neighbours that look alike as one bar.
+//! Log rows, one per server. Adjacent entries that look alike are merged into a bar.
 
 use super::columns::{Column, Columns, label, last};
-use super::{Frame, Shown, TORN};
+use super::{Frame, Shown, VIOLATION_OFFSET};
 use faultline_scenario::fault_search::grouped;
 use faultline_sim::show::{EntryState, LogEntry, Logs, Place, ServerLog};
 use faultline_sim::time::Instant;
 
-/// A server's row. All places are in pixels from the picture's corner.
+/// A server's row. Positions are in pixels from the picture's top left corner.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: &'static str,
     pub place: Place,
-    /// The newest epoch that it knows.
+    /// Its current epoch.
     pub epoch: (Ink, String),
     pub bars: Vec<Bar>,
-    /// From where to where it has applied what it has, and how far that is displaced.
+    /// The lines under its applied entries: start, end and vertical offset.
     pub applied: Vec<(f64, f64, f64)>,
-    /// Over which places it has something new.
+    /// The positions of its new entries.
     pub news: Vec<f64>,
-    /// Where its log ends, if one cannot count that.
+    /// The position and text of its last index, if that is in a folded range.
     pub end: Option<(f64, String)>,
-    /// What is left of its lease, from 0 to 1.
+    /// The remaining fraction of its lease.
     pub lease: Option<f64>,
     /// The upper edge of its entries.
     pub top: f64,
 }
 
-/// Neighbours that look alike.
+/// Adjacent entries that look alike.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
     pub first: u32,
@@ -34,7 +34,7 @@ pub struct Bar {
     pub width: f64,
     pub look: Look,
     pub news: News,
-    /// It comes after an entry that was lost.
+    /// Whether it is at or after a lost entry.
     pub is_torn: bool,
     pub cells: Vec<Cell>,
 }
@@ -46,16 +46,16 @@ pub enum Look {
     Entries(Ink, EntryState),
 }
 
-/// What colour something has.
+/// The colour of an entry or epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
-    /// That of an epoch, by its number.
+    /// The colour of this epoch.
     Epoch(u32),
-    /// None: it stands for several.
+    /// Neutral, for several epochs.
     Mixed,
 }
 
-/// What has happened to entries in this step.
+/// The change to some entries in this step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum News {
     None,
@@ -63,7 +63,7 @@ pub enum News {
     Decided,
 }
 
-/// A column of a bar, and what stands in it.
+/// A column of a bar, with its label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
     pub x: f64,
@@ -72,13 +72,13 @@ pub struct Cell {
     pub is_folded: bool,
 }
 
-/// The entry of that number, if the server has it and not only a snapshot.
+/// The entry at an index, unless it is missing or compacted into a snapshot.
 fn entry(server: &ServerLog, number: u32) -> Option<&LogEntry> {
     let place = number.checked_sub(server.snapshot + 1)?;
     server.entries.get(place as usize)?.as_ref()
 }
 
-/// What a server has in a column, and how much of the column that takes.
+/// A server's look in a column, and the fraction of the column that it fills.
 fn look(server: &ServerLog, column: &Column) -> Option<(Look, f64)> {
     if column.last() <= server.snapshot {
         return Some((Look::Snapshot, 1.0));
@@ -95,7 +95,7 @@ fn look(server: &ServerLog, column: &Column) -> Option<(Look, f64)> {
     }
 }
 
-/// What is new of a column's entries.
+/// The change to a column's entries in this step.
 fn news(server: &ServerLog, before: Option<&ServerLog>, column: &Column) -> News {
     let numbers = || column.first.max(server.snapshot + 1)..=column.last().min(last(server));
     let decided = |number: &u32| {
@@ -126,7 +126,7 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
             x,
             width,
             words: match own {
-                // A stretch says what all its entries have in common, once.
+                // A folded range shows its epoch once.
                 Some(entry) if column.is_folded() && is_first => entry.epoch.name.clone(),
                 Some(entry) if !column.is_folded() => label(entry).to_owned(),
                 _ => String::new(),
@@ -166,11 +166,11 @@ impl Row {
     }
 }
 
-/// The lines under what a server has applied: behind a lost entry it is another history.
+/// The lines under a server's applied entries, offset from a lost entry on.
 fn applied(server: &ServerLog, logs: &Logs, columns: &Columns, frame: &Frame, right: f64) -> Vec<(f64, f64, f64)> {
     let lost = logs.broken.filter(|broken| *broken <= server.applied);
     let whole = lost.map_or(server.applied, |lost| lost.saturating_sub(1));
-    let parts = [(1, whole, 0.0), (whole + 1, server.applied, TORN)];
+    let parts = [(1, whole, 0.0), (whole + 1, server.applied, VIOLATION_OFFSET)];
     let parts = parts.into_iter().filter(|(first, last, _)| first <= last);
     let line = parts.filter_map(|(first, last, fall)| {
         let from = columns.all.iter().find(|column| column.last() >= first)?.x;

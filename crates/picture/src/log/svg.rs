@@ -1,10 +1,10 @@
-//! The picture as the text of an SVG file that stands by itself, from the same marks that the page draws.
+//! The log picture as a standalone SVG file, from the same marks as on the page.
 
 use super::{Picture, Shown, told};
 use crate::marks::File;
 use crate::svg::Inks;
 
-/// Writes a picture of what is shown.
+/// Writes a picture, with its description as the title.
 pub fn write(picture: &Picture, shown: &Shown, inks: Inks) -> String {
     let (title, style) = (told(shown), include_str!("../../styles/logs.css"));
     let title = title.in_language(shown.language);

@@ -4,7 +4,7 @@ use crate::svg::Inks;
 use faultline_sim::show::{EntryState, Quorum, QuorumOn};
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
-/// A small phone's width without its margins, a panel beside the words, a tablet, the picture's place on a wide screen.
+/// Picture widths: two phones, a side panel, a tablet and a wide screen.
 const WIDTHS: [f64; 5] = [288.0, 328.0, 440.0, 740.0, 860.0];
 
 fn name(node: NodeId) -> &'static str {
@@ -19,7 +19,7 @@ fn picture(logs: &Logs, width: f64) -> Picture {
     Picture::of(&shown(logs, Language::English), &Room::new(width, None, logs.servers.len(), 0))
 }
 
-/// Every picture of every sample: in both languages, at every width.
+/// Visits every fixture in both languages and at every width.
 fn each(mut look: impl FnMut(&str, &Logs, &Picture)) {
     for (name, logs) in fixture::all() {
         for width in WIDTHS {
@@ -31,7 +31,7 @@ fn each(mut look: impl FnMut(&str, &Logs, &Picture)) {
     }
 }
 
-/// From where to where a handle's words reach.
+/// The horizontal extent of a label.
 fn reach(handle: &Handle) -> (f64, f64) {
     (handle.x, handle.x + handle.width)
 }
@@ -51,7 +51,7 @@ fn columns_fit_their_room_and_follow_each_other() {
 }
 
 #[test]
-fn a_comb_stands_in_a_gap_and_covers_no_entry() {
+fn quorum_lines_cover_no_entry() {
     each(|name, _, picture| {
         let lines = picture.combs.iter().map(|comb| comb.x).chain(picture.tear.iter().map(|tear| tear.x));
         for x in lines {
@@ -63,7 +63,7 @@ fn a_comb_stands_in_a_gap_and_covers_no_entry() {
 }
 
 #[test]
-fn no_handle_crosses_another_or_covers_its_words() {
+fn quorum_lines_cross_no_label() {
     each(|name, _, picture| {
         let combs = picture.combs.iter().map(|comb| (comb.x, &comb.handle));
         let lines: Vec<(f64, &Handle)> = combs.chain(picture.tear.iter().map(|tear| (tear.x, &tear.handle))).collect();
@@ -125,7 +125,7 @@ fn figure_7_shows_what_each_follower_has() {
     let entries = |epoch, state, count| (Look::Entries(Ink::Epoch(epoch), state), count);
     use EntryState::{Conflicting, Decided, OnDisk};
     assert_eq!(looks(&picture.rows[2]), [entries(1, Decided, 3), entries(4, OnDisk, 1)]);
-    // The comb behind entry 9 parts what it would otherwise join.
+    // The quorum line after entry 9 splits the bar.
     let last = [entries(2, Conflicting, 3), entries(3, Conflicting, 3), entries(3, Conflicting, 2)];
     assert_eq!(looks(&picture.rows[6]), [&[entries(1, Decided, 3)][..], &last].concat());
     let decided = picture.indexes.iter().find(|index| index.is_decided).map(|index| index.number.as_str());
@@ -133,7 +133,7 @@ fn figure_7_shows_what_each_follower_has() {
 }
 
 #[test]
-fn figure_8_joins_three_servers_that_decide_nothing() {
+fn figure_8_shows_a_majority_that_does_not_commit() {
     let picture = picture(&fixture::eight(), 440.0);
     let void = picture.combs.iter().find(|comb| !comb.decides).expect("a comb that decides nothing");
     assert_eq!((void.teeth.len(), void.handle.words.as_str()), (3, "on 3 of 5, older term"));
@@ -144,7 +144,7 @@ fn figure_8_joins_three_servers_that_decide_nothing() {
 #[test]
 fn a_lost_entry_displaces_what_comes_after_it() {
     let picture = picture(&fixture::eight_broken(), 440.0);
-    let tear = picture.tear.as_ref().expect("a tear");
+    let tear = picture.tear.as_ref().expect("a violation marker");
     for bar in picture.rows.iter().flat_map(|row| &row.bars) {
         assert_eq!(bar.is_torn, bar.x > tear.x, "{bar:?}");
     }
@@ -152,7 +152,7 @@ fn a_lost_entry_displaces_what_comes_after_it() {
 }
 
 #[test]
-fn an_entry_that_is_decided_passes_the_comb() {
+fn newly_committed_entries_are_animated() {
     let (before, mut logs) = (fixture::eight(), fixture::eight());
     for entry in logs.servers[0].entries.iter_mut().flatten() {
         (entry.state, entry.is_new) = (EntryState::Decided, false);
@@ -164,7 +164,7 @@ fn an_entry_that_is_decided_passes_the_comb() {
 }
 
 #[test]
-fn a_play_moves_nothing_around_the_picture_and_no_entry_in_it() {
+fn height_and_columns_are_stable_during_playback() {
     let whole = fixture::seven();
     let room = Room::new(740.0, Some(420.0), 7, 12);
     let end = Picture::of(&shown(&whole, Language::English), &room);
@@ -182,7 +182,7 @@ fn a_play_moves_nothing_around_the_picture_and_no_entry_in_it() {
 }
 
 #[test]
-fn nothing_at_all_can_be_drawn() {
+fn empty_and_degenerate_logs_do_not_panic() {
     let mut logs = fixture::eight();
     logs.servers.iter_mut().for_each(|server| server.entries.clear());
     picture(&logs, 328.0).marks();
@@ -195,22 +195,37 @@ fn nothing_at_all_can_be_drawn() {
 }
 
 #[test]
-fn it_is_told_in_both_languages() {
+fn display_names_are_abbreviated_only_in_a_narrow_picture() {
+    let logs = fixture::eight();
+    let shown = shown(&logs, Language::English);
+    let name = |node: NodeId| {
+        let number = node.0 + 1;
+        faultline_text::say!("Server {number}", "服务器 {number}")
+    };
+    for (width, first) in [(328.0, "S1"), (740.0, "Server 1")] {
+        assert_eq!(Picture::named(&shown, &Room::new(width, None, 5, 0), &name).names[0], first);
+    }
+    assert!(describe(&shown, &name).en.starts_with("Server 1 is the leader in term 4."));
+}
+
+#[test]
+fn the_description_is_in_both_languages() {
     let logs = fixture::eight();
     let told = told(&shown(&logs, Language::English));
     assert_eq!(
         told.en,
-        "s1 leads term 4. Votes: elected by 3 of 5 (s1, s2, s3). Up to entry 1: committed: on 5 of 5 (s1, s2, s3, s4, s5). \
-         Up to entry 2: on 3 of 5, older term (s1, s2, s3). s1: 3 entries, the last of term 4, 1 applied. \
-         s2: 2 entries, the last of term 2, 1 applied. s3: 2 entries, the last of term 2, 1 applied. \
-         s4: 1 entries, the last of term 1, 1 applied. s5: 2 entries, the last of term 3, 1 applied, down."
+        "s1 is the leader in term 4. Votes: elected by 3 of 5 (s1, s2, s3). \
+         Up to entry 1: committed: on 5 of 5 (s1, s2, s3, s4, s5). Up to entry 2: on 3 of 5, older term (s1, s2, s3). \
+         s1: last index 3, last term 4, 1 applied. s2: last index 2, last term 2, 1 applied. \
+         s3: last index 2, last term 2, 1 applied. s4: last index 1, last term 1, 1 applied. \
+         s5: last index 2, last term 3, 1 applied, down."
     );
-    assert!(told.zh.starts_with("s1 是任期 4 的领导者。投票：3/5 票当选（s1、s2、s3）。"), "{}", told.zh);
+    assert!(told.zh.starts_with("s1 是任期 4 的 Leader。投票：3/5 票当选（s1、s2、s3）。"), "{}", told.zh);
 }
 
-/// Writes the pictures into a folder, for whoever wants to see them: `FAULTLINE_PICTURES=/tmp cargo test --lib picture::log`.
+/// To inspect the pictures, write them to a folder: `FAULTLINE_PICTURES=/tmp cargo test -p faultline-picture log`.
 #[test]
-fn each_picture_is_a_file_that_stands_by_itself() {
+fn each_picture_exports_as_standalone_svg() {
     let folder = std::env::var_os("FAULTLINE_PICTURES").map(std::path::PathBuf::from);
     for (name, logs) in fixture::all() {
         for (width, inks, language) in

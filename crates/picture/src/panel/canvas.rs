@@ -14,12 +14,12 @@ pub(super) struct Canvas<'a> {
     pub run: &'a Run,
     pub language: Language,
     pub svg: String,
-    pub said: Vec<String>,
+    pub description: Vec<String>,
 }
 
 impl<'a> Canvas<'a> {
     pub fn new(sheet: &Sheet<'a>) -> Canvas<'a> {
-        Canvas { run: sheet.run, language: sheet.language, svg: String::new(), said: Vec::new() }
+        Canvas { run: sheet.run, language: sheet.language, svg: String::new(), description: Vec::new() }
     }
 
     pub fn name(&self, node: NodeId) -> Text {
@@ -34,7 +34,7 @@ impl<'a> Canvas<'a> {
     pub fn say(&mut self, style: Style, point: (f64, f64), text: &Text, room: f64) {
         let words = text.in_language(self.language);
         style.write(&mut self.svg, point, words, room);
-        self.said.push(words.to_owned());
+        self.description.push(words.to_owned());
     }
 
     /// The long wording if it fits, or else the short one.

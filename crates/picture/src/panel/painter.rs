@@ -47,7 +47,7 @@ impl Painter {
         }
         let layers = [background, canvas];
         Drawing {
-            description: layers.iter().flat_map(|layer| &layer.said).cloned().collect::<Vec<_>>().join(", "),
+            description: layers.iter().flat_map(|layer| &layer.description).cloned().collect::<Vec<_>>().join(", "),
             groups: layers.iter().map(|layer| format!("<g>{}</g>", layer.svg)).collect(),
         }
     }

@@ -51,7 +51,7 @@ impl Tile {
 
     fn holder(canvas: &Canvas, holder: &Holder, is_down: bool) -> Tile {
         let (class, state) = match (is_down, holder.believes) {
-            (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍占着锁"), CRASHED]),
+            (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍持有锁"), CRASHED]),
             (false, true) => ("held", [Text::new("holds the lock", "持有锁"), Text::new("holder", "持有锁")]),
             (false, false) => {
                 ("held", [Text::new("owner, but unaware", "已获锁，但不知情"), Text::new("owner", "已获锁")])
@@ -62,16 +62,16 @@ impl Tile {
     }
 
     fn waiter(canvas: &Canvas, waiter: &Waiter, is_down: bool) -> Tile {
-        let (waiting, watching) = (Text::new("waiting", "等待中"), Text::new("watches", "监听中"));
+        let (waiting, watching) = (Text::new("waiting", "等待中"), Text::new("watching", "监听中"));
         let (class, state) = match &waiter.waits_on {
             _ if is_down => ("lost", both(CRASHED)),
             WaitsOn::Nothing => ("lost", [Text::new("no longer waiting", "已不再等待"), Text::new("gone", "已离开")]),
-            WaitsOn::Reply { .. } => ("waiting", [Text::new("awaits a response", "等待响应"), waiting]),
-            WaitsOn::Poll { .. } => ("waiting", [Text::new("will retry", "稍后重试"), Text::new("polls", "轮询")]),
-            WaitsOn::Subscription { .. } => ("waiting", [Text::new("awaits the release", "等待释放通知"), waiting]),
+            WaitsOn::Reply { .. } => ("waiting", [Text::new("awaiting response", "等待响应"), waiting]),
+            WaitsOn::Poll { .. } => ("waiting", [Text::new("will retry", "稍后重试"), Text::new("polling", "轮询")]),
+            WaitsOn::Subscription { .. } => ("waiting", [Text::new("awaiting release", "等待释放通知"), waiting]),
             WaitsOn::Watch { entry, of } => {
-                let Text { en, zh } = of.map_or_else(|| say!("{entry}", "{entry} "), |of| canvas.name(of));
-                ("waiting", [say!("watches {en}", "监听{zh}"), watching])
+                let watched = of.map_or_else(|| say!("{entry}", "{entry}"), |of| canvas.name(of));
+                ("waiting", [say!("watches {watched}", "监听{watched:#}"), watching])
             }
         };
         let watches = if let WaitsOn::Watch { of, .. } = waiter.waits_on { of } else { None };

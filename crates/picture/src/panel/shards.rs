@@ -62,7 +62,7 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Shards { shards, .. }: &Shar
         let states = counts(shard).count() as f64;
         for (class, Text { en, zh }, count) in counts(shard) {
             let wordings = [say!("{en}: {count}", "{zh}：{count} 行"), say!("×{count}", "×{count}")];
-            canvas.said.push(wordings[0].in_language(canvas.language).to_owned());
+            canvas.description.push(wordings[0].in_language(canvas.language).to_owned());
             if is_counted {
                 let words = canvas.fitting(MUTED, &wordings, room / states - 12.0);
                 area.width = (canvas.width(MUTED, words) + 10.0).min(room / states - 2.0);

@@ -69,8 +69,8 @@ impl Fields<'_> {
     fn value(&self, text: &mut String, index: usize, mut area: Area, style: Style) {
         let value = &self.fields[index].value;
         let is_changed = self.changed >> index & 1 == 1;
-        let words = value_text(value, self.scene.at);
-        let words = words.in_language(self.language);
+        let label = value_text(value, self.scene.at);
+        let label = label.in_language(self.language);
         match value {
             FieldValue::Log { first, cells } if !cells.is_empty() => {
                 return self.log(text, (*first, cells), area, is_changed);
@@ -85,7 +85,7 @@ impl Fields<'_> {
             _ => {}
         }
         let is_centred = style.class.contains("middle");
-        let width = style.width(words).min(area.width);
+        let width = style.width(label).min(area.width);
         let x = if is_centred { area.x + area.width / 2.0 } else { area.x };
         let is_wrong = matches!(value, FieldValue::Wrong(_));
         if is_changed {
@@ -94,7 +94,7 @@ impl Fields<'_> {
             svg::rect(text, class, Area { x: left - 3.0, width: width + 6.0, ..area }, 4.0);
         }
         let class = format!("{}{}", style.class, if is_wrong { " wrong" } else { "" });
-        Style { class: &class, ..style }.write(text, (x, area.y + 13.0), words, area.width);
+        Style { class: &class, ..style }.write(text, (x, area.y + 13.0), label, area.width);
     }
 
     /// The cells of a log. All cards show the same indices, so that their logs line up.
@@ -131,9 +131,9 @@ impl Fields<'_> {
             };
             let class = format!("cell term{}{}", cell.term % 3, if cell.is_committed { " committed" } else { "" });
             svg::rect(text, &class, area, 3.0);
-            let words = if is_narrow { cell.term.to_string() } else { cell.text.clone() };
+            let label = if is_narrow { cell.term.to_string() } else { cell.text.clone() };
             let (class, point) = (format!("{class} middle"), (area.x + area.width / 2.0, area.y + 12.5));
-            Style { class: &class, ..Style::ID }.write(text, point, &words, area.width - 2.0);
+            Style { class: &class, ..Style::ID }.write(text, point, &label, area.width - 2.0);
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use super::{KEY_RADIUS_PX, KEYS_MAX, Placed, colour, dot};
 use crate::flow::Area;
+use crate::letters::abbreviated;
 use crate::path::{Path, written};
 use crate::svg;
 use faultline_protocol::placement::Keys;
@@ -116,7 +117,9 @@ impl Circle {
             leader.stroke(self.point(at, -7.0), self.point(at, 11.0)).line(x, y);
             svg::path(&mut leaders, &format!("spoke {colour}"), leader);
             svg::rect(&mut tags, &colour, Area { x: x - 13.0, y: y - 9.0, width: 26.0, height: 18.0 }, 5.0);
-            svg::words(&mut tags, "status middle held", x, y + 4.0, run.topology.name(owner.node));
+            let name = run.topology.display_name(owner.node);
+            let tag = abbreviated(&name).unwrap_or_else(|| name.en.chars().take(2).collect());
+            svg::words(&mut tags, "status middle held", x, y + 4.0, &tag);
         }
         *text += &(leaders + &tags);
     }

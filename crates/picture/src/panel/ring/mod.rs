@@ -29,7 +29,7 @@ pub fn colour(owner: usize) -> String {
     format!("owner{}", owner % 8)
 }
 
-/// Who owns the keys in one state of the ring.
+/// The key placement for one state of the ring.
 #[derive(Clone, Copy)]
 pub struct Placed<'a> {
     pub ring: &'a HashRing,
@@ -48,7 +48,7 @@ struct Drawn {
     ring: HashRing,
     placement: Placement,
     svg: String,
-    said: Vec<String>,
+    description: Vec<String>,
 }
 
 impl Cache {
@@ -61,9 +61,14 @@ impl Cache {
             let placement = (hashing.place)(&scenario.values, ring, keys);
             let placed = Placed { ring, keys, placement: &placement };
             Frame::of(area, placed).draw(background, placed);
-            Drawn { ring: ring.clone(), placement, svg: background.svg.clone(), said: background.said.clone() }
+            Drawn {
+                ring: ring.clone(),
+                placement,
+                svg: background.svg.clone(),
+                description: background.description.clone(),
+            }
         });
-        (background.svg, background.said) = (drawn.svg.clone(), drawn.said.clone());
+        (background.svg, background.description) = (drawn.svg.clone(), drawn.description.clone());
         let placed = Placed { ring, keys, placement: &drawn.placement };
         Frame::of(area, placed).lookup(canvas, placed, scene);
         self.drawn = Some(drawn);
@@ -166,8 +171,8 @@ impl Frame {
         let was = placed.placement.moved_from(key).and_then(name);
         let Some(Text { en, zh }) = name(owner) else { return };
         self.line(canvas, STRONG, 56.0, &say!("key {key} → {en}", "key {key} → {zh}"));
-        if let Some(Text { en, zh }) = was {
-            self.line(canvas, MUTED, 70.0, &say!("was on {en}", "原在{zh}"));
+        if let Some(previous) = was {
+            self.line(canvas, MUTED, 70.0, &say!("was on {previous}", "原属{previous:#}"));
         }
         if let Some(circle) = self.circle {
             canvas.svg += &circle.lookup(placed, key);

@@ -21,7 +21,7 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Placed { ring, placement, ..
         let keys = (0..).zip(&placement.now).filter(|(_, owner)| **owner == Some(place)).map(|(key, _)| key);
         let holding = holding(owner, share.keys);
         if has_dots && share.keys > 0 {
-            canvas.said.push(holding.in_language(canvas.language).to_owned());
+            canvas.description.push(holding.in_language(canvas.language).to_owned());
             for (key, slot) in keys.zip(0u32..) {
                 let radius = (step / 2.0 - 1.0).clamp(1.0, KEY_RADIUS_PX);
                 dot(&mut canvas.svg, placement, key, (left + (f64::from(slot) + 0.5) * step, y), radius);

@@ -1,4 +1,4 @@
-//! The ways of messages: which arrows meet a window, and where each begins and ends.
+//! Message arrows: window queries, and the endpoints of each arrow.
 
 use super::Flow;
 use super::marks::{Arrow, End, Leg, Mark, Shape, Target};
@@ -9,7 +9,7 @@ use faultline_sim::time::Span;
 use faultline_sim::trace::{Loss, MessageIndex, NodeId, StepKind};
 
 impl Flow {
-    /// The arrows that leave in a window: from its start, up to but not at its end.
+    /// The arrows that start in `from..to`.
     pub fn arrows_starting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         // The instants at the edges are rounded; pixels decide.
         let (first, last) = (axis.instant(from - 1.0), axis.instant(to + 1.0) + Span::micros(1));
@@ -17,7 +17,7 @@ impl Flow {
         started.filter(|mark| mark.from >= from && mark.from < to).collect()
     }
 
-    /// The arrows that left before a place and are still under way there.
+    /// The arrows that start before a position and are in flight there.
     pub fn arrows_entering(&self, run: &Run, axis: &Axis, at: f64) -> Vec<Mark> {
         let (before, after) = (axis.instant(at - 1.0), axis.instant(at));
         let meeting = self.messages.meeting(before, after).filter_map(|index| self.unfolded(run, axis, index));
@@ -55,7 +55,7 @@ impl Flow {
         if legs.is_empty() {
             let whole = message.due.since(sent_at).as_micros().max(1) as f64;
             let gone = axis.end().since(sent_at).as_micros() as f64;
-            // What is held up beyond its due time stands at half the way.
+            // An overdue message is drawn halfway.
             let fraction = if gone >= whole { 0.5 } else { gone / whole };
             legs.push(Leg { at: self.length, lane: sender + (receiver - sender) * fraction, end: End::UnderWay });
         }
@@ -78,8 +78,8 @@ impl Flow {
         })
     }
 
-    /// Where across a message is lost: at a wall in its way, at a receiver that is down, else in the last gap before it,
-    /// so that the cross never stands on the lane of a node that has nothing to do with it.
+    /// The lane position of a lost message's cross: at the partition, at a receiver that is down, or else in the gap
+    /// before the receiver. It is never on an unrelated node's lane.
     fn lost_at(&self, from: NodeId, to: NodeId, at: f64, loss: Loss) -> f64 {
         let (sender, receiver) = (f64::from(from.0), f64::from(to.0));
         let last_gap = receiver + 0.5 * (sender - receiver).signum();

@@ -1,5 +1,5 @@
-//! Combs: a line with a tooth on each server that agrees, and a handle that says what follows from it. One sees that any two
-//! majorities meet. Each handle ends on a line of its own, where no other goes through its words.
+//! Quorum lines (*combs*): a vertical line with a dot (*tooth*) on each member, and a label (*handle*) below. They show
+//! that any two majorities intersect. Each label has its own row, where no other line crosses it.
 
 use super::columns::Columns;
 use super::{Frame, HANDLE_PITCH, HANDLES_MAX, Shown, TOP, bold};
@@ -7,24 +7,24 @@ use crate::letters::LABEL_PX;
 use faultline_sim::show::{Logs, Quorum, QuorumOn};
 use faultline_text::say;
 
-/// How far combs of votes are from each other, and from where the logs begin.
+/// The spacing of election quorums, and their distance from the logs.
 pub(super) const VOTES_APART: f64 = 10.0;
 const VOTES_BEFORE: f64 = 14.0;
-/// From a comb to its words, and how near another one may come to them.
+/// The distance from a line to its label, and the clearance from other lines.
 const TO_WORDS: f64 = 12.0;
 const CLEAR: f64 = 6.0;
 
-/// Servers that agree.
+/// A quorum line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comb {
     pub x: f64,
-    /// How high its teeth stand.
+    /// The y of each member's dot.
     pub teeth: Vec<f64>,
     pub decides: bool,
     pub handle: Handle,
 }
 
-/// Where a decided entry was lost.
+/// The violation marker for a lost committed entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tear {
     pub x: f64,
@@ -32,45 +32,45 @@ pub struct Tear {
     pub handle: Handle,
 }
 
-/// What a line says at its end.
+/// The label at the end of a line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
     pub words: String,
     pub turn: Turn,
-    /// The left edge of its words, and how wide they are.
+    /// Its left edge and width.
     pub x: f64,
     pub width: f64,
-    /// The middle of its words.
+    /// Its vertical centre.
     pub y: f64,
 }
 
-/// Where words stand beside the line that leads to them.
+/// The side of its line that a label is on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn {
     Right,
     Left,
-    /// The line ends over them.
+    /// Below the end of the line.
     Under,
 }
 
-/// The last entry up to which something is decided.
+/// The highest committed index.
 pub(super) fn decided(logs: &Logs) -> Option<u32> {
     let on = |quorum: &Quorum| if let QuorumOn::Entry(entry) = quorum.on { Some(entry) } else { None };
     logs.quorums.iter().filter(|quorum| quorum.decides).filter_map(on).max()
 }
 
-/// What stands between the entries, before it is known where.
-pub(super) struct Stands<'a> {
-    /// Each with its gap; votes have none.
+/// The quorum lines and the violation marker, before layout.
+pub(super) struct Lines<'a> {
+    /// Each with the index of its gap. Election quorums have none.
     quorums: Vec<(&'a Quorum, Option<usize>)>,
-    /// The gap of the tear.
+    /// The lost entry and the index of its gap.
     tear: Option<(u32, usize)>,
-    /// After which entries there are gaps.
+    /// The log indices that are followed by a gap.
     pub gaps: Vec<u32>,
 }
 
-impl Stands<'_> {
-    pub fn of(logs: &Logs) -> Stands<'_> {
+impl Lines<'_> {
+    pub fn of(logs: &Logs) -> Lines<'_> {
         let mut gaps = Vec::new();
         let mut gap = |after: u32| {
             gaps.push(after);
@@ -83,7 +83,7 @@ impl Stands<'_> {
         });
         let quorums = quorums.collect();
         let tear = logs.broken.map(|lost| (lost, gap(lost.saturating_sub(1))));
-        Stands { quorums, tear, gaps }
+        Lines { quorums, tear, gaps }
     }
 
     pub fn drawn(&self, shown: &Shown, columns: &Columns, frame: &Frame) -> (Vec<Comb>, Option<Tear>) {
@@ -99,7 +99,7 @@ impl Stands<'_> {
         let mut lines: Vec<(f64, String)> =
             self.quorums.iter().map(|(quorum, gap)| (place(*gap), said(quorum))).collect();
         lines.extend(self.tear.map(|(lost, gap)| {
-            let words = say!("entry {lost} is lost", "{lost} 号条目丢失");
+            let words = say!("entry {lost} is lost", "日志 {lost} 丢失");
             (place(Some(gap)), words.in_language(shown.language).to_owned())
         }));
         let servers = &shown.logs.servers;
@@ -115,8 +115,8 @@ impl Stands<'_> {
     }
 }
 
-/// Places the words of lines that come down at these places, from the first height on: at each height one line ends whose words
-/// have room between the others, which all go on; of several the one farthest to the right.
+/// Places the labels of lines, one per row from `first` down. Each row takes the rightmost label that fits between the
+/// remaining lines.
 fn handles(lines: &[(f64, String)], room: f64, first: f64) -> Vec<Handle> {
     let width = |line: usize| bold(&lines[line].1, LABEL_PX);
     let mut rest: Vec<usize> = (0..lines.len()).collect();
@@ -139,7 +139,7 @@ fn handles(lines: &[(f64, String)], room: f64, first: f64) -> Vec<Handle> {
         };
         let last = rest.len() - 1;
         let (place, turn, x) = (0..=last).rev().find_map(fits).unwrap_or_else(|| {
-            // Longer than half of the room: it stands on a casing, over whatever goes on.
+            // No label fits: draw this one with a halo, over the remaining lines.
             (last, Turn::Under, (room - width(rest[last])).max(0.0))
         });
         let line = rest.remove(place);

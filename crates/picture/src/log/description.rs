@@ -1,0 +1,79 @@
+//! The text alternative of the log picture: the leader, the quorums and each server's log.
+
+use super::Shown;
+use super::columns::last;
+use faultline_scenario::fault_search::grouped;
+use faultline_sim::show::{EntryState, Place, Quorum, QuorumOn, ServerLog};
+use faultline_sim::trace::NodeId;
+use faultline_text::Text;
+use faultline_text::say;
+
+/// Describes the logs, calling servers by [`Shown::name`].
+pub fn told(shown: &Shown) -> Text {
+    describe(shown, &|node| Text::same((shown.name)(node)))
+}
+
+/// Describes the logs, calling servers by their display names.
+pub fn describe(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
+    let logs = shown.logs;
+    let lost = logs.broken.map(|lost| say!("Committed entry {lost} is lost.", "已提交的日志 {lost} 丢失。"));
+    let quorums = logs.quorums.iter().map(|quorum| quorum_summary(quorum, name));
+    let servers = logs.servers.iter().map(|server| server_summary(shown, server, &name(server.node)));
+    let all = lost.into_iter().chain([leader(shown, name)]).chain(quorums).chain(servers);
+    joined(all, " ", "")
+}
+
+fn joined(all: impl Iterator<Item = Text>, en: &str, zh: &str) -> Text {
+    let (english, chinese): (Vec<_>, Vec<_>) = all.map(|text| (text.en, text.zh)).unzip();
+    Text { en: english.join(en).into(), zh: chinese.join(zh).into() }
+}
+
+fn leader(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
+    let Some(leader) = shown.logs.servers.iter().find(|server| server.place == Place::Leads) else {
+        return Text::new("There is no leader.", "当前没有 Leader。");
+    };
+    let (name, number, epochs) = (name(leader.node), &leader.epoch.name, &shown.logs.epochs);
+    say!("{name} is the leader in {epochs} {number}.", "{name:#}是{epochs:#} {number} 的 Leader。")
+}
+
+fn quorum_summary(quorum: &Quorum, name: &dyn Fn(NodeId) -> Text) -> Text {
+    let Text { en, zh } = joined(quorum.servers.iter().copied().map(name), ", ", "、");
+    let says = &quorum.says;
+    match quorum.on {
+        QuorumOn::Epoch => say!("Votes: {says} ({en}).", "投票：{}（{zh}）。", says.zh),
+        QuorumOn::Entry(entry) => {
+            say!("Up to entry {entry}: {says} ({en}).", "截至日志 {entry}：{}（{zh}）。", says.zh)
+        }
+    }
+}
+
+fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
+    let count = grouped(last(server).into());
+    let newest = server.entries.iter().flatten().next_back().map(|entry| {
+        let (epochs, epoch) = (&shown.logs.epochs, &entry.epoch.name);
+        say!("last {epochs} {epoch}", "最后一条属于{} {epoch}", epochs.zh)
+    });
+    let number = |place: usize| grouped(u64::from(server.snapshot) + place as u64 + 1);
+    let hole = server.entries.iter().position(Option::is_none).map(number);
+    let replaced = server.entries.iter().flatten().position(|entry| entry.state == EntryState::Conflicting);
+    let snapshot = (server.snapshot > 0).then(|| grouped(server.snapshot.into()));
+    let applied = (server.applied > 0).then(|| grouped(server.applied.into()));
+    let place = match server.place {
+        Place::Follows | Place::Leads => None,
+        Place::Asks => Some(Text::new("candidate", "Candidate")),
+        Place::Learns => Some(Text::new("non-voting", "暂无投票权")),
+        Place::Left => Some(Text::new("removed from the cluster", "已移出集群")),
+        Place::Down => Some(Text::new("down", "已宕机")),
+    };
+    let all = [
+        Some(say!("last index {count}", "最新索引 {count}")),
+        newest,
+        snapshot.map(|first| say!("snapshot up to {first}", "快照至 {first}")),
+        hole.map(|hole| say!("gap at {hole}", "索引 {hole} 处有空洞")),
+        replaced.map(number).map(|from| say!("conflicting from {from}", "从索引 {from} 起冲突")),
+        applied.map(|applied| say!("{applied} applied", "已应用 {applied} 条")),
+        place,
+    ];
+    let said = joined(all.into_iter().flatten(), ", ", "，");
+    say!("{name}: {said}.", "{name:#}：{said:#}。")
+}
