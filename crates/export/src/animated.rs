@@ -1,7 +1,8 @@
-//! The message flow as an SVG that plays once, without a script: a cover slides off the run and stops at each key step, whose
-//! cards, panel and sentence are shown meanwhile. With reduced motion, or without support for animation, the last frame is shown.
+//! The message flow as an animated SVG that plays once, without a script. A cover slides off the run and pauses at each
+//! key step to show its cards, panel and narration. With reduced motion or no animation support, it shows the last
+//! frame.
 
-use super::picture::{Laid, with_panel};
+use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
 use faultline_picture::letters::wrapped;
@@ -12,27 +13,28 @@ use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use std::fmt::Write;
 
-/// More rests than this and nobody watches to the end.
-const RESTS_MAX: usize = 120;
-/// Sentences: their size, how far their lines stand apart, and their margin, in pixels.
+/// The most key steps in an animation.
+const STEPS_MAX: usize = 120;
+/// The narration's font size, line height and margin, in pixels.
 pub(super) const SENTENCE_PX: f64 = 15.0;
 const LINE_PX: f64 = 24.0;
 const MARGIN_PX: f64 = 12.0;
 
-/// What plays: where the pen is when, and what is said from when on. Times in milliseconds from the start.
-pub(super) struct Play {
-    /// In pixels from the start of the window, between which it moves evenly.
-    pub pen: Vec<(f64, f64)>,
+/// The playback timeline: playhead positions and narration. Times are in milliseconds from the start.
+pub(super) struct Timeline {
+    /// Keyframes of (time, pixels from the start of the window), interpolated linearly.
+    pub playhead: Vec<(f64, f64)>,
     pub sentences: Vec<(f64, Vec<String>)>,
     /// The events whose state is shown: before the first sentence, and with each.
     pub events: Vec<EventIndex>,
-    pub lasting_ms: f64,
+    pub duration_ms: f64,
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    let laid = Laid::out(export)?;
-    let (sheet, play, title) = (laid.sheet(export.run, export.language), Play::of(export, &laid)?, export.title());
-    let view = laid.view(export.inks, &title, &export.address);
+    let framing = Framing::for_export(export)?;
+    let (sheet, play, title) =
+        (framing.sheet(export.run, export.language), Timeline::of(export, &framing)?, export.title());
+    let view = framing.view(export.inks, &title, &export.address);
     let layout = with_panel(&sheet, &view);
     let (lanes, column) = (layout.lanes(), layout.column());
     let [left, top, wide, high] = [lanes.x, column.y, lanes.width, column.height].map(written);
@@ -51,42 +53,42 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
     Ok(svg::write_in(&layout, &sheet, &View { extras, ..view }))
 }
 
-impl Play {
-    pub fn of(export: &Export, laid: &Laid) -> Result<Play, Text> {
-        let (run, part) = (export.run, laid.part);
-        let sheet = laid.sheet(run, export.language);
+impl Timeline {
+    pub fn of(export: &Export, framing: &Framing) -> Result<Timeline, Text> {
+        let (run, part) = (export.run, framing.part);
+        let sheet = framing.sheet(run, export.language);
         let zoom = sheet.geometry.zoom;
-        let px = |event| (sheet.axis.px(run.trace.event(event).at) - laid.window.0) * zoom;
-        let width = HEADS_RIGHT_PX + (laid.window.1 - laid.window.0) * zoom;
+        let px = |event| (sheet.axis.px(run.trace.event(event).at) - framing.window.0) * zoom;
+        let width = HEADS_RIGHT_PX + (framing.window.1 - framing.window.0) * zoom;
         let (mut at_ms, mut event) = (0.0, part.first);
         let mut play =
-            Play { pen: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], lasting_ms: 0.0 };
+            Timeline { playhead: vec![(0.0, px(event))], sentences: Vec::new(), events: vec![event], duration_ms: 0.0 };
         while event < part.last {
             let rest = run.story().next_step(event).filter(|rest| *rest <= part.last);
             let reached = rest.unwrap_or(part.last);
-            // The page's pen crosses the axis at this pace, however large the axis is drawn.
+            // The same speed along the axis as on the page, at any zoom.
             at_ms += (px(reached) - px(event)) / zoom / PX_PER_SECOND * 1_000.0;
-            play.pen.push((at_ms, px(reached)));
+            play.playhead.push((at_ms, px(reached)));
             if rest.is_some() {
                 let sentence = run.scene(reached).narration;
                 let sentence = sentence.in_language(export.language);
                 play.sentences.push((at_ms, wrapped(sentence, width - 2.0 * MARGIN_PX, SENTENCE_PX)));
                 play.events.push(reached);
                 at_ms += rest_ms(run, reached, sentence);
-                play.pen.push((at_ms, px(reached)));
+                play.playhead.push((at_ms, px(reached)));
             }
-            if play.sentences.len() > RESTS_MAX {
-                return Err(too_long("an animation", "动画", RESTS_MAX, "key steps", "个关键步骤"));
+            if play.sentences.len() > STEPS_MAX {
+                return Err(too_long("an animation", "动画", STEPS_MAX, "key steps", "个关键步骤"));
             }
             event = reached;
         }
-        // The paper that is left slides off.
-        let left = (laid.window.1 - laid.window.0) * zoom - px(event);
-        play.lasting_ms = at_ms + left / zoom / PX_PER_SECOND * 1_000.0;
+        // Reveal the rest of the canvas.
+        let left = (framing.window.1 - framing.window.0) * zoom - px(event);
+        play.duration_ms = at_ms + left / zoom / PX_PER_SECOND * 1_000.0;
         Ok(play)
     }
 
-    /// How high the place of the sentences is, in pixels.
+    /// The height of the narration area, in pixels.
     pub fn sentence_px(&self) -> f64 {
         let lines = self.sentences.iter().map(|(_, lines)| lines.len()).max().unwrap_or(0);
         2.0 * MARGIN_PX + lines as f64 * LINE_PX
@@ -95,17 +97,17 @@ impl Play {
     fn style(&self, width: f64) -> String {
         let mut style = String::from("@keyframes said{from,to{opacity:1}}@keyframes unsaid{from,to{opacity:0}}\n");
         let seconds = |ms: f64| format!("{:.2}s", ms / 1_000.0);
-        let percent = |ms: f64| format!("{:.3}%", 100.0 * ms / self.lasting_ms.max(1.0));
+        let percent = |ms: f64| format!("{:.3}%", 100.0 * ms / self.duration_ms.max(1.0));
         let slid = |px: f64| format!("transform:translateX({}px)", written((px + NIB_PX).min(width)));
         let mut rule = |arguments: std::fmt::Arguments| {
-            style.write_fmt(arguments).expect("a string takes whatever is written");
+            style.write_fmt(arguments).expect("writing to a String cannot fail");
         };
-        rule(format_args!(".cover{{animation:slides {} linear}}\n@keyframes slides{{", seconds(self.lasting_ms)));
-        for (at_ms, px) in &self.pen {
+        rule(format_args!(".cover{{animation:slides {} linear}}\n@keyframes slides{{", seconds(self.duration_ms)));
+        for (at_ms, px) in &self.playhead {
             rule(format_args!("{}{{{}}}", percent(*at_ms), slid(*px)));
         }
         rule(format_args!("100%{{transform:translateX({}px)}}}}\n", written(width)));
-        let first_ms = self.sentences.first().map_or(self.lasting_ms, |(from, _)| *from);
+        let first_ms = self.sentences.first().map_or(self.duration_ms, |(from, _)| *from);
         rule(format_args!(".opening{{animation:said {}}}\n", seconds(first_ms)));
         let ends = self.sentences.iter().skip(1).map(|(from, _)| Some(*from)).chain([None]);
         for (number, ((from, _), to)) in self.sentences.iter().zip(ends).enumerate() {
@@ -124,7 +126,7 @@ impl Play {
     fn sentences(&self) -> String {
         let mut text = String::new();
         for (number, (_, lines)) in self.sentences.iter().enumerate() {
-            // Who sees no animation reads the last one.
+            // Without animation, only the last sentence is visible.
             let seen = u8::from(number + 1 == self.sentences.len());
             text.push_str(&format!("<g class=\"said said{number}\" font-size=\"{SENTENCE_PX}\" opacity=\"{seen}\">"));
             write_sentence(&mut text, lines, 0.0);
@@ -134,7 +136,7 @@ impl Play {
     }
 }
 
-/// Writes the lines of a sentence into a place for sentences that begins so far down.
+/// Writes a wrapped sentence into a narration area that starts at `top`.
 pub(super) fn write_sentence(text: &mut String, lines: &[String], top: f64) {
     for (line, words) in lines.iter().enumerate() {
         let y = top + MARGIN_PX + SENTENCE_PX + line as f64 * LINE_PX;

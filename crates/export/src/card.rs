@@ -1,7 +1,6 @@
-//! What a shared link shows of a scenario before anybody follows it: its question in large letters over its run, in the
-//! size that sites ask for.
+//! Link preview cards (Open Graph images): a scenario's question above its run.
 
-use super::picture::Laid;
+use super::picture::Framing;
 use faultline_picture::Orientation;
 use faultline_picture::flow::Layout;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
@@ -13,41 +12,41 @@ use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fmt::Write;
 
-/// How large a card is, in pixels.
+/// The size of a card, in pixels.
 pub const WIDTH_PX: u32 = 1200;
 /// See [`WIDTH_PX`].
 pub const HEIGHT_PX: u32 = 630;
 
 const MARGIN_PX: f64 = 32.0;
-/// The line that says whose card it is: its baseline and its letters.
-const PLACE_PX: (f64, f64) = (40.0, 22.0);
-/// The question's letters and its lines: as large as two of them allow, else smaller.
+/// The baseline and font size of the breadcrumb.
+const BREADCRUMB_PX: (f64, f64) = (40.0, 22.0);
+/// Font sizes and line heights for the question. The largest that fits in two lines is used.
 const QUESTIONS_PX: [(f64, f64); 3] = [(36.0, 46.0), (30.0, 40.0), (24.0, 34.0)];
 const QUESTION_LINES_MAX: usize = 2;
-/// Letters in bold are wider than the estimate, which is of plain ones.
+/// The width estimate is for regular text; bold is wider.
 const BOLD: f64 = 1.08;
-/// What is left between the question and the run.
+/// The gap between the question and the run.
 const BETWEEN_PX: f64 = 18.0;
-/// How much larger than on the page the run is drawn at most: a card is mostly seen at half its size.
+/// The largest scale relative to the page. Cards are usually displayed at half size.
 const SCALE_MAX: f64 = 1.3;
 /// The least height of a lane before scaling.
 const LANE_PX_MIN: f64 = 56.0;
 
-/// The card of a scenario as SVG, in plain colours: what turns pictures into pixels knows no custom properties.
+/// A scenario's card as SVG. Colours are literal, because rasterizers don't support custom properties.
 pub fn write(listed: Listed, run: &Run, language: Language) -> String {
-    let words = |text: &faultline_text::Text| text.in_language(language).to_owned();
+    let localized = |text: &faultline_text::Text| text.in_language(language).to_owned();
     let (wide, high) = (f64::from(WIDTH_PX), f64::from(HEIGHT_PX));
     let room = wide - 2.0 * MARGIN_PX;
-    let question = words(&listed.entry.question);
+    let question = localized(&listed.entry.question);
     let (letter, leading, lines) = QUESTIONS_PX
         .into_iter()
         .map(|(letter, leading)| (letter, leading, wrapped(&question, room / BOLD, letter)))
         .reduce(|larger, smaller| if larger.2.len() <= QUESTION_LINES_MAX { larger } else { smaller })
         .unwrap_or_default();
-    let top = PLACE_PX.0 + lines.len() as f64 * leading + BETWEEN_PX;
+    let top = BREADCRUMB_PX.0 + lines.len() as f64 * leading + BETWEEN_PX;
 
     let protocol = listed.protocol;
-    let place = format!("Faultline · {} / {}", words(&protocol.family().title()), words(&protocol.name()));
+    let place = format!("Faultline · {} / {}", localized(&protocol.family().title()), localized(&protocol.name()));
     let mut card = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{wide}\" height=\"{high}\" viewBox=\"0 0 {wide} {high}\">\n\
          <style>.said{{font-family:sans-serif;font-weight:600;fill:var(--ink)}}.said.place{{font-weight:400;fill:var(--muted)}}</style>\n\
@@ -57,29 +56,29 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
         let text = svg::escaped(text);
         let written =
             writeln!(card, "<text class=\"{class}\" x=\"{MARGIN_PX}\" y=\"{y}\" font-size=\"{size}\">{text}</text>");
-        written.expect("a string takes whatever is written");
+        written.expect("writing to a String cannot fail");
     };
-    line("said place", PLACE_PX.0, PLACE_PX.1, &place);
+    line("said place", BREADCRUMB_PX.0, BREADCRUMB_PX.1, &place);
     for (number, text) in lines.iter().enumerate() {
-        line("said", PLACE_PX.0 + (number + 1) as f64 * leading, letter, text);
+        line("said", BREADCRUMB_PX.0 + (number + 1) as f64 * leading, letter, text);
     }
     let (flow, scale) = flow(run, language, wide, high - top);
     card.push_str(&format!("<g transform=\"translate(0 {top}) scale({scale})\">\n{flow}</g>\n</svg>\n"));
-    plain(&card)
+    with_literal_colours(&card)
 }
 
-/// The run's resting frame in a room of so many pixels, and the scale at which it fills that.
+/// The run's resting frame, and the scale at which it fills the given size.
 fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
     let dock = |scale: f64| Dock::of(run, Orientation::Right, (wide / scale, high / scale));
     let above_px = dock(1.0).map_or(0.0, |dock| dock.flow.y) + RULER_RIGHT_PX;
     let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
-    let laid = Laid::resting(run, Orientation::Right, Dock::rest(dock(scale), (wide / scale, high / scale)));
-    let (sheet, view) = (laid.sheet(run, language), laid.view(Inks::Light, "", ""));
+    let framing = Framing::resting(run, Orientation::Right, Dock::rest(dock(scale), (wide / scale, high / scale)));
+    let (sheet, view) = (framing.sheet(run, language), framing.view(Inks::Light, "", ""));
     (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&sheet) }, &sheet, &view), scale)
 }
 
-/// The same picture with the colours themselves in the places of their names.
-fn plain(picture: &str) -> String {
+/// Replaces colour tokens with their light-theme values.
+fn with_literal_colours(picture: &str) -> String {
     TOKENS.iter().fold(picture.to_owned(), |text, (name, light, _)| text.replace(&format!("var(--{name})"), light))
 }
 
@@ -91,7 +90,7 @@ mod tests {
     use faultline_scenario::catalogue::Catalogue;
 
     #[test]
-    fn every_card_asks_its_question_in_two_lines_and_names_no_colour() {
+    fn every_card_fits_its_question_in_two_lines_and_has_literal_colours() {
         for &(listed, ref run) in faultline_testkit::runs(Catalogue(CATALOGUE)) {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let card = write(listed, run, language);

@@ -1,5 +1,5 @@
-//! Files that carry their run: its address stands in them, so that a picture alone, wherever it was sent, leads back to it. A
-//! PNG is written here; a film and texts bring theirs.
+//! The run's link embedded in exported files, so that a file alone can reopen its run. This module writes it into PNGs
+//! and reads it from every format.
 
 use super::wire::BYTES_READ_MAX;
 use faultline_scenario::catalogue::Catalogue;
@@ -9,14 +9,13 @@ use faultline_text::say;
 use png::{BitDepth, ColorType, Decoder, Encoder, Limits};
 use std::io::Cursor;
 
-/// The keyword under which the address stands in a PNG.
+/// The keyword of the PNG text chunk that holds the link.
 const KEYWORD: &str = "Faultline";
 
-/// The widest and highest picture that is written, in pixels.
+/// The maximum width and height, in pixels.
 const SIDE_PX_MAX: u32 = 32_000;
 
-/// Writes pixels (red, green, blue and opacity, which is taken for whole) as PNG with an address in it; none if they do not
-/// make up a picture of that size.
+/// Encodes RGBA pixels as an opaque PNG with `address` embedded. `None` if the pixels don't match the size.
 pub fn write(width: u32, height: u32, pixels: &[u8], address: &str) -> Option<Vec<u8>> {
     if !is_picture(width, height, pixels) {
         return None;
@@ -33,14 +32,14 @@ pub fn write(width: u32, height: u32, pixels: &[u8], address: &str) -> Option<Ve
     Some(file)
 }
 
-/// Whether so many pixels make up a picture of that size, and one that is not out of all bounds.
+/// Whether the size is within limits and matches the RGBA buffer.
 pub(super) fn is_picture(width: u32, height: u32, pixels: &[u8]) -> bool {
     let within = |side| (1..=SIDE_PX_MAX).contains(&side);
     within(width) && within(height) && pixels.len() as u64 == 4 * u64::from(width) * u64::from(height)
 }
 
-/// The link that a file carries, of which both ends are enough: a PNG in its text, a GIF in its comment, all else as words.
-/// Whoever made the file: what is given is a link that was read as one, to a run and not to a frame. The error is a sentence.
+/// Reads the link embedded in a file: a PNG text chunk, a GIF comment, or plain text. The file's head and tail are
+/// enough. The file is untrusted, so the link is parsed and its embedding options are removed.
 pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     let file = &file[..file.len().min(2 * BYTES_READ_MAX)];
     let text = match file {
@@ -58,13 +57,13 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     }
     Err(wrong.unwrap_or_else(|| {
         say!(
-            "This file carries no run: open one that was downloaded here. Sites that recompress pictures remove it",
+            "This file contains no run. Use a file exported from this page: sites that recompress images strip the link",
             "此文件不含运行信息：请使用从本页面下载的文件。某些网站在重新压缩图片时会将其删除"
         )
     }))
 }
 
-/// Whether a word looks like a link, with or without a page's address before it.
+/// Whether a token looks like a link, with or without the page's URL.
 fn is_address(word: &str) -> bool {
     let link = word.split_once('#').map_or(word, |(_, link)| link);
     link.split_once('/').is_some_and(|(version, id)| version == VERSION && !id.is_empty())
@@ -77,7 +76,7 @@ fn text_of_png(file: &[u8]) -> Option<String> {
     texts.iter().find(|text| text.keyword == KEYWORD).map(|text| text.text.clone())
 }
 
-/// The first comment before a GIF's first picture: its pieces have their lengths before them.
+/// The first comment extension before a GIF's first image. It consists of length-prefixed sub-blocks.
 fn comment_of_gif(file: &[u8]) -> Option<String> {
     const HEAD_BYTES: usize = 13;
     const EXTENSION: u8 = 0x21;
@@ -118,17 +117,17 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_leads_back_to_its_run_wherever_the_page_stood() {
+    fn a_png_embeds_its_link_under_any_base_url() {
         let link = read(&picture(&format!("https://example.org/lab/#{LINK}&embed=1&readonly=1"))).unwrap();
         assert_eq!(link.to_string(), LINK);
-        // Its beginning is enough.
+        // A truncated file is enough.
         let file = picture(&format!("https://example.org/#{LINK}"));
         assert!(file.len() > 120);
         assert!(read(&file[..file.len() - 20]).is_ok());
     }
 
     #[test]
-    fn whatever_is_no_such_picture_gets_a_sentence() {
+    fn invalid_files_are_rejected_without_a_panic() {
         let said = |file: &[u8]| read(file).expect_err("no run").en.to_string();
         assert!(said(b"").contains("no run"));
         assert!(said(b"\x89PNG\r\n\x1a\n garbage").contains("no run"));
@@ -137,7 +136,7 @@ mod tests {
         assert!(said(&picture("https://example.org/")).contains("no run"));
         assert!(said(&picture("https://example.org/#1/nobodys")).contains("nobodys"));
         assert!(!said(&picture("https://example.org/#<script>")).is_empty());
-        // Every beginning and every single wrong byte: never a panic.
+        // No truncation or single corrupt byte causes a panic.
         let file = picture(&format!("https://example.org/#{LINK}"));
         for length in 0..file.len() {
             let _ = read(&file[..length]);
@@ -147,12 +146,12 @@ mod tests {
             wrong[place] ^= 0x40;
             let _ = read(&wrong);
         }
-        // A text that is longer than what is looked at.
+        // A text chunk beyond the read limit.
         assert!(read(&picture(&"x".repeat(2 * BYTES_READ_MAX))).is_err());
     }
 
     #[test]
-    fn texts_lead_back_as_pictures_do() {
+    fn text_exports_embed_their_link() {
         let escaped = LINK.replace('&', "&amp;");
         for text in [
             format!("<svg xmlns=\"http://www.w3.org/2000/svg\"><metadata>https://example.org/#{escaped}</metadata>"),
@@ -163,9 +162,9 @@ mod tests {
         }
     }
 
-    /// A table has its link in the last row, and a trace in the last line, however long they are.
+    /// TSV and JSON exports have their link in the last line.
     #[test]
-    fn a_long_text_leads_back_by_its_end() {
+    fn the_link_is_found_at_the_end_of_a_long_file() {
         for rows in [10, 5_000, 9_000, 100_000] {
             let text = format!("{}https://example.org/#{LINK}\t\t\n", "1\t0 ms\tnothing\n".repeat(rows));
             let parts = looked_at(text.len() as u64).map(|(from, to)| &text.as_bytes()[from as usize..to as usize]);
@@ -176,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn pixels_that_do_not_make_up_a_picture_are_not_written() {
+    fn a_buffer_of_the_wrong_size_is_rejected() {
         assert_eq!(write(2, 3, &[0; 23], ""), None);
         assert_eq!(write(0, 0, &[], ""), None);
         assert_eq!(write(u32::MAX, u32::MAX, &[0; 4], ""), None);

@@ -1,22 +1,25 @@
-//! Text files as people save them.
+//! Text decoding: UTF-8, byte-order marks and line endings.
 
 use faultline_text::Text;
 use faultline_text::say;
 
-/// The text of a file in UTF-8, or as its byte-order mark says, with `\n` at the end of lines. An error continues a sentence
-/// that begins with the file's name.
+/// Decodes a file as UTF-8 or according to its byte-order mark, and normalizes line endings to `\n`. The error message
+/// is meant to follow the file's name.
 pub fn decoded(bytes: Vec<u8>) -> Result<String, Text> {
     let mislabelled = |name: &str| {
-        say!(": its byte-order mark says {name}, and it is something else", "：BOM 标的是 {name}，内容却是别的编码")
+        say!(
+            ": its byte-order mark says {name}, but the content is not valid {name}",
+            "：BOM 声明为 {name}，但内容不是有效的 {name}"
+        )
     };
     let text = match bytes.as_slice() {
         [0xEF, 0xBB, 0xBF, rest @ ..] => str::from_utf8(rest).map_err(|_| mislabelled("UTF-8"))?.to_owned(),
         [0xFF, 0xFE, rest @ ..] => utf16(rest, u16::from_le_bytes).ok_or_else(|| mislabelled("UTF-16LE"))?,
         [0xFE, 0xFF, rest @ ..] => utf16(rest, u16::from_be_bytes).ok_or_else(|| mislabelled("UTF-16BE"))?,
-        // Half of a text in UTF-16 are zeros, and no other text has any.
+        // NUL bytes suggest UTF-16 without a byte-order mark.
         all if all.iter().take(100).any(|byte| *byte == 0) => {
             return Err(Text::new(
-                ": this is not UTF-8, and no byte-order mark says what it is; save the file as UTF-8",
+                ": this is not UTF-8 and has no byte-order mark; save the file as UTF-8",
                 "：不是 UTF-8 文本，也没有 BOM，请另存为 UTF-8",
             ));
         }
@@ -29,13 +32,13 @@ pub fn decoded(bytes: Vec<u8>) -> Result<String, Text> {
             )
         })?,
     };
-    // Some programs end lines as Windows does, some as old Macs did.
+    // CRLF and bare CR line endings.
     let text = match (text.contains('\r'), text.contains('\n')) {
         (false, _) => text,
         (true, true) => text.replace("\r\n", "\n"),
         (true, false) => text.replace('\r', "\n"),
     };
-    // Files that were put together have a mark where each began.
+    // Concatenated files have a byte-order mark at each join.
     Ok(if text.contains("\n\u{feff}") { text.replace("\n\u{feff}", "\n") } else { text })
 }
 
@@ -64,11 +67,11 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_refused() {
+    fn invalid_encodings_are_rejected() {
         for (bytes, named) in [
             (b"a\nb\xe9\n".to_vec(), "line 2: this is not UTF-8"),
-            (b"\xff\xfea".to_vec(), "says UTF-16LE, and it is something else"),
-            (b"0\x00 \x00".to_vec(), "no byte-order mark says what it is"),
+            (b"\xff\xfea".to_vec(), "says UTF-16LE, but the content is not valid UTF-16LE"),
+            (b"0\x00 \x00".to_vec(), "has no byte-order mark"),
         ] {
             let why = decoded(bytes).unwrap_err();
             assert!(why.en.contains(named), "{why}");

@@ -1,4 +1,4 @@
-//! A run as JSON: one object a line for each event, then for each verdict, then how the run ended.
+//! JSON Lines export: one object per event, one per verdict, then a summary.
 
 use super::Export;
 use faultline_check::Verdict;
@@ -26,7 +26,7 @@ pub(super) fn write(export: &Export) -> String {
     text
 }
 
-/// How a run ended, and what it is. Faults that met nothing are named: its verdicts rest on the others.
+/// The summary of a run. It lists the faults that did not apply, because the verdicts don't cover them.
 pub fn ending(run: &Run, link: &Link) -> Value {
     let missed = (0..run.scenario.faults.len() as FaultIndex).filter(|index| !run.trace.applied(*index));
     json!({
@@ -39,7 +39,7 @@ pub fn ending(run: &Run, link: &Link) -> Value {
     })
 }
 
-/// Words in both languages.
+/// A text in both languages.
 pub fn text(text: &Text) -> Value {
     json!({ "en": text.en, "zh": text.zh })
 }

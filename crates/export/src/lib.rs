@@ -1,5 +1,5 @@
-//! A run in other forms, for posts, documents and other tools: each is made from the run itself, whole or in part. Knows
-//! no screen: the page asks for these as the command line does.
+//! Exports of a run, or of a range of it, for posts, documents and other tools. There is no I/O here: the page and the
+//! command line share this code.
 
 mod animated;
 pub mod card;
@@ -24,20 +24,20 @@ use faultline_sim::trace::EventIndex;
 use faultline_text::say;
 use faultline_text::{Language, Text};
 
-/// What a run can be written as.
+/// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     /// The message flow as a still picture.
     Picture,
     /// The same for a phone, with time running down.
     Small,
-    /// The message flow, drawn once before the reader's eyes, without any script.
+    /// The message flow as an animated SVG that plays once, without a script.
     Animation,
-    /// A sequence diagram in Mermaid's language.
+    /// A Mermaid sequence diagram.
     Mermaid,
-    /// A log with vector clocks, as ShiViz reads it.
+    /// A log with vector clocks, for ShiViz.
     ShiViz,
-    /// The trace, one JSON object a line, then the verdicts, then how it ended.
+    /// JSON Lines: the events, the verdicts and a summary.
     Json,
     /// The events as tab-separated values.
     Table,
@@ -47,7 +47,7 @@ impl Form {
     pub const ALL: &[Form] =
         &[Form::Picture, Form::Small, Form::Animation, Form::Mermaid, Form::ShiViz, Form::Json, Form::Table];
 
-    /// The word for it on the command line.
+    /// The format's name on the command line.
     pub fn word(self) -> &'static str {
         match self {
             Form::Picture => "svg",
@@ -60,13 +60,13 @@ impl Form {
         }
     }
 
-    /// The form of this word.
+    /// The format with this name.
     pub fn of(word: &str) -> Option<Form> {
         Form::ALL.iter().copied().find(|form| form.word() == word)
     }
 }
 
-/// The events of a run from one to another, both included.
+/// An inclusive range of a run's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub first: EventIndex,
@@ -74,7 +74,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// The events of a run in a range of instants; none if nothing happens in it.
+    /// The events in a time range. `None` if there are none.
     pub fn of(run: &Run, range: Range) -> Option<Part> {
         let at = |event: &u32| run.trace.steps[*event as usize].at;
         let events = &run.trace.events;
@@ -93,23 +93,22 @@ impl Part {
     }
 }
 
-/// What is written down.
+/// An export job: a run, a range and presentation options.
 #[derive(Clone)]
 pub struct Export<'a> {
     pub run: &'a Run,
-    /// What the run is named by in what is written.
+    /// The link that identifies the run.
     pub link: &'a Link,
-    /// What leads back to the run from there: its link, behind the page's address where that is known.
+    /// The link to embed, with the page's URL if that is known.
     pub address: String,
     pub part: Part,
     pub language: Language,
-    /// The colours of pictures.
+    /// The colour theme.
     pub inks: Inks,
 }
 
 impl<'a> Export<'a> {
-    /// The part of a link's run that the link plays, in its language and colours where it names them. The error is a
-    /// sentence.
+    /// Exports the link's `play` range, in its language and theme. Fails if the range has no events.
     pub fn of(run: &'a Run, link: &'a Link) -> Result<Export<'a>, Text> {
         use faultline_scenario::link::Theme;
         let part = Part::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
@@ -122,7 +121,7 @@ impl<'a> Export<'a> {
         Ok(Export { run, link, address: link.to_string(), part, language, inks })
     }
 
-    /// The run in a form. The error is a sentence: the part is longer than the form, or whoever reads it, can take.
+    /// Writes the run in a format. Fails if the range is too long for it.
     pub fn write(&self, form: Form) -> Result<String, Text> {
         match form {
             Form::Picture => picture::write(self),
@@ -135,7 +134,7 @@ impl<'a> Export<'a> {
         }
     }
 
-    /// What the run asks: the scenario's question, or else the protocol's name.
+    /// The scenario's question, or else the protocol's name.
     fn title(&self) -> String {
         let title = self.link.entry.map_or_else(|| self.run.scenario.protocol.name(), |entry| entry.question.clone());
         title.in_language(self.language).to_owned()
@@ -144,15 +143,15 @@ impl<'a> Export<'a> {
 
 fn nothing_happens() -> Text {
     say!(
-        "Nothing happens in this part of the run: choose a part that holds at least one event",
+        "Nothing happens in this part of the run: choose a range with at least one event",
         "这一段内没有任何事件：请选择至少包含一个事件的范围"
     )
 }
 
-/// What to tell of a part that is too long for a form.
+/// The error for a range that exceeds a format's limit.
 fn too_long(form: &str, form_zh: &str, most: usize, of: &str, of_zh: &str) -> Text {
     say!(
-        "This part of the run is too long for {form}, which takes at most {most} {of}: choose a shorter part",
+        "This part of the run is too long for {form}, which is limited to {most} {of}: choose a shorter part",
         "这一段对{form_zh}来说过长，最多容纳 {most} {of_zh}：请选择更短的范围"
     )
 }

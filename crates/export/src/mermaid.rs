@@ -1,5 +1,5 @@
-//! A run as a sequence diagram in Mermaid's language (<https://mermaid.js.org/syntax/sequenceDiagram.html>). Such a diagram
-//! has one order and no slant: an arrow stands where its message arrives, and says when it left.
+//! Mermaid sequence diagram export (<https://mermaid.js.org/syntax/sequenceDiagram.html>). Its arrows are horizontal,
+//! so each is placed where its message arrives and labelled with the time it was sent.
 
 use super::{Export, too_long};
 use faultline_picture::table::Table;
@@ -11,10 +11,10 @@ use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, Step, StepKin
 use faultline_text::{Language, Text, without_gloss};
 use std::fmt::Write;
 
-/// Mermaid refuses longer texts unless its page is told otherwise (`maxTextSize`). It counts as JavaScript does.
+/// Mermaid's default `maxTextSize`, in UTF-16 code units.
 const CHARACTERS_MAX: usize = 50_000;
 
-/// Words that Mermaid takes for its own where a participant's name stands.
+/// Mermaid keywords, which can't be participant IDs.
 const RESERVED: [&str; 22] = [
     "activate",
     "actor",
@@ -41,17 +41,17 @@ const RESERVED: [&str; 22] = [
 ];
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    let diagram = Diagram { export, table: Table::of(export.run, export.language) };
+    let diagram = Diagram { export, table: Table::with_ids(export.run, export.language) };
     let mut text = diagram.heading();
     for event in export.part.events() {
         diagram.event(&mut text, event);
-        // A character takes at most four bytes: beyond that nothing need be counted.
+        // A character takes at most four bytes, so this is certainly over the limit.
         if text.len() > 4 * CHARACTERS_MAX {
             break;
         }
     }
-    for index in diagram.under_way() {
-        let end = diagram.pick("still under way", "仍在途中");
+    for index in diagram.in_flight() {
+        let end = diagram.pick("in flight", "仍在途中");
         diagram.arrow(&mut text, index, "-)", end);
     }
     if text.encode_utf16().count() > CHARACTERS_MAX {
@@ -89,24 +89,24 @@ impl Diagram<'_> {
                     Tone::Request | Tone::Decision(_) => "->>",
                 };
                 let second = trace.message(index).ends.first().is_some_and(|first| trace.event_of(*first) != event);
-                let second = if second { self.pick(", a second time", "（第二份）") } else { "" };
+                let second = if second { self.pick(", duplicate", "（重复）") } else { "" };
                 let arrives = format!("{}{second}", exactly(at));
                 self.arrow(text, index, line, &arrives);
             }
             StepKind::Lose(index, loss) => {
                 let lost = match loss {
-                    Loss::Dropped => self.pick("lost", "丢失"),
+                    Loss::Dropped => self.pick("dropped", "丢失"),
                     Loss::Partitioned => self.pick("lost: partition", "丢失：网络分区"),
-                    Loss::ReceiverDown => self.pick("lost: nobody is there", "丢失：接收方已宕机"),
+                    Loss::ReceiverDown => self.pick("lost: receiver down", "丢失：接收方已宕机"),
                     Loss::ConnectionBroken => self.pick("lost: connection broken", "丢失：连接已断开"),
                 };
                 self.arrow(text, index, "-x", lost);
             }
-            // Everyone starts at the beginning.
+            // Every node starts at time zero, so that needs no note.
             StepKind::Start if at == Instant::START => {}
             StepKind::Strike(fault) | StepKind::Heal(fault) => {
                 let fault = self.export.run.scenario.faults.get(usize::from(fault));
-                self.note(text, &fault.map_or_else(|| vec![node], |fault| concerned(fault, node)), event);
+                self.note(text, &fault.map_or_else(|| vec![node], |fault| affected_nodes(fault, node)), event);
             }
             _ => self.note(text, &[node], event),
         }
@@ -130,15 +130,15 @@ impl Diagram<'_> {
         put(text, format_args!("Note over {over}: {at} {}", escaped(&self.table.event(event))));
     }
 
-    /// The messages that leave in this part and neither arrive nor are lost in it.
-    fn under_way(&self) -> impl Iterator<Item = MessageIndex> {
+    /// The messages that are sent in the range and still in flight at its end.
+    fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
         let (trace, part) = (&self.export.run.trace, self.export.part);
         let within = move |step: &u32| part.contains(trace.event_of(*step));
-        let under_way = move |index: &MessageIndex| {
+        let in_flight = move |index: &MessageIndex| {
             let message = trace.message(*index);
             within(&message.sent) && !message.ends.iter().any(within)
         };
-        (0..trace.messages.len() as MessageIndex).filter(under_way)
+        (0..trace.messages.len() as MessageIndex).filter(in_flight)
     }
 
     fn id(&self, node: NodeId) -> String {
@@ -153,8 +153,8 @@ impl Diagram<'_> {
     }
 }
 
-/// The nodes that a fault's note stands over.
-fn concerned(fault: &Fault, node: NodeId) -> Vec<NodeId> {
+/// The nodes that a fault's note spans.
+fn affected_nodes(fault: &Fault, node: NodeId) -> Vec<NodeId> {
     match fault {
         Fault::Partition { groups, .. } => groups.iter().flatten().copied().collect(),
         Fault::SlowLink { from, to, .. } => vec![*from, *to],
@@ -163,18 +163,18 @@ fn concerned(fault: &Fault, node: NodeId) -> Vec<NodeId> {
 }
 
 fn put(text: &mut String, line: std::fmt::Arguments) {
-    writeln!(text, "    {line}").expect("a string takes whatever is written");
+    writeln!(text, "    {line}").expect("writing to a String cannot fail");
 }
 
-/// A node's name where Mermaid reads one.
+/// A node ID as a Mermaid participant ID.
 fn id(name: &str) -> String {
     if RESERVED.contains(&name) { format!("{name}_") } else { name.to_owned() }
 }
 
-/// Words in which Mermaid finds nothing of its own: `;` ends a statement, `#` begins an entity, `<` an element.
-fn escaped(words: &str) -> String {
+/// Escapes Mermaid syntax: `;` ends a statement, `#` starts an entity and `<` an element.
+fn escaped(label: &str) -> String {
     let mut text = String::new();
-    for letter in words.chars() {
+    for letter in label.chars() {
         match letter {
             '#' => text.push_str("#35;"),
             ';' => text.push_str("#59;"),

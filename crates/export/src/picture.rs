@@ -1,4 +1,4 @@
-//! The message flow as a file. By default it is the page's resting frame, which reaches from the cause to the decisive event.
+//! Static SVG export. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
 use super::{Export, Part, too_long};
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
@@ -18,7 +18,7 @@ const WIDTH_PX_MAX: f64 = 12_000.0;
 const SMALL_PX: (f64, f64) = (390.0, 560.0);
 
 /// A run laid out for a file.
-pub(super) struct Laid {
+pub(super) struct Framing {
     axis: Axis,
     flow: Flow,
     geometry: Geometry,
@@ -28,50 +28,52 @@ pub(super) struct Laid {
     pub part: Part,
 }
 
-impl Laid {
+impl Framing {
     /// The resting frame in a picture of this size.
-    pub fn resting(run: &Run, orientation: Orientation, size: (f64, f64)) -> Laid {
+    pub fn resting(run: &Run, orientation: Orientation, size: (f64, f64)) -> Framing {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         let Layout { geometry, camera, .. } = Layout::fit_flow(run, &axis, &flow, orientation, size, 1.0);
         let last = run.story().decisive;
         let start = camera.start(axis.px(run.trace.event(last).at));
-        let laid = Laid { axis, flow, geometry, window: (start, start + camera.view), part: Part { first: 0, last } };
-        laid.starting_at(run, start)
+        let framing =
+            Framing { axis, flow, geometry, window: (start, start + camera.view), part: Part { first: 0, last } };
+        framing.starting_at(run, start)
     }
 
-    fn starting_at(self, run: &Run, start: f64) -> Laid {
+    fn starting_at(self, run: &Run, start: f64) -> Framing {
         let first = if start > 0.0 { run.trace.event_at(self.axis.instant(start)) + 1 } else { 0 };
         let part = Part { first: first.min(self.part.last), ..self.part };
-        Laid { window: (start, self.window.1), part, ..self }
+        Framing { window: (start, self.window.1), part, ..self }
     }
 
     /// The range that the link names, or else the resting frame. Fails if the range is too long for one picture.
-    pub fn out(export: &Export) -> Result<Laid, Text> {
+    pub fn for_export(export: &Export) -> Result<Framing, Text> {
         let lanes = export.run.topology.nodes.len() as f64;
         let lane_px = (520.0 / lanes).clamp(58.0, 104.0).floor();
-        Laid::of(export, Orientation::Right, (WIDTH_PX, RULER_RIGHT_PX + lanes * lane_px + 4.0))
+        Framing::of(export, Orientation::Right, (WIDTH_PX, RULER_RIGHT_PX + lanes * lane_px + 4.0))
     }
 
-    fn of(export: &Export, orientation: Orientation, size: (f64, f64)) -> Result<Laid, Text> {
+    fn of(export: &Export, orientation: Orientation, size: (f64, f64)) -> Result<Framing, Text> {
         let run = export.run;
-        let mut laid = Laid::resting(run, orientation, size);
-        let px = |event| laid.axis.px(run.trace.event(event).at);
-        let (zoom, view) = (laid.geometry.zoom, laid.window.1 - laid.window.0);
+        let mut framing = Framing::resting(run, orientation, size);
+        let px = |event| framing.axis.px(run.trace.event(event).at);
+        let (zoom, view) = (framing.geometry.zoom, framing.window.1 - framing.window.0);
         if export.link.play.is_none() {
-            let earliest = laid.window.1 - (WIDTH_TO_CAUSE_PX_MAX - HEADS_RIGHT_PX) / zoom;
+            let earliest = framing.window.1 - (WIDTH_TO_CAUSE_PX_MAX - HEADS_RIGHT_PX) / zoom;
             let cause = (px(run.story().cause) - 2.0 * LEAD_PX).max(-LEAD_PX);
-            let start = if cause >= earliest { cause.min(laid.window.0) } else { laid.window.0 };
-            return Ok(laid.starting_at(run, start));
+            let start = if cause >= earliest { cause.min(framing.window.0) } else { framing.window.0 };
+            return Ok(framing.starting_at(run, start));
         }
         let (from, to) = (px(export.part.first) - LEAD_PX, px(export.part.last));
-        let trail = laid.flow.trail(orientation);
+        let trail = framing.flow.trail(orientation);
         let zoom = ((view * zoom - trail) / (to - from)).clamp(1.0, 3.0);
         if (to - from) * zoom > WIDTH_PX_MAX {
             return Err(too_long("a picture", "图片", WIDTH_PX_MAX as usize, "pixels", "像素"));
         }
-        (laid.geometry, laid.window, laid.part) = (laid.geometry.zoomed(zoom), (from, to + trail / zoom), export.part);
-        Ok(laid)
+        (framing.geometry, framing.window, framing.part) =
+            (framing.geometry.zoomed(zoom), (from, to + trail / zoom), export.part);
+        Ok(framing)
     }
 
     pub fn sheet<'a>(&'a self, run: &'a Run, language: Language) -> Sheet<'a> {
@@ -87,16 +89,16 @@ impl Laid {
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, &Laid::out(export)?))
+    Ok(drawn(export, &Framing::for_export(export)?))
 }
 
 pub(super) fn write_small(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, &Laid::of(export, Orientation::Down, SMALL_PX)?))
+    Ok(drawn(export, &Framing::of(export, Orientation::Down, SMALL_PX)?))
 }
 
-fn drawn(export: &Export, laid: &Laid) -> String {
-    let (sheet, title) = (laid.sheet(export.run, export.language), export.title());
-    let view = laid.view(export.inks, &title, &export.address);
+fn drawn(export: &Export, framing: &Framing) -> String {
+    let (sheet, title) = (framing.sheet(export.run, export.language), export.title());
+    let view = framing.view(export.inks, &title, &export.address);
     svg::write_in(&with_panel(&sheet, &view), &sheet, &view)
 }
 

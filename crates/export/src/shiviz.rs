@@ -1,7 +1,6 @@
-//! A run as a log with vector clocks, in the form that ShiViz reads without being told how: the event's words in one line,
-//! then its host with its clock (<https://bestchai.bitbucket.io/shiviz/>). An event and what its node does about it at once are
-//! one entry. What befalls a message or a link is no event of any host, and leaves no entry. The first line leads back to the
-//! run: ShiViz passes over what is no entry.
+//! ShiViz export, in its default log format (<https://bestchai.bitbucket.io/shiviz/>): a line with the event, then a
+//! line with its host and vector clock. An event and its immediate effects are one entry. Network faults belong to no
+//! host and are omitted. The first line is the run's link, which ShiViz ignores.
 
 use super::Export;
 use faultline_picture::table::Table;
@@ -10,19 +9,19 @@ use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Step, StepKind};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// How often each host has acted, as far as another knows.
+/// A vector clock.
 type Clock = BTreeMap<NodeId, u32>;
 
 pub(super) fn write(export: &Export) -> String {
     let run = export.run;
-    let table = Table::of(run, export.language);
+    let table = Table::with_ids(run, export.language);
     let mut clocks: Vec<Clock> = vec![Clock::new(); run.topology.nodes.len()];
-    // The sender's clock when a message left; of what left before this part nothing is known.
+    // The sender's clock for each message. Messages sent before the range have none.
     let mut sent: BTreeMap<MessageIndex, Clock> = BTreeMap::new();
     let mut text = format!("{}\n", export.address);
     for event in export.part.events() {
         let Step { at, node, kind } = run.trace.event(event);
-        if !is_of_host(export, kind) {
+        if !is_host_event(export, kind) {
             continue;
         }
         if let StepKind::Deliver(message) = kind {
@@ -41,13 +40,13 @@ pub(super) fn write(export: &Export) -> String {
         let written: Vec<String> =
             clock.iter().map(|(host, acted)| format!("\"{}\":{acted}", run.topology.name(*host))).collect();
         let (words, host, clock) = (words(&table, event), run.topology.name(node), written.join(","));
-        writeln!(text, "{} {words}\n{host} {{{clock}}}", exactly(at)).expect("a string takes whatever is written");
+        writeln!(text, "{} {words}\n{host} {{{clock}}}", exactly(at)).expect("writing to a String cannot fail");
     }
     text
 }
 
-/// Whether something happens to a host there, rather than to the network.
-fn is_of_host(export: &Export, kind: StepKind) -> bool {
+/// Whether an event happens on a host rather than in the network.
+fn is_host_event(export: &Export, kind: StepKind) -> bool {
     match kind {
         StepKind::Lose(..) => false,
         StepKind::Strike(fault) | StepKind::Heal(fault) => {

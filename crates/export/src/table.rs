@@ -1,4 +1,4 @@
-//! The events as tab-separated values, with a line of headings: what a spreadsheet opens. The last row leads back to the run.
+//! TSV export of the event table, with a header row. The last row is the run's link.
 
 use super::Export;
 use faultline_picture::table::{Causes, Table};
@@ -6,7 +6,7 @@ use faultline_picture::table::{Causes, Table};
 pub(super) fn write(export: &Export) -> String {
     let mut rows =
         Table::of(export.run, export.language).tab_separated(export.part.events(), &Causes::of_run(export.run));
-    // Every row has every column.
+    // Pad the link's row, so that all rows have the same number of columns.
     let others = "\t".repeat(Table::header().len() - 1);
     rows.push_str(&format!("{}{others}\n", export.address));
     rows

@@ -1,4 +1,4 @@
-//! Every form of every scenario: what another program would stumble over, and that it is the run that is written.
+//! Tests that each export format is well formed and matches the run.
 
 use super::*;
 use faultline_catalogue::CATALOGUE;
@@ -18,9 +18,9 @@ fn written(text: &str, form: Form) -> String {
     Export::of(&run, &link).and_then(|export| export.write(form)).unwrap_or_else(|sentence| panic!("{}", sentence.en))
 }
 
-/// The clocks of a log, host by host, in order.
+/// The host and vector clock of each entry of a ShiViz log.
 fn clocks(log: &str) -> Vec<(String, BTreeMap<String, u32>)> {
-    // The first line leads back to the run.
+    // The first line is the run's link.
     let (address, log) = log.split_once('\n').expect("a log has lines");
     assert!(address.starts_with("1/"), "{address}");
     let lines: Vec<&str> = log.lines().collect();
@@ -49,12 +49,12 @@ fn a_part_holds_the_events_between_two_instants() {
 }
 
 #[test]
-fn a_log_has_clocks_as_shiviz_wants_them() {
+fn a_shiviz_log_has_valid_vector_clocks() {
     for id in ["2pc-coordinator-dies", "3pc-between-two-pre-commits", "2pc-decision-lost"] {
         let mut seen: BTreeMap<String, u32> = BTreeMap::new();
         let clocks = clocks(&written(&format!("1/{id}"), Form::ShiViz));
         for (host, clock) in &clocks {
-            // One's own entry counts up by one; of others one knows no more than has happened.
+            // A host's own counter increases by one, and no other counter is ahead of its host.
             let own = seen.entry(host.clone()).or_default();
             *own += 1;
             assert_eq!(clock[host], *own, "{id}");
@@ -62,13 +62,13 @@ fn a_log_has_clocks_as_shiviz_wants_them() {
                 assert!(seen.get(other).is_some_and(|so_far| acted <= so_far), "{id}: {host} knows {acted} of {other}");
             }
         }
-        // Knowledge travels with messages: whoever has got one knows its sender.
+        // Messages propagate clocks.
         assert!(clocks.iter().any(|(_, clock)| clock.len() > 2), "{id}");
     }
 }
 
 #[test]
-fn a_part_of_a_log_begins_its_clocks_anew() {
+fn vector_clocks_restart_at_the_start_of_a_range() {
     let clocks = clocks(&written("1/2pc-all-yes?play=3ms-", Form::ShiViz));
     let mut seen: BTreeMap<&String, u32> = BTreeMap::new();
     for (host, clock) in &clocks {
@@ -89,7 +89,7 @@ fn a_diagram_has_an_arrow_for_each_delivery_and_each_loss() {
     let lost = run.trace.steps.iter().filter(|step| matches!(step.kind, StepKind::Lose(..))).count();
     assert!(lost > 0);
     assert_eq!(arrows("-x"), lost);
-    // What is under way at the end of a part has its arrow too.
+    // A message in flight at the end of the range has an arrow too.
     let part = written("1/2pc-all-yes?play=-500us", Form::Mermaid);
     assert!(part.contains("cl-)c: order"), "{part}");
 }
@@ -108,7 +108,7 @@ fn a_table_has_a_row_for_each_event_and_a_trace_a_line() {
 }
 
 #[test]
-fn a_trace_names_the_faults_that_met_nothing() {
+fn json_lists_the_faults_that_did_not_apply() {
     for (faults, missed) in
         [("crash=c@3ms", &[][..]), ("crash=c@3ms&crash=c@after:commit.7:p1", &["crash=c@after:commit.7:p1"])]
     {
@@ -119,12 +119,12 @@ fn a_trace_names_the_faults_that_met_nothing() {
 }
 
 #[test]
-fn an_animation_ends_with_the_whole_run_and_moves_only_for_those_who_want_it() {
+fn an_animation_is_monotonic_and_respects_reduced_motion() {
     let text = written("1/2pc-coordinator-dies", Form::Animation);
     assert!(text.contains("@keyframes slides{0.000%"));
     assert!(text.contains("@media (prefers-reduced-motion:reduce){.cover,.said{animation:none}}"));
     assert!(!text.contains("<script"));
-    // The pen goes forward in time and in place.
+    // Keyframes are monotonic in time and position.
     let frames = text.split("@keyframes slides{").nth(1).unwrap().split("}}").next().unwrap();
     let stops: Vec<(f64, f64)> = frames
         .split('}')
@@ -137,9 +137,9 @@ fn an_animation_ends_with_the_whole_run_and_moves_only_for_those_who_want_it() {
     assert!(stops.windows(2).all(|pair| pair[0].0 <= pair[1].0 && pair[0].1 <= pair[1].1), "{stops:?}");
 }
 
-/// Programs for documents and slides know no custom properties, and paint black what they do not understand.
+/// Office applications don't support custom properties, and fall back to black.
 #[test]
-fn every_mark_of_a_picture_says_itself_how_it_is_painted() {
+fn every_mark_has_inline_colours() {
     for (theme, ground, ink) in [("", "#FFFFFF", "#14212B"), ("?theme=dark", "#151E25", "#E4EBEF")] {
         let text = written(&format!("1/2pc-coordinator-dies{theme}"), Form::Picture);
         assert!(!text.contains("var("), "a colour is only named");
@@ -149,7 +149,7 @@ fn every_mark_of_a_picture_says_itself_how_it_is_painted() {
             assert!(is_painted("fill") || is_painted("stroke"), "{mark}");
         }
         assert!(text.contains(&format!("fill=\"{ink}\"")));
-        // One for both has the dark inks besides, for whoever can read rules.
+        // Without a fixed theme, the dark colours are in a media query.
         assert_eq!(text.contains("@media (prefers-color-scheme:dark)"), theme.is_empty());
         assert!(text.contains("#E4EBEF"));
     }
@@ -162,7 +162,7 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
     let (mut with_faults, mut without_cause) = (0, Vec::new());
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
         let (link, id) = (Link::of_entry(listed), listed.entry.id);
-        let part = picture::Laid::out(&Export::of(run, &link).unwrap()).unwrap().part;
+        let part = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().part;
         assert_eq!(part.last, run.story().decisive, "{id}");
         with_faults += usize::from(!run.scenario.faults.is_empty());
         if !run.scenario.faults.is_empty() && !part.contains(run.story().cause) {
@@ -177,7 +177,7 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
     assert!(width(&written("1/raft-leader-cut-off?play=0us-", Form::Picture)) > width(&picture));
 }
 
-/// Mermaid counts letters, as JavaScript does: a Chinese one takes three bytes and is one letter.
+/// Mermaid's limit is in UTF-16 code units: a Chinese character is three bytes but one unit.
 #[test]
 fn a_diagram_may_be_as_long_in_chinese_as_in_english() {
     let sizes = ["en", "zh"].map(|language| {
@@ -188,14 +188,14 @@ fn a_diagram_may_be_as_long_in_chinese_as_in_english() {
 }
 
 #[test]
-fn a_link_with_an_empty_part_gets_a_sentence() {
+fn an_empty_range_is_rejected() {
     let (run, link) = made("1/2pc-all-yes?play=100us-200us");
     let sentence = Export::of(&run, &link).err().expect("nothing happens there");
     assert!(sentence.en.contains("Nothing happens"));
 }
 
 #[test]
-fn an_instant_stands_whole_in_a_picture_or_not_at_all() {
+fn ruler_ticks_are_never_clipped() {
     for id in ["redis-lock-pause", "2pc-coordinator-dies", "zookeeper-lock-herd"] {
         for form in [Form::Picture, Form::Animation] {
             let picture = written(&format!("1/{id}"), form);
@@ -216,7 +216,7 @@ mod full {
     use super::*;
 
     #[test]
-    fn every_scenario_has_every_form_or_a_sentence_says_why_not() {
+    fn every_scenario_exports_in_every_format_unless_too_long() {
         for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
             let Listed { entry, .. } = listed;
             let link = Link::of_entry(listed);

@@ -5,11 +5,10 @@ use faultline_scenario::link::BYTES_MAX;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// How much of each end of a file is looked at for the link that it carries, in bytes.
+/// How many bytes at each end of a file are searched for its link.
 pub const BYTES_READ_MAX: usize = BYTES_MAX + 16 * 1024;
 
-/// The parts of a file that are looked at, from where to where: pictures have their link at the beginning, tables and traces
-/// at the end.
+/// The byte ranges to search. Images have their link at the start, TSV and JSON at the end.
 pub fn looked_at(file_bytes: u64) -> [(u64, u64); 2] {
     let most = BYTES_READ_MAX as u64;
     let begun = file_bytes.min(most);
@@ -23,23 +22,23 @@ pub struct Order {
     pub work: Work,
 }
 
-/// What is to be done.
+/// The task of a request.
 #[derive(Serialize, Deserialize)]
 pub enum Work {
-    /// Write the run of this link in the form of this word, with this address to lead back to it.
+    /// Export this link's run in the named format, with `address` embedded.
     Write { link: String, form: String, address: String },
-    /// Write the picture from which a film of this link's run is cut.
+    /// Write the sprite sheet for a GIF of this link's run.
     Sheet { link: String },
-    /// Make a PNG of the pixels beside this order that carries this address.
+    /// Encode the attached pixels as a PNG, with `address` embedded.
     Picture { width: u32, height: u32, address: String },
-    /// Cut the film from its picture, whose pixels are beside this order.
+    /// Encode a GIF from the attached pixels of its sprite sheet.
     Film { link: String, width: u32, height: u32, address: String, repeats: bool },
-    /// Read the link that the file beside this order carries.
+    /// Read the link embedded in the attached file.
     Read,
-    /// Judge the history in this link, otherwise in the file beside this order; what is made is a
-    /// [`history::Opened`](super::history::Opened). No other order is heard meanwhile.
+    /// Check the history in this link, or else in the attached file. The result is a
+    /// [`history::Opened`](super::history::Opened). No other request is handled meanwhile.
     Judge { link: Option<String>, reading: Option<Reading> },
-    /// Nothing any more.
+    /// Cancel the current request.
     Stop,
 }
 
@@ -50,17 +49,17 @@ pub struct Report {
     pub news: News,
 }
 
-/// How an order goes.
+/// The status of a request.
 #[derive(Serialize, Deserialize)]
 pub enum News {
-    /// So many frames of a film are cut, or ways through a history tried.
+    /// GIF frames encoded, or configurations of a history explored.
     Progress { done: u32, of: u32 },
-    /// It is done; what was made is beside this report.
+    /// Done. The result is attached.
     Made,
-    /// The link that a file carries.
+    /// The link embedded in a file.
     Carried(String),
-    /// The file that was to be read is a history.
+    /// The file is a history.
     History,
-    /// It cannot be done.
+    /// The request failed.
     Refused(Text),
 }

@@ -5,13 +5,13 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 
-fn film(text: &str) -> Result<Film, Text> {
+fn gif_of(text: &str) -> Result<Film, Text> {
     let link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let run = Run::of(link.scenario.clone());
     Export::of(&run, &link).and_then(|export| Film::of(&export))
 }
 
-/// Pixels in which every column and row has a colour of its own, in place of what a browser paints.
+/// A stand-in for the rendered sprite sheet, with a colour that varies by row and column.
 fn painted(film: &Film) -> Vec<u8> {
     let pixel = |x: u32, y: u32| [(x % 15 * 17) as u8, (y % 15 * 17) as u8, 9, 255];
     (0..film.height).flat_map(|y| (0..film.width).flat_map(move |x| pixel(x, y))).collect()
@@ -30,26 +30,26 @@ fn cut(film: Film, repeats: bool) -> Vec<u8> {
 }
 
 #[test]
-fn the_pen_goes_forward_rests_at_sentences_and_ends_with_the_whole_run() {
-    let film = film("1/2pc-coordinator-dies").unwrap();
+fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
+    let film = gif_of("1/2pc-coordinator-dies").unwrap();
     let moments = &film.moments;
     assert!(moments.windows(2).all(|pair| pair[0].at_ms < pair[1].at_ms));
-    assert!(moments[..moments.len() - 1].windows(2).all(|pair| pair[0].bare <= pair[1].bare));
-    let said: Vec<Option<usize>> = moments.iter().map(|moment| moment.said).collect();
-    assert_eq!(said.first(), Some(&None));
-    assert!(said.is_sorted());
+    assert!(moments[..moments.len() - 1].windows(2).all(|pair| pair[0].hidden_from <= pair[1].hidden_from));
+    let caption: Vec<Option<usize>> = moments.iter().map(|moment| moment.caption).collect();
+    assert_eq!(caption.first(), Some(&None));
+    assert!(caption.is_sorted());
     let last = moments.last().unwrap();
-    assert_eq!((last.bare, last.said.is_some()), (None, true));
-    // Whoever reads has the time to: the frames at which the pen rests stand longer.
+    assert_eq!((last.hidden_from, last.caption.is_some()), (None, true));
+    // Frames at key steps last long enough to read.
     let rests = moments.windows(2).filter(|pair| pair[1].at_ms - pair[0].at_ms > 1_000.0).count();
-    assert_eq!(rests, last.said.unwrap() + 1);
+    assert_eq!(rests, last.caption.unwrap() + 1);
 }
 
 #[test]
-fn a_file_has_every_frame_and_shows_in_the_end_what_was_painted() {
-    let film = film("1/2pc-all-yes").unwrap();
+fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
+    let film = gif_of("1/2pc-all-yes").unwrap();
     let (width, lanes, sentence) = (film.width as usize, film.lanes, film.sentence);
-    let (frames, last_said) = (film.frames(), film.moments.last().unwrap().said.unwrap());
+    let (frames, last_caption) = (film.frames(), film.moments.last().unwrap().caption.unwrap());
     let pixels = painted(&film);
     let file = cut(film, false);
     assert!(file.windows(30).any(|bytes| bytes == b"https://example.org/#1/2pc-all"), "it carries its link");
@@ -73,22 +73,22 @@ fn a_file_has_every_frame_and_shows_in_the_end_what_was_painted() {
     assert!((1_000..5_000).contains(&hundredths), "{hundredths}");
     let lanes_bytes = 4 * width * lanes;
     assert_eq!(screen[..lanes_bytes], pixels[..lanes_bytes]);
-    let said = lanes_bytes + last_said * 4 * width * sentence;
-    assert_eq!(screen[lanes_bytes..], pixels[said..said + 4 * width * sentence]);
+    let caption = lanes_bytes + last_caption * 4 * width * sentence;
+    assert_eq!(screen[lanes_bytes..], pixels[caption..caption + 4 * width * sentence]);
 }
 
 #[test]
 fn every_key_step_has_its_own_cards_and_panel() {
     for link in ["1/zookeeper-lock-middle-dies", "1/2pc-all-yes"] {
-        let film = film(link).unwrap();
+        let film = gif_of(link).unwrap();
         assert!(film.states.len() > 5 && film.states.iter().all(|patches| patches.len() == 2), "{link}");
         assert_eq!(film.sheet().matches("data-panel").count(), film.states.len() + 1, "{link}");
     }
 }
 
 #[test]
-fn a_part_is_shorter_and_what_is_too_long_gets_a_sentence() {
-    let frames = |link| film(link).map(|film| film.frames());
+fn a_range_has_fewer_frames_and_too_long_a_range_is_rejected() {
+    let frames = |link| gif_of(link).map(|film| film.frames());
     assert!(frames("1/2pc-all-yes?play=1ms-3ms").unwrap() < frames("1/2pc-all-yes").unwrap());
     assert!(frames("1/2pc?orders=40&until=60s").unwrap() < 1_000, "of a long run the telling part");
     let sentence = frames("1/2pc?orders=800&until=10000s&play=0us-").expect_err("nobody watches that");
@@ -96,11 +96,11 @@ fn a_part_is_shorter_and_what_is_too_long_gets_a_sentence() {
 }
 
 #[test]
-fn a_film_may_repeat_and_wants_the_picture_that_it_asked_for() {
+fn a_gif_can_loop_and_rejects_a_sprite_sheet_of_the_wrong_size() {
     let repeats = |file: &[u8]| file.windows(11).any(|bytes| bytes == b"NETSCAPE2.0");
-    let short = || film("1/2pc-all-yes?play=-1ms").unwrap();
+    let short = || gif_of("1/2pc-all-yes?play=-1ms").unwrap();
     assert!(repeats(&cut(short(), true)));
-    // Either leads back to its run.
+    // Both embed the link.
     for file in [cut(short(), true), cut(short(), false)] {
         let link = carrier::read(&file, Catalogue(CATALOGUE)).unwrap();
         assert_eq!(link.to_string(), "1/2pc-all-yes");

@@ -1,5 +1,5 @@
-//! A lane for each client. Jepsen replaces a process that got no answer by a new one, so a long history has hundreds of
-//! processes and only a few at a time: there a new process takes the lane of one that is done.
+//! Lane assignment. Jepsen replaces a process that timed out with a new one, so a long history has hundreds of
+//! processes but few at a time. A new process then reuses the lane of a finished one.
 
 use super::COMMAND_LINE;
 use faultline_check::linearizable::{History, Keys};
@@ -8,7 +8,7 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::collections::BTreeMap;
 
-/// Up to so many processes each has a lane of its own, named by its number.
+/// Up to this many processes, each has its own lane, labelled with its number.
 const OWN_LANES_MAX: usize = 8;
 
 pub struct Lanes {
@@ -17,7 +17,7 @@ pub struct Lanes {
 }
 
 impl Lanes {
-    /// The error says that more processes are at work at once than a picture has lanes.
+    /// Fails if there are more concurrent processes than a picture has lanes.
     pub fn of(history: &History<Keys>) -> Result<Lanes, Text> {
         let mut last_step = BTreeMap::new();
         for call in history.calls() {
@@ -38,8 +38,8 @@ impl Lanes {
             taken_until[lane] = until;
             let node = u8::try_from(lane).map_err(|_| {
                 say!(
-                    "The page draws up to {lane} clients at once. {COMMAND_LINE}",
-                    "本页最多同时显示 {lane} 个客户端。{}",
+                    "The page shows at most {lane} concurrent clients. {COMMAND_LINE}",
+                    "本页最多显示 {lane} 个并发客户端。{}",
                     COMMAND_LINE.zh
                 )
             })?;

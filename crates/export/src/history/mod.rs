@@ -1,4 +1,5 @@
-//! A history that somebody brings to the page, as a file or in a link: read, judged key by key, and made ready to be drawn.
+//! User-supplied histories, from a file or a link: parsed, checked for linearizability key by key, and prepared for
+//! drawing.
 
 mod lanes;
 mod link;
@@ -18,36 +19,37 @@ use lanes::Lanes;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The largest file that the page reads, in megabytes, and the most operations.
+/// The page's limits on file size and number of operations.
 pub const MEGABYTES_MAX: u32 = 64;
 const OPERATIONS_MAX: usize = 100_000;
-/// How many sets of placed operations are looked at. Each takes some hundred bytes, and a phone must hold them.
+/// The search budget. Each configuration takes a few hundred bytes, and they must fit in a phone's memory.
 pub const CONFIGURATIONS_MAX: u32 = 2_000_000;
-/// How much of a line of the file is kept, in letters.
+/// Source lines are truncated to this many characters.
 const LINE_MAX: usize = 200;
 
-/// What a refusal ends with.
+/// The hint that ends an error about a limit.
 pub const COMMAND_LINE: Text = Text::new(
-    "The command “faultline linearizable” takes more.",
+    "For larger histories, run “faultline linearizable”.",
     "更大的历史记录请用命令 faultline linearizable 检查。",
 );
 
 /// Where a history comes from.
 pub enum Source {
     File(Vec<u8>),
-    /// What stands in a link behind `history/`.
+    /// The part of a link after `history/`.
     Link(String),
 }
 
-/// A history that was judged.
+/// A checked history.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Opened {
     pub reading: Reading,
-    /// Never empty. First those that are not linearizable, by their wrong answers; then the undecided; then the others.
+    /// Never empty. Non-linearizable keys come first, ordered by their first violation, then undecided ones, then the
+    /// rest.
     pub keys: Vec<Key>,
-    /// Another reading, by which it would be linearizable.
+    /// Other parsing options under which it would be linearizable.
     pub otherwise: Option<Reading>,
-    /// What stands behind `history/` in its link, if it is short enough for one.
+    /// The part of its link after `history/`, if it fits in a link.
     pub link: Option<String>,
 }
 
@@ -58,7 +60,7 @@ pub struct Key {
     pub history: show::History,
     /// The names of the history's clients.
     pub clients: Vec<String>,
-    /// For each operation the line of its answer; without one, that of its call.
+    /// The source line of each operation's response, or of its invocation if it has none.
     pub lines: Vec<Line>,
 }
 
@@ -73,7 +75,7 @@ impl Opened {
             (_, 0) if keys > 1 => {
                 say!(
                     "Not linearizable, in {broken} of {keys} keys.",
-                    "不满足线性一致：{keys} 个 key 中有 {broken} 个出错。"
+                    "不满足线性一致：{keys} 个 key 中有 {broken} 个不满足。"
                 )
             }
             _ => Text::new("Not linearizable.", "不满足线性一致。"),
@@ -81,14 +83,14 @@ impl Opened {
     }
 }
 
-/// Whether some bytes of a file look like a history's, in any encoding.
+/// Whether the bytes look like a history, in any encoding.
 pub fn is_likely(bytes: &[u8]) -> bool {
     let text: String = bytes.iter().filter(|byte| **byte != 0).map(|byte| char::from(*byte)).collect();
     [":invoke", "\"invoke\"", "jepsen."].iter().any(|word| text.contains(word))
 }
 
-/// Reads and judges a history: by the reading that fits it, unless one is given. `progress` hears how many sets of placed
-/// operations were looked at. The error is a sentence.
+/// Parses and checks a history. Without a `reading`, the parsing options are inferred. `progress` receives the number
+/// of configurations explored.
 pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) -> Result<Opened, Text> {
     let (text, carried) = match source {
         Source::File(bytes) => (decoded(bytes).map_err(|why| say!("The file{why}.", "文件{}。", why.zh))?, None),
@@ -98,11 +100,12 @@ pub fn open(source: Source, reading: Option<Reading>, progress: &dyn Fn(u64)) ->
     let reading = reading.or(carried).unwrap_or_else(fitting);
     let recorded = read(&text, &reading)?;
     let effort = &mut Effort { limit: CONFIGURATIONS_MAX.into(), spent: 0, progress };
-    // All verdicts come first: reasons get the effort that is left.
-    let judged = judge_keys(&reading.keys(), &recorded, effort);
-    let wrong = judged.first().and_then(JudgedKey::wrong);
+    // Verdicts come first; explanations get the remaining budget.
+    let checked = check_keys(&reading.keys(), &recorded, effort);
+    let wrong = checked.first().and_then(CheckedKey::wrong);
     let otherwise = wrong.and_then(|wrong| reading.otherwise(&text, &recorded, wrong, effort));
-    let keys = judged.into_iter().map(|key| key.drawn(&reading.keys(), &recorded, effort)).collect::<Result<_, _>>()?;
+    let keys =
+        checked.into_iter().map(|key| key.drawn(&reading.keys(), &recorded, effort)).collect::<Result<_, _>>()?;
     Ok(Opened { link: link::write(&recorded.history, &reading), reading, keys, otherwise })
 }
 
@@ -114,31 +117,31 @@ pub fn explanation(reading: &Reading, recorded: &Recorded, operation: usize, eff
     let places: Vec<usize> = (0..calls.len()).filter(|place| keys.key(&calls[*place].call) == name).collect();
     let verdict = Linearizability::Not { operation: places.binary_search(&operation).ok()? };
     let history = History::of(places.iter().map(|place| calls[*place].clone()).collect());
-    match (JudgedKey { name, places, history, verdict }).drawn(&keys, recorded, effort).ok()?.history.explained {
+    match (CheckedKey { name, places, history, verdict }).drawn(&keys, recorded, effort).ok()?.history.explained {
         Explained::Not(contradiction) => Some(contradiction.says),
         Explained::InOrder(_) | Explained::Undecided => None,
     }
 }
 
-/// Reads a history about which a verdict says something.
+/// Parses a history, and rejects one that has nothing to check.
 fn read(text: &str, reading: &Reading) -> Result<Recorded, Text> {
     let recorded = jepsen::read(text, reading.specification, reading.nil)
         .map_err(|BadLine { number, why }| say!("Line {number}: {why}.", "第 {number} 行：{}。", why.zh))?;
     if recorded.events == 0 {
         return Err(Text::new(
-            "The file has no operation in it. One looks like this: 0 :invoke :read nil",
+            "The file has no operation in it. Example: 0 :invoke :read nil",
             "文件里没有操作。操作形如：0 :invoke :read nil",
         ));
     }
     if recorded.telling == 0 {
         return Err(Text::new(
-            "There is nothing to judge: a history needs a read or a CAS that was answered.",
-            "没有可检查的内容：至少要有一次得到答复的读或 CAS。",
+            "There is nothing to check: a history needs at least one completed read or CAS.",
+            "没有可检查的内容：至少需要一次已返回的读或 CAS 操作。",
         ));
     }
     if recorded.places.len() > OPERATIONS_MAX {
         return Err(say!(
-            "The page takes up to {OPERATIONS_MAX} operations. {COMMAND_LINE}",
+            "The page supports up to {OPERATIONS_MAX} operations. {COMMAND_LINE}",
             "本页最多支持 {OPERATIONS_MAX} 次操作。{}",
             COMMAND_LINE.zh
         ));
@@ -146,35 +149,35 @@ fn read(text: &str, reading: &Reading) -> Result<Recorded, Text> {
     Ok(recorded)
 }
 
-struct JudgedKey {
+struct CheckedKey {
     name: String,
-    /// The places of its operations in the whole history.
+    /// The indices of its operations in the whole history.
     places: Vec<usize>,
     history: History<Keys>,
     verdict: Linearizability,
 }
 
 /// A verdict for each key, in the order of [`Opened::keys`].
-fn judge_keys(keys: &Keys, recorded: &Recorded, effort: &mut Effort) -> Vec<JudgedKey> {
+fn check_keys(keys: &Keys, recorded: &Recorded, effort: &mut Effort) -> Vec<CheckedKey> {
     let calls = recorded.history.calls();
     let mut by_key: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (place, call) in calls.iter().enumerate() {
         by_key.entry(keys.key(&call.call)).or_default().push(place);
     }
-    let judged = by_key.into_iter().map(|(name, places)| {
+    let checked = by_key.into_iter().map(|(name, places)| {
         let history = History::of(places.iter().map(|place| calls[*place].clone()).collect());
-        JudgedKey { verdict: verdict(keys, &history, effort), name, places, history }
+        CheckedKey { verdict: verdict(keys, &history, effort), name, places, history }
     });
-    let mut judged: Vec<JudgedKey> = judged.collect();
-    judged.sort_by_key(|key| {
+    let mut checked: Vec<CheckedKey> = checked.collect();
+    checked.sort_by_key(|key| {
         let broken_at = key.wrong().map_or(u64::MAX, |wrong| calls[wrong].returned);
         (broken_at, key.verdict != Linearizability::Undecided, key.places.first().copied())
     });
-    judged
+    checked
 }
 
-impl JudgedKey {
-    /// The place in the whole history of the first operation that cannot be placed.
+impl CheckedKey {
+    /// The index in the whole history of the first operation that can't be linearized.
     fn wrong(&self) -> Option<usize> {
         match self.verdict {
             Linearizability::Not { operation } => Some(self.places[operation]),

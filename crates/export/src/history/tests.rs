@@ -2,7 +2,8 @@ use super::*;
 use faultline_sim::show::Contradiction;
 use proptest::prelude::*;
 
-/// A history from `0 write 1` (called and answered), `0 write 1 ?` (called) and `0 write 1 !` (answered), with commas between.
+/// A history from comma-separated operations: `0 write 1` (complete), `0 write 1 ?` (invocation), `0 write 1 !`
+/// (response).
 fn text(operations: &str) -> String {
     let lines = |operation: &str| {
         let (process, rest) = operation.split_once(' ').unwrap();
@@ -50,7 +51,7 @@ fn a_contradiction_names_its_few_operations_and_what_was_possible() {
         ),
         ("0 write 1, 1 read nil", "p1 read nil after p0 had written 1, and nobody wrote nil in between.", &[0], "1"),
         ("0 write 1, 1 read 2, 0 write 2", "p1 read 2, which nobody had written.", &[], "1"),
-        // Two writes of 1 cannot bring it three times.
+        // Two writes of 1 can't explain three separate reads of it.
         (
             "0 write 1 ?, 1 write 1 ?, 2 read 1, 2 write 2, 2 read 1, 2 write 3, 2 read 3, 2 read 1",
             "No order explains that p2 read 1.",
@@ -108,7 +109,7 @@ fn a_released_link_stays_readable() {
 }
 
 #[test]
-fn a_new_process_takes_the_lane_of_one_that_is_done() {
+fn a_new_process_reuses_a_free_lane() {
     let rounds = (1..=300).map(|round| format!("{round} write {round} ?, 0 read {round}"));
     let opened = file(&text(&rounds.collect::<Vec<_>>().join(", "))).unwrap();
     assert_eq!(opened.keys[0].clients, ["c1", "c2"]);
@@ -116,11 +117,11 @@ fn a_new_process_takes_the_lane_of_one_that_is_done() {
 }
 
 #[test]
-fn what_cannot_be_judged_or_drawn_is_refused() {
+fn histories_that_cannot_be_checked_or_drawn_are_rejected() {
     let crowd =
         ["?", "!"].map(|end| (0..300).map(|process| text(&format!("{process} read nil {end}"))).collect::<String>());
     for (text, says) in
-        [("", "no operation"), (&*text("0 write 1"), "nothing to judge"), (&crowd.concat(), "256 clients")]
+        [("", "no operation"), (&*text("0 write 1"), "nothing to check"), (&crowd.concat(), "256 concurrent clients")]
     {
         assert!(file(text).unwrap_err().en.contains(says), "{says}");
     }
@@ -130,7 +131,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(1_000))]
 
     #[test]
-    fn exactly_the_possible_values_mend_a_wrong_read(steps in prop::collection::vec((0usize..4, 0u8..3, 0u8..4, 0u8..4), 2..20)) {
+    fn only_possible_values_are_linearizable(steps in prop::collection::vec((0usize..4, 0u8..3, 0u8..4, 0u8..4), 2..20)) {
         let mut waiting: [Option<String>; 4] = Default::default();
         let mut lines = vec![text("0 write 0 ?"), text("0 write 0 !")];
         for (process, kind, one, other) in steps {
@@ -144,8 +145,8 @@ proptest! {
         let Some(Contradiction { operation, possible: Some(possible), .. }) = contradiction(&opened) else { return Ok(()) };
         let wrong = &opened.keys[0].lines[*operation as usize];
         for value in ["0", "1", "2", "3"] {
-            let mended = lines[..wrong.number - 1].concat() + &wrong.text[..wrong.text.len() - 1] + value;
-            prop_assert_eq!(contradiction(&file(&mended).unwrap()).is_none(), possible.en.contains(value), "{}", mended);
+            let fixed = lines[..wrong.number - 1].concat() + &wrong.text[..wrong.text.len() - 1] + value;
+            prop_assert_eq!(contradiction(&file(&fixed).unwrap()).is_none(), possible.en.contains(value), "{}", fixed);
         }
     }
 }
