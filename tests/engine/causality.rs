@@ -1,8 +1,7 @@
-//! A fault changes nothing outside its causal future, times included.
+//! Causality: a fault changes nothing outside its causal future, not even timing.
 //!
-//! Both runs, without and with the fault, are compared node by node up to the instant at which the fault's influence can
-//! first have reached that node: where it struck, and from there along every message and broken connection that the
-//! traces show, in either run.
+//! The runs with and without the fault are compared node by node, up to the earliest time at which the fault can affect
+//! that node. Its influence spreads from the injection point along every message and disconnect in either trace.
 
 use crate::random::protocol;
 use crate::wild::{LIMITS, any_fault, any_picks, any_scenario, cases, with_faults};
@@ -15,10 +14,10 @@ use faultline::sim::time::Instant;
 use faultline::sim::trace::{Ending, FaultIndex, Message, NodeId, Step, StepKind, Trace};
 use proptest::prelude::*;
 
-/// No instant of a run is as late.
+/// Later than any instant of a run.
 const NEVER: Instant = Instant::from_micros(u64::MAX);
 
-/// From when on each node may feel the fault.
+/// The earliest time at which the fault can affect each node.
 struct Future(Vec<Instant>);
 
 impl Future {
@@ -50,7 +49,7 @@ impl Future {
         }
     }
 
-    /// What the fault does to messages and connections themselves.
+    /// The fault's direct effects on messages and connections.
     fn strikes_links(&mut self, trace: &Trace, fault: &Fault, begins: Instant) {
         let strikes = |from: NodeId, to: NodeId| match fault {
             Fault::Partition { groups, one_way, .. } => {
@@ -76,13 +75,13 @@ impl Future {
         }
     }
 
-    /// Whoever has felt it passes it on.
+    /// Propagates the influence along messages and disconnects.
     fn spreads(&mut self, trace: &Trace) {
         for message in &trace.messages {
             let felt = self.0[message.name.from.index()];
             let sent = trace.steps[message.sent as usize].at;
             for end in ends(trace, message) {
-                // What was on a connection when its sender felt the fault may have been lost by it.
+                // A message that was on a connection when its sender was affected may have been lost as a result.
                 if sent >= felt || (message.connected && end >= felt) {
                     self.reaches(message.name.to, end);
                 }
@@ -96,8 +95,8 @@ impl Future {
     }
 }
 
-/// When a message is felt: where it ends, each copy by itself, and where it was due: it may reach a paused node, and set
-/// off a fault there, before the node hears it.
+/// The times at which a message can have an effect: each delivery or loss, and its due time, when it can reach a paused
+/// node and trigger a fault before it is handled.
 fn ends<'a>(trace: &'a Trace, message: &'a Message) -> impl Iterator<Item = Instant> + 'a {
     message.ends.iter().map(|end| trace.steps[*end as usize].at).flat_map(|at| [at, at.min(message.due)])
 }
@@ -109,7 +108,7 @@ fn disconnections(trace: &Trace) -> impl Iterator<Item = (NodeId, NodeId, Instan
     })
 }
 
-/// What a node did and felt before an instant, by names. What the network lost on its way to the node is none of that.
+/// A node's steps before an instant, by stable name. Lost messages are excluded, because the node never sees them.
 fn life(run: &Run, node: NodeId, before: Instant) -> Vec<String> {
     let felt = |step: &&Step| step.node == node && step.at < before && !matches!(step.kind, StepKind::Lose(..));
     run.trace.steps.iter().filter(felt).filter_map(|step| line(run, step)).collect()
@@ -130,7 +129,7 @@ fn line(run: &Run, step: &Step) -> Option<String> {
             let timer = run.trace.local(index);
             format!("sets {} for {}", local(timer.name), timer.due)
         }
-        // A link's fault only stands at a node.
+        // A network fault is only recorded at a node; it does not act on it.
         StepKind::Strike(fault) | StepKind::Heal(fault) if run.scenario.faults[usize::from(fault)].node().is_none() => {
             return None;
         }
@@ -161,7 +160,7 @@ proptest! {
         let mut scenario = without.scenario.clone();
         scenario.faults.push(fault);
         let with = Run::within(scenario, LIMITS);
-        // A run that a limit cut short is cut at another place with the fault.
+        // A run that hits a limit is truncated at a different point with the fault.
         let whole = |run: &Run| matches!(run.ending, Ending::Quiescent | Ending::Horizon);
         prop_assume!(whole(&without) && whole(&with));
         let index = without.scenario.faults.len() as FaultIndex;

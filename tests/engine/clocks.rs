@@ -1,4 +1,4 @@
-//! Two clocks a node: the wall clock can jump, the monotonic one runs at a rate; neither stops in a pause.
+//! Clocks: the wall clock can jump, the monotonic clock can drift, and neither stops during a pause.
 
 use crate::puppet::{A, B, Do::*, On::*, at, stage};
 use faultline::sim::fault::Fault;
@@ -56,7 +56,7 @@ fn clocks_go_on_while_a_node_is_down() {
 }
 
 proptest! {
-    /// A timer fires at the first instant at which the local clock says that its time has come, whatever the rates were.
+    /// A timer fires at the first instant at which the local clock reaches its deadline, under any drift.
     #[test]
     fn a_timer_fires_when_the_local_clock_says_so(
         changes in proptest::collection::vec((0u64..150, -500_000i32..=500_000), 0..6),
@@ -69,7 +69,7 @@ proptest! {
         let played = stage.run();
         let (local, _) = played.clocks_at(A, "fire tick").expect("it fires");
         prop_assert!(local >= after, "fired {} early", after - local);
-        // A microsecond earlier in true time the clock had not got there: at most two local ones are skipped.
+        // One true microsecond earlier, the deadline had not been reached. At most two local microseconds are skipped.
         prop_assert!(local <= after + 1 + changes.len() as u64, "{local} of {after}");
     }
 }

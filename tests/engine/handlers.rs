@@ -1,4 +1,4 @@
-//! Handlers order effects; faults fall between any two of them.
+//! Handlers and effects: a fault can be injected between any two effects.
 
 use crate::puppet::{A, B, C, Do::*, On::*, after_send, at, before_send, first, own, stage};
 use faultline::sim::fault::{Fault, Place};
@@ -132,7 +132,7 @@ fn a_power_loss_keeps_exactly_the_prefix() {
         let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, place, kept }).run();
         assert_eq!(played.disk(A), ["one", "two", "three"][..3.min(kept as usize + 1)]);
     }
-    // In the midst of an fsync even what it covers may be lost.
+    // During an fsync, even the records that it covers may be lost.
     let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, place: at(2), kept: 0 }).run();
     assert_eq!(played.disk(A), Vec::<&str>::new());
 }
@@ -220,7 +220,7 @@ fn after_a_pause_between_effects_the_rest_runs_unchecked_then_messages_then_time
             "30ms a fires tick.0*1",
         ]
     );
-    // It finds that time has passed.
+    // The clocks advanced during the pause.
     assert_eq!(played.clocks_at(A, "news from b"), Some((30_000, 30_000)));
 }
 
@@ -240,7 +240,7 @@ fn overlapping_pauses_end_when_the_last_does() {
     let pause = |from, lasting| Fault::Pause { node: A, place: at(from), lasting: Span::millis(lasting) };
     let played = stage(std::slice::from_ref(&script)).fault(pause(2, 10)).fault(pause(8, 20)).run();
     assert_eq!(played.lines_of(A).last().expect("lines"), "28ms a fires tick.0*1");
-    // A pause that a crash has ended wakes nobody later.
+    // A pause that a crash ended does not resume the node later.
     let played = stage(&[script])
         .fault(pause(2, 30))
         .fault(Fault::Crash { node: A, place: at(4) })
@@ -273,7 +273,7 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
         Fault::Restart { node: A, place: at(5) },
         Fault::Intervention { node: A, place: at(5), key: "poke", arguments: vec![] },
         Fault::Crash { node: A, place: Place::Before(Moment::Fires(own(A, "never"))) },
-        // Names have ordinals: there is no second one.
+        // No message has ordinal 2.
         Fault::Drop { message: faultline::sim::name::MessageName { ordinal: 2, ..first(A, "one", B) } },
     ];
     let script = [vec![(Start, vec![Send(B, "one"), Tell(B, "told")])], vec![]];
@@ -284,7 +284,7 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
         assert_eq!(played.lines(), plain.lines(), "{fault:?}");
         assert_eq!(played.driver.digest(), plain.driver.digest());
     }
-    // Connections neither lose nor double.
+    // Messages on a connection cannot be dropped or duplicated.
     for fault in [
         Fault::Drop { message: first(A, "told", B) },
         Fault::Duplicate { message: first(A, "told", B), after: Span::millis(1) },

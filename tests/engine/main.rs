@@ -1,4 +1,4 @@
-//! The engine's rules, one test each and named as the rule: `docs/architecture.md` says what they are for.
+//! The simulator's semantics, with one test per rule. `docs/architecture.md` gives the rationale.
 
 #[path = "../support/lease.rs"]
 mod lease;

@@ -1,4 +1,4 @@
-//! Datagrams and connections, cuts, slow links.
+//! The network: datagrams, connections, partitions and slow links.
 
 use crate::puppet::{A, B, C, Do::*, On::*, Script, Stage, at, first, instant, stage};
 use faultline::sim::fault::Fault;
@@ -12,7 +12,7 @@ fn cut(groups: &[&[NodeId]], from: u64, lasting: Option<u64>) -> Fault {
     Fault::Partition { groups, one_way: false, at: instant(from), lasting: lasting.map(Span::millis) }
 }
 
-/// Waits, then does as told.
+/// A script that runs these commands after a delay.
 fn later(millis: u64, todo: Vec<crate::puppet::Do>) -> Script {
     vec![(Start, vec![Set("wait", Span::millis(millis))]), (Fire("wait"), todo)]
 }
@@ -36,7 +36,7 @@ fn datagrams_are_lost_doubled_delayed_and_overtaken_as_the_faults_say() {
     let overtaken = script().fault(Fault::Delay { message: one, by: Span::millis(2) }).run();
     assert_eq!(overtaken.seen(B), ["start", "two from a", "one from a"]);
     assert_eq!(overtaken.trace.messages[0].due, instant(1), "when it would have been");
-    // Both at once: each copy is late.
+    // With both faults, both copies are delayed.
     let both = script()
         .fault(Fault::Duplicate { message: one, after: Span::millis(3) })
         .fault(Fault::Delay { message: one, by: Span::millis(2) })
@@ -155,7 +155,7 @@ fn a_cut_takes_nothing_from_what_has_reached_a_paused_node() {
 
 #[test]
 fn a_pause_that_meets_a_cut_breaks_no_connection_without_cause() {
-    // The first message is held by the cut, the second comes after its end, while the receiver is paused.
+    // The partition blocks the first message. The second is sent after it heals, while the receiver is paused.
     let script = || {
         stage(&[
             vec![
@@ -192,7 +192,7 @@ fn a_crash_breaks_connections_at_both_ends() {
     let played = script().fault(Fault::Crash { node: B, place: at(20) }).run();
     assert_eq!(played.seen(A), ["start", "fire wait", "two from b", "lost b"]);
     assert!(played.lines().contains(&"21ms a is told that b is gone".to_string()));
-    // What is under way on it, in both directions, is lost.
+    // In-flight messages are lost in both directions.
     let midway = script().link(B, A, Span::millis(30)).fault(Fault::Crash { node: B, place: at(20) }).run();
     assert_eq!(midway.seen(A), ["start", "fire wait", "lost b"]);
     assert!(midway.lines().contains(&"20ms a loses b:two.0:a*1 (ConnectionBroken)".to_string()));
@@ -219,8 +219,7 @@ fn behind_a_partition_a_crash_is_learned_of_by_time_out_or_when_it_heals() {
 
 #[test]
 fn a_connection_ends_before_the_next_one_begins() {
-    // B crashes and is back before A has learned of it; B greets at once, A goes on sending on what it takes for its
-    // connection.
+    // B crashes and restarts before A notices. B sends at once, while A still sends on the half-open connection.
     let script = || {
         stage(&[
             vec![
@@ -239,7 +238,7 @@ fn a_connection_ends_before_the_next_one_begins() {
     assert_eq!(played.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
     assert_eq!(played.seen(B), ["start", "anew from a"]);
     assert!(played.lines().contains(&"22ms b loses a:stale.0:b*1 (ConnectionBroken)".to_string()));
-    // The same if A sleeps through all of it.
+    // The same holds if A is paused throughout.
     let asleep = crash(script()).fault(Fault::Pause { node: A, place: at(22), lasting: Span::millis(40) }).run();
     assert_eq!(asleep.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
 }
@@ -303,7 +302,7 @@ fn events_of_one_instant_are_ordered_by_name_not_by_insertion() {
     }
 }
 
-/// What the tests throw at two nodes that keep talking.
+/// A random fault for two nodes that exchange messages continuously.
 fn any_fault() -> impl Strategy<Value = Fault> {
     let node = (0u8..2).prop_map(NodeId);
     let millis = 0u64..60;
@@ -334,8 +333,7 @@ fn any_fault() -> impl Strategy<Value = Fault> {
 const WORDS: [&str; 4] = ["w0", "w1", "w2", "w3"];
 
 proptest! {
-    /// Whatever happens to a connection, what arrives in one life of it is a run of what was sent in that order: nothing
-    /// twice, nothing left out in between.
+    /// Under any faults, each incarnation of a connection delivers messages in order, without gaps or duplicates.
     #[test]
     fn a_connection_neither_loses_nor_doubles_nor_reorders(faults in proptest::collection::vec(any_fault(), 0..6)) {
         let talk = |to| {
@@ -356,7 +354,7 @@ proptest! {
                 use faultline::sim::trace::StepKind::*;
                 match step.kind {
                     Send(index) if step.node == from => sent.push(index),
-                    // A new life of either end: what was sent before never arrives.
+                    // A restart or a disconnect starts a new incarnation. Earlier messages never arrive.
                     Disconnected(_) | Start if step.node == from || step.node == to => last = None,
                     Deliver(index) if step.node == to && played.trace.message(index).name.from == from => {
                         let place = sent.iter().position(|other| *other == index).expect("it was sent");

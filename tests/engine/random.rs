@@ -1,4 +1,4 @@
-//! Random scenarios over every protocol there is.
+//! Property-based tests of random scenarios for every protocol.
 
 use crate::lease::Lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
@@ -6,7 +6,7 @@ use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::run::Run;
 use proptest::prelude::*;
 
-/// The catalogue's protocols, and the one that it does not know.
+/// The catalogue's protocols and the lease test protocol.
 pub fn protocols() -> Vec<&'static dyn Protocol> {
     CATALOGUE.iter().copied().chain([&Lease as &dyn Protocol]).collect()
 }
@@ -18,7 +18,7 @@ pub fn protocol(pick: u8) -> &'static dyn Protocol {
 proptest! {
     #![proptest_config(cases(96))]
 
-    /// No panic; the same scenario twice gives the same digest; any instant of it can be seen again.
+    /// Runs never panic, are deterministic, and can be replayed to any event.
     #[test]
     fn any_scenario_runs_twice_to_the_same_digest(
         which in any::<u8>().no_shrink(),

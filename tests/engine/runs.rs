@@ -1,4 +1,4 @@
-//! A run: a pure function of its scenario, with an end that it names, and scenes that are what it was.
+//! Runs: determinism, endings and limits.
 
 use crate::lease::Lease;
 use crate::puppet::{A, B, Do::*, On::*, stage};
@@ -13,7 +13,7 @@ use faultline::sim::trace::{Ending, Step};
 
 pub static CATALOGUE: Catalogue = Catalogue(&[&Lease]);
 
-/// The protocol with these parameters and faults, both as links write them.
+/// A scenario with these parameters and faults, in link syntax.
 pub fn scenario(protocol: &'static dyn Protocol, parameters: &[(&str, &str)], faults: &[&str]) -> Scenario {
     let mut scenario = Scenario::of(protocol);
     for (key, value) in parameters {
@@ -67,7 +67,7 @@ fn a_run_says_how_it_ended() {
     let short = Run::of(Scenario { until: Span::millis(20), ..scenario(&Lease, &[], &[]) });
     assert_eq!(short.ending, Ending::Horizon);
     assert!(short.trace.end() <= Instant::START + Span::millis(20));
-    // What happens up to the horizon is what happens in the longer run.
+    // The shorter run is a prefix of the longer one.
     assert_eq!(short.trace.steps, calm.trace.steps[..short.trace.steps.len()]);
     let limits = Limits { events_max: 50, ..Limits::default() };
     let cut_short = Run::within(scenario(&Lease, &[("turns", "100")], &[]), limits);

@@ -1,4 +1,4 @@
-//! Any instant again, as it was; and the trace's books.
+//! Replay to any event, and the internal consistency of traces.
 
 use crate::lease::Lease;
 use crate::runs::scenario;
@@ -14,7 +14,7 @@ use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, Step, StepKind, StretchKind, Trace};
 use std::sync::Arc;
 
-/// A node as it was during the run.
+/// A node's state as observed during the run.
 type Seen = (Option<Face>, Status, Vec<Condition>, Clock);
 
 struct Nobody;
@@ -23,7 +23,7 @@ impl Watcher for Nobody {
     fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
 }
 
-/// What every node was after each event, noted while the scenario runs.
+/// Every node's state after each event, captured during the run.
 fn noted(scenario: &Scenario) -> Vec<Vec<Seen>> {
     let topology = scenario.protocol.topology(&scenario.values);
     let until = Instant::START + scenario.until;
@@ -93,7 +93,8 @@ fn a_scene_is_what_the_run_was_then() {
             assert_eq!(found, noted[scene.event as usize], "{how} {} at {}", scene.event, scene.at);
         };
         run.scenes().for_each(|scene| agrees(scene, "in order"));
-        // And from the nearest snapshot: all of a short run, some of a long one, some of them around snapshots.
+        // Replay from the nearest snapshot: every event of a short run, and a sample of a long one that includes
+        // snapshot boundaries.
         let near = |event: &u32| run.len() < 400 || event.is_multiple_of(97) || event % 64 < 2 || event % 64 > 62;
         for event in (0..run.len()).filter(near) {
             agrees(run.scene(event), "alone");
@@ -154,7 +155,7 @@ fn stretches_are_the_conditions_of_the_scenes() {
     for scenario in scenarios() {
         let noted = noted(&scenario);
         let run = Run::of(scenario);
-        // Between a node's own events only time passes, so a stretch is held to the scenes of its node's events.
+        // Only time passes between a node's events, so its intervals are checked at those events.
         let mut open: Vec<Vec<StretchKind>> = vec![Vec::new(); run.topology.nodes.len()];
         for event in 0..run.len() {
             for stretch in
@@ -187,7 +188,7 @@ fn stretches_are_the_conditions_of_the_scenes() {
     }
 }
 
-/// Whether a fault's step only stands at this node because it must stand somewhere.
+/// Whether the step is a network fault, which is recorded at a node without acting on it.
 fn is_of_a_link(run: &Run, step: Step) -> bool {
     match step.kind {
         StepKind::Strike(fault) | StepKind::Heal(fault) => run.scenario.faults[usize::from(fault)].node().is_none(),

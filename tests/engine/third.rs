@@ -1,4 +1,4 @@
-//! The third protocol beyond its runs: links, pictures, the way to and from the worker, comparison.
+//! Integration of a protocol outside the catalogue: links, diagrams, worker transfer and comparisons.
 
 use crate::lease::Lease;
 use crate::runs::{CATALOGUE as KNOWN, scenario};
@@ -66,7 +66,7 @@ fn its_pictures_show_every_message_and_every_event() {
             let drawn = (0..run.trace.messages.len() as u32).filter(is_drawn).count();
             assert_eq!(messages.len(), drawn, "{}", run.scenario.seed);
             assert!(marks.iter().all(|mark| mark.from.is_finite() && mark.from <= mark.to));
-            // The paper breaks for the property that answers for the run.
+            // Only the run's main property gets the violation marker.
             let is_broken = run.asked().is_some_and(|judged| judged.verdict.word() == "violated");
             assert_eq!(flow.breaks().is_empty(), !is_broken);
         }
@@ -102,7 +102,7 @@ fn it_compares_with_itself_and_carries_over_to_others() {
             let carried = carry(&run, *protocol);
             let other = Run::of(carried.scenario.clone());
             let left = carried.left_behind_by(&other);
-            // Every fault stands in the other run or is listed, never guessed.
+            // Every fault is either carried over or reported as omitted.
             assert!(carried.origins.len() + left.len() >= run.scenario.faults.len());
             assert!(first_difference(&run, &other).is_some());
         }
@@ -117,7 +117,7 @@ fn faults_carry_over_by_what_a_node_is() {
         let topology = carried.scenario.protocol.topology(&carried.scenario.values);
         let position = |fault: &Fault| fault.node().map(|node| topology.nodes[node.index()].position);
         let positions: Vec<Position> = carried.scenario.faults.iter().filter_map(position).collect();
-        // In Paxos nobody decides alone.
+        // Paxos has no single decider.
         let has = |position: &Position| topology.nodes.iter().any(|node| node.position == *position);
         let expected = [Position::Decider, Position::Service(2)].into_iter().filter(has);
         assert_eq!(positions, expected.collect::<Vec<_>>(), "{}", protocol.id());
@@ -127,7 +127,7 @@ fn faults_carry_over_by_what_a_node_is() {
 proptest! {
     #![proptest_config(cases(64))]
 
-    /// Any scenario of it, with any faults, is a link; its picture and its way through the worker hold.
+    /// Any scenario round-trips through a link and can be drawn.
     #[test]
     fn any_scenario_of_it_is_a_link(
         seed in any::<u64>(),

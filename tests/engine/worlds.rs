@@ -1,4 +1,4 @@
-//! A world's identity, and what can happen in it next.
+//! State identity and enabled actions.
 
 use crate::lease::Lease;
 use crate::puppet::{A, B, C, Do::*, Memory, On::*, Script, Stage, at, first, instant, stage};
@@ -13,7 +13,7 @@ use faultline::sim::world::{Action, World};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Asks again and again: a loop that an exhaustive search must close.
+/// A retry loop, which an exhaustive search must detect as a cycle.
 fn retrying() -> [Script; 2] {
     let ask = || vec![Send(B, "ping"), Tell(B, "told"), Set("retry", Span::millis(10))];
     [
@@ -36,12 +36,13 @@ fn fingerprints_at(stage: &Stage, millis: &[u64]) -> Vec<u64> {
 
 #[test]
 fn a_retry_loop_closes() {
-    // B's disk grows with what it hears, so B writes nothing here.
+    // B writes nothing here, because a growing disk would make every state new.
     let mut scripts = retrying();
     scripts[1] = vec![(Receive("ping"), vec![Send(A, "pong")])];
     for memory in [Memory::Nothing, Memory::Last] {
         let stage = stage(&scripts).with_memory(memory, &scripts);
-        // Just after each answer: other ordinals, another instant, the same world. Local and wall times count from now.
+        // After each response, the state is the same despite new ordinals and a later instant: times are relative to
+        // now.
         let rounds = fingerprints_at(&stage, &[2, 12, 22, 502]);
         assert!(rounds.windows(2).all(|pair| pair[0] == pair[1]), "{memory:?}: {rounds:x?}");
     }
@@ -89,7 +90,7 @@ fn equal_messages_add_up_and_never_cancel() {
         fingerprints_at(&stage(&script).with_memory(Memory::Nothing, &script), &[0])[0]
     };
     assert_eq!(mixed(["x", "y", "x"]), mixed(["y", "x", "x"]));
-    // On a connection their order counts.
+    // On a connection, order matters.
     let told = |words: [&'static str; 2]| {
         let script = [vec![(Start, words.map(|word| Tell(B, word)).to_vec())], vec![]];
         fingerprints_at(&stage(&script).with_memory(Memory::Nothing, &script), &[0])[0]
@@ -116,14 +117,14 @@ fn fingerprints_are_the_same_on_every_platform() {
     assert_eq!(found, GOLDEN, "{found:#x?}");
 }
 
-/// Written down once: a change means that searches made before cannot be compared.
+/// If these change, results of earlier searches are no longer comparable.
 const GOLDEN: [u64; 5] =
     [0x9d76a4e041ec9d3d, 0xb9ac9c38513285aa, 0x75385555a657259a, 0x3a8fbdb422a50e0e, 0x431e97a1e2fe3300];
 
 // ---------------------------------------------------------------------------------------------------------------------
 // Untimed: any action, in any order
 
-/// Worlds to explore from: fresh ones, and ones that a timed run under faults has led to.
+/// Start states: initial ones, and ones reached by timed runs with faults.
 fn starts() -> Vec<World> {
     let mut worlds = Vec::new();
     let scenarios = [
@@ -152,7 +153,7 @@ fn starts() -> Vec<World> {
     worlds
 }
 
-/// What can happen, without the numbers that the driver gives to messages.
+/// The enabled actions, with message indices erased.
 fn described(world: &World) -> Vec<Action> {
     let mut actions: Vec<Action> = world
         .enabled()
@@ -163,7 +164,7 @@ fn described(world: &World) -> Vec<Action> {
     actions
 }
 
-/// Takes always the first action: whether it comes to an end, rather than back to a world where it was before.
+/// Always takes the first action. Returns true on quiescence, and false on revisiting a state.
 fn ends(mut world: World) -> bool {
     let mut known = BTreeSet::new();
     while let Some(action) = world.enabled().first() {
@@ -179,7 +180,7 @@ fn ends(mut world: World) -> bool {
 #[test]
 fn always_the_first_action_leads_to_quiescence_or_round_a_loop() {
     assert!(ends(starts()[0].clone()), "without faults every client is served");
-    // What is sent to a node that never wakes piles up without end.
+    // Messages to a node that never resumes accumulate without bound.
     let awake = |world: &World| (0..5).all(|node| world.status(NodeId(node)) != Status::Paused);
     let worlds: Vec<World> = starts().into_iter().filter(awake).collect();
     let ended = worlds.iter().filter(|world| ends((*world).clone())).count();
@@ -189,7 +190,7 @@ fn always_the_first_action_leads_to_quiescence_or_round_a_loop() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Any order of actions: no panic, every action does something, and equal worlds allow equal actions.
+    /// In any interleaving, nothing panics, every action has an effect, and equal states enable the same actions.
     #[test]
     fn random_walks_never_panic_and_equal_worlds_allow_the_same(picks in proptest::collection::vec(any::<u32>(), 2_000)) {
         let starts = starts();

@@ -7,7 +7,7 @@ use toml::de::{DeTable, DeValue};
 
 pub type Result<T> = std::result::Result<T, Error>;
 
-/// `file:line: what is wrong`, on one line.
+/// A one-line error: `file:line: message`.
 #[derive(Debug)]
 pub struct Error(String);
 
@@ -24,7 +24,7 @@ impl fmt::Display for Error {
 }
 
 pub struct Document {
-    /// As errors show it: from the crate's folder on, so that no path of the build machine reaches a binary.
+    /// Starts at the crate's folder, so that no path of the build machine reaches a binary.
     pub path: PathBuf,
     root: Value,
 }
@@ -38,7 +38,7 @@ enum Kind {
     String(String),
     Integer(i64),
     Array(Vec<Value>),
-    /// In the order of the file.
+    /// In file order.
     Table(Vec<(String, Value)>),
     Other,
 }
@@ -112,7 +112,7 @@ impl<'a> Node<'a> {
         Ok(entries.iter().map(|(key, value)| (key.as_str(), Node { value, ..self })).collect())
     }
 
-    /// The table, if it has no keys but these. A misspelt optional key would otherwise be ignored.
+    /// Rejects unknown keys, because a misspelt optional key would otherwise be ignored.
     pub fn with_keys(self, known: &[&str]) -> Result<Node<'a>> {
         match self.entries()?.into_iter().find(|(key, _)| !known.contains(key)) {
             Some((key, node)) => Err(node.error(format!("unknown key `{key}`; expected one of {}", known.join(", ")))),

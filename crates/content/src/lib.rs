@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 use tree::Tree;
 
-/// The key under which a build script names content folders to the build scripts of its dependents.
+/// The `links` metadata key that passes content folders to dependent build scripts.
 const FOLDERS: &str = "CONTENT";
 
 /// The build script of a protocol family: compiles each `src/<protocol>/scenarios.toml` to `<protocol>.rs`.

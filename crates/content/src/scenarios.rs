@@ -11,7 +11,7 @@ const FAULT_KEYS: [&str; 14] = [
     "crash", "power", "restart", "pause", "cut", "oneway", "drop", "twice", "delay", "slow", "jump", "rate", "do",
     "first",
 ];
-/// The baseline of scenarios that name none, and the name by which they opt out.
+/// The name of the default baseline. A scenario opts out with [`BASELINE_NONE`].
 const BASELINE_DEFAULT: &str = "usual";
 const BASELINE_NONE: &str = "none";
 

@@ -1,7 +1,7 @@
-//! Two derives for what is named in links and on the page: messages (and timers, and records), and choices of a parameter.
+//! Derive macros for payload types (`Named`) and parameter choices (`Choices`).
 //!
-//! What a thing means in English is its doc comment, up to the first empty line; an attribute has the word that links
-//! use, and the Chinese. So a comment cannot say something else than the page, and nothing is named in a second place.
+//! The first paragraph of an item's doc comment is its English text in the UI. An attribute gives its key in links and
+//! its Chinese text. Each name is therefore declared once, and the docs cannot drift from the UI.
 
 use proc_macro::TokenStream;
 use proc_macro2::TokenStream as Code;
@@ -12,13 +12,13 @@ use syn::{
     Attribute, Data, DeriveInput, Error, Expr, ExprLit, Fields, Ident, Lit, LitStr, Member, Meta, Result, Token,
 };
 
-/// `#[request("ask", "申请", "…")]`: what names one thing.
+/// A parsed naming attribute, such as `#[request("ask", "申请", "…")]`, with its doc paragraph.
 struct Words {
-    /// The attribute's own name.
+    /// The attribute's name.
     form: Ident,
     english: String,
     key: LitStr,
-    /// What stands beside an arrow, where that is not the key: `"votes" = "vote time-out"`.
+    /// The arrow label, which defaults to the key: `"votes" = "vote timeout"`.
     label: LitStr,
     chinese: LitStr,
     rest: Option<Expr>,
@@ -59,7 +59,7 @@ fn paragraphs(attributes: &[Attribute]) -> Vec<String> {
     paragraphs
 }
 
-/// What names a thing: an attribute of one of these forms and the doc comment. Of several attributes each has a paragraph.
+/// Parses an item's naming attributes, and pairs each with one paragraph of its doc comment.
 fn words(of: &Ident, attributes: &[Attribute], forms: &[&str]) -> Result<Vec<Words>> {
     let missing = |what: String| Error::new(of.span(), what);
     let mut paragraphs = paragraphs(attributes).into_iter();
@@ -80,12 +80,13 @@ fn words(of: &Ident, attributes: &[Attribute], forms: &[&str]) -> Result<Vec<Wor
 
 const WORDS: [&str; 5] = ["word", "request", "commit", "abort", "decision"];
 
-/// A message, timer or record: its kind, what it is about, its tone, and its word in `TERMS`.
+/// Implements `Named` for a message, record or timer type, and lists its glossary entries in `TERMS`.
 ///
-/// It is about its first field, or the one that `#[about(field)]` names; with `#[about]`, for one variant or for the whole
-/// enum, about nothing. The attribute's name is the tone: `word` a reply, `request`, `commit`, `abort`; `decision` what the field `outcome` says. With several attributes
-/// `outcome` decides which is meant. `#[kind("key")]` stands where another type has the words, `#[inner]` where a variant only
-/// carries something that is named itself, and `#[named_by(field)]` where one of the fields is what has the name.
+/// - `#[request]`, `#[word]` (a response), `#[commit]` and `#[abort]` give the key, the Chinese and the tone.
+/// - `#[decision]` takes its tone from the field `outcome`, which also selects among several attributes.
+/// - `#[about(field)]` sets the subject, by default the first field. `#[about]` on a variant or enum means none.
+/// - `#[kind("key")]` reuses a term that another type declares.
+/// - `#[inner]` delegates to the variant's only field; `#[named_by(field)]` delegates only the kind and the tone.
 #[proc_macro_derive(Named, attributes(word, request, commit, abort, decision, kind, inner, about, named_by))]
 pub fn named(input: TokenStream) -> TokenStream {
     derived(input, |input| {
@@ -112,14 +113,14 @@ pub fn named(input: TokenStream) -> TokenStream {
                 fn tone(&self) -> ::faultline::derived::Tone { match self { #tones } }
             }
             impl #generics #name #arguments #bounds {
-                /// Its words, as the page shows them.
+                /// The glossary entries of this type.
                 pub const TERMS: &'static [::faultline::derived::Term] = &[#terms];
             }
         })
     })
 }
 
-/// The arms of the derived functions, and the words.
+/// The generated match arms and terms.
 #[derive(Default)]
 struct Arms {
     kinds: Code,
@@ -180,7 +181,7 @@ impl Arms {
                 _ => (quote!(None), quote!(Reply)),
             };
             let tone = tone(decided);
-            // The last word is what is left.
+            // The last attribute is the fallback.
             if number < last {
                 let is_meant = quote!(if matches!(::core::option::Option::<#outcome>::from(*outcome), #when));
                 self.kinds.extend(quote!(#path { outcome, .. } #is_meant => #key,));
@@ -202,7 +203,8 @@ impl Arms {
     }
 }
 
-/// The choices of a parameter, the first being the default. `#[mistake("key", "中文", PROPERTY)]` breaks that property.
+/// Implements `Choices` for an enum whose first variant is the default. `#[mistake("key", "中文", PROPERTY)]` marks a
+/// deliberate mistake that violates that property.
 #[proc_macro_derive(Choices, attributes(word, mistake))]
 pub fn choices(input: TokenStream) -> TokenStream {
     derived(input, |input| {
@@ -228,7 +230,7 @@ pub fn choices(input: TokenStream) -> TokenStream {
         }
         Ok(quote! {
             impl #name {
-                /// Its word, as links write it.
+                /// The choice's key in links.
                 pub const fn key(self) -> &'static str { match self { #keys } }
             }
             impl ::faultline::derived::Choices for #name {

@@ -1,4 +1,4 @@
-//! State cards and message labels: what a protocol declares so that the picture can show state and content.
+//! State cards and message labels, which show node state and message content in the diagram.
 
 use faultline_sim::show::Lease;
 use faultline_sim::time::Instant;
@@ -18,7 +18,7 @@ pub fn literal(value: impl Display) -> Text {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Card {
     pub icon: Icon,
-    /// What is wrong at this node, in a word or two: "Stale". It replaces the status.
+    /// A short warning that replaces the status: "Stale".
     pub alert: Option<Text>,
     /// The most important first, and the same labels throughout a run. The picture has room for three; the node's menu
     /// lists them all.
@@ -73,7 +73,7 @@ pub struct LogCell {
     pub is_committed: bool,
 }
 
-/// A labelled stretch of a lifeline: the one condition or value that matters most at the node.
+/// A labelled interval of a lifeline: the node's most important condition or value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Band {
     pub kind: BandKind,
@@ -97,11 +97,11 @@ pub enum BandKind {
     Wrong,
 }
 
-/// The end of a band by the passing of time, as with a TTL, where the run has no event for it.
+/// The time-based end of a band, such as a TTL, for which the run has no event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Expiry {
     pub at: Instant,
-    /// What marks the spot: "TTL expires".
+    /// The marker's label: "TTL expires".
     pub label: Option<Text>,
     /// The band that follows.
     pub then: Option<Band>,
@@ -165,12 +165,12 @@ impl Card {
     }
 }
 
-/// What an arrow says: the message's name and content, never a serial number.
+/// An arrow's label: the message's name and content, never a serial number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageLabel {
     /// "SET lock NX PX 30000"
     pub long: Text,
-    /// Where room is short, and for folded repeats: "SET NX".
+    /// For narrow spaces and folded repeats: "SET NX".
     pub short: Text,
     /// A heartbeat, a keep-alive or an empty poll. The picture folds it unless it changes a node's state.
     pub is_routine: bool,

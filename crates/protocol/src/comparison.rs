@@ -1,4 +1,4 @@
-//! What a comparison says: several ways to do the same thing, under the same loads, faults and seeds.
+//! Comparisons: alternative strategies for one problem, run under the same workloads, faults and seeds.
 
 use super::Family;
 use faultline_text::Text;
@@ -6,53 +6,52 @@ use faultline_text::Text;
 /// The ID of the measure that counts the requests served on the majority side of a partition.
 pub const MAJORITY_SERVED: &str = "majority-requests";
 
-/// Ways to do one thing, side by side.
+/// A side-by-side comparison of strategies.
 pub struct Comparison {
-    /// Lower case, words joined by hyphens; links and the command line use it.
+    /// Kebab case; used in links and on the command line.
     pub id: &'static str,
     pub family: Family,
-    /// What is asked.
     pub question: Text,
-    /// What is the same for all, and how to read the numbers: one paragraph.
+    /// One paragraph on the shared setup and how to read the results.
     pub about: Text,
-    /// Which to take when, as the numbers have it.
+    /// When to choose which strategy, based on the results.
     pub advice: Text,
     pub ways: &'static [Way],
-    /// A table that comes before the trials, and whose cells are searched.
+    /// A table of model-checking results, shown before the trials.
     pub searched: Option<&'static Searched>,
     pub trials: &'static [Trial],
 }
 
-/// In which situations each way can break a property. Each cell is a search of all orders.
+/// A table of the situations in which each strategy can violate a property. Each cell is model-checked.
 pub struct Searched {
     pub title: Text,
     pub note: Text,
-    /// The property's id.
+    /// The property's ID.
     pub property: &'static str,
-    /// The id of a measured cost that says, of a run that was found, for how long the property is broken.
+    /// The ID of the measure that gives the duration of the violation in a counterexample.
     pub lasting: &'static str,
     pub situations: &'static [Situation],
 }
 
-/// One column of a searched table.
+/// One column of a [`Searched`] table.
 pub struct Situation {
     pub load: Load,
-    /// The faults that the search may place, as `faultline check --faults` has them; empty for none.
+    /// The fault budget, in the syntax of `faultline check --faults`. Empty for no faults.
     pub faults: &'static str,
 }
 
-/// One of the ways that are compared.
+/// One of the compared strategies.
 pub struct Way {
     pub name: Text,
-    /// What each of its links begins with: the protocol's id.
+    /// The protocol's ID.
     pub protocol: &'static str,
-    /// The parameters that make it this way, as links write them.
+    /// The parameters that select this strategy, in link syntax.
     pub parameters: &'static [&'static str],
-    /// Its own versions of accidents that strike other nodes in each way, as links write faults.
+    /// This strategy's version of each fault case, in link syntax. The target nodes differ between strategies.
     pub accidents: &'static [&'static [&'static str]],
 }
 
-/// One table: every way under each of the loads.
+/// One table: every strategy under every workload.
 pub struct Trial {
     pub title: Text,
     pub note: Text,
@@ -60,48 +59,48 @@ pub struct Trial {
     pub columns: &'static [Column],
 }
 
-/// What the ways are put under.
+/// A workload, with its faults.
 pub struct Load {
-    /// Short, as it stands beside a number: "4 clients". Empty where there is only one load.
+    /// A short label: "4 clients". Empty if there is only one workload.
     pub name: Text,
-    /// What links say of it.
+    /// Its parameters and faults, in link syntax.
     pub link: &'static [&'static str],
-    /// Which of each way's own accidents comes on top, if any.
+    /// An index into each strategy's [`Way::accidents`], to inject as well.
     pub accident: Option<usize>,
 }
 
-/// What a table shows of each way.
+/// A column of a trial's table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Column {
-    /// A measured cost, by its id.
+    /// A measure, by ID.
     Cost(&'static str),
-    /// In how many runs a property failed, by its id.
+    /// The number of runs that violate a property, by ID.
     Failed(&'static str),
-    /// Which of all that the way claims failed in any run.
+    /// Which of the strategy's properties are violated in any run.
     Guarantees,
 }
 
 impl Load {
-    /// One in which nothing of its own goes wrong.
+    /// A workload without strategy-specific faults.
     pub const fn of(name: Text, link: &'static [&'static str]) -> Load {
         Load { name, link, accident: None }
     }
 }
 
 impl Trial {
-    /// Whether it asks who is served in a partition: then each line has the picture of one run.
+    /// Whether it measures availability during a partition, in which case each row shows a timeline.
     pub fn has_timelines(&self) -> bool {
         self.columns.contains(&Column::Cost(MAJORITY_SERVED))
     }
 }
 
 impl Way {
-    /// One without accidents of its own.
+    /// A strategy without faults of its own.
     pub const fn of(name: Text, protocol: &'static str, parameters: &'static [&'static str]) -> Way {
         Way { name, protocol, parameters, accidents: &[] }
     }
 
-    /// The link of this way under a load.
+    /// The link that runs this strategy under a workload.
     pub fn under(&self, load: &Load) -> String {
         let accident = load.accident.and_then(|place| self.accidents.get(place)).copied().unwrap_or_default();
         let said: Vec<&str> = [self.parameters, load.link, accident].concat();

@@ -1,4 +1,4 @@
-//! What the code generated from a protocol's `scenarios.toml` needs.
+//! Support for the code generated from a protocol's `scenarios.toml`.
 
 use crate::definition::{Definition, is_same};
 use crate::parameter::ParameterKind;

@@ -1,5 +1,5 @@
-//! A protocol as its author writes it: constants, and functions of its own settings. As [`Role`](faultline_sim::role::Role)
-//! is to `Node`, so is this to [`Protocol`], which everything above sees.
+//! The [`Definition`] trait that protocol authors implement, with constants and typed settings. A blanket
+//! implementation erases it to [`Protocol`], as a [`Role`](faultline_sim::role::Role) is erased to a `Node`.
 
 use super::card::{Card, MessageLabel};
 use super::placement::Hashing;
@@ -18,7 +18,7 @@ use faultline_sim::world::World;
 use faultline_text::Text;
 use std::borrow::Cow;
 
-/// A protocol. Each constant is what [`Protocol`]'s method of that name says of it.
+/// A protocol definition. Each item is documented at the [`Protocol`] method of the same name.
 pub trait Definition: Sync {
     type Settings: Settings;
     const ID: &'static str;
@@ -49,7 +49,7 @@ pub trait Definition: Sync {
     fn is_judged(_settings: &Self::Settings, _property: &Property) -> bool {
         true
     }
-    /// Consensus is safe whatever time does; who leans on clocks says so.
+    /// By default only the safety properties of consensus protocols. Override it for a mode that relies on clocks.
     fn holds_without_timing(_settings: &Self::Settings, property: &Property) -> bool {
         matches!(Self::FAMILY, Family::Consensus) && property.kind == PropertyKind::Always
     }
@@ -223,7 +223,7 @@ impl<D: Definition> Protocol for D {
     }
 }
 
-/// Several lists of words as one.
+/// Concatenates lists of terms at compile time.
 #[macro_export]
 macro_rules! terms {
     ($($terms:expr),+ $(,)?) => {{
@@ -258,7 +258,7 @@ pub const fn joined<const COUNT: usize>(groups: &[&[Term]]) -> [Term; COUNT] {
     all
 }
 
-/// Those words of several lists that have these kinds, in this order: for who needs some of a part's.
+/// Selects terms by kind, in the given order, for a protocol that uses only some of a shared component's terms.
 pub const fn chosen_terms<const COUNT: usize>(groups: &[&[Term]], kinds: [&str; COUNT]) -> [Term; COUNT] {
     let mut all = [const { Term { kind: "", label: Text::NONE, gloss: Text::NONE } }; COUNT];
     let mut to = 0;
@@ -293,7 +293,7 @@ pub(crate) const fn is_same(one: &[u8], other: &[u8]) -> bool {
     at == one.len() && at == other.len()
 }
 
-/// A copy of fixed words.
+/// Clones a static text in a const context.
 const fn same(text: &Text) -> Text {
     match (&text.en, &text.zh) {
         (Cow::Borrowed(en), Cow::Borrowed(zh)) => Text::new(en, zh),

@@ -1,34 +1,34 @@
-//! A scenario of the catalogue, as its protocol writes it: plain data, checked by a test that reads every one.
+//! Catalogue scenarios as plain data, generated from `scenarios.toml`.
 
 pub use faultline_check::expectation::{Claims, Expectation, Expectations, Expected};
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
-/// A catalogue scenario. Its link parts are written as links write them.
+/// A catalogue scenario. Parameters and faults are in link syntax.
 pub struct Entry {
-    /// Unique in the whole catalogue; lower case, words joined by hyphens.
+    /// Kebab case, and unique in the catalogue.
     pub id: &'static str,
-    /// What it asks, in one sentence.
+    /// The question that the scenario explores, in one sentence.
     pub question: Text,
-    /// What one knows at its end.
+    /// The answer that the run demonstrates.
     pub answer: Text,
-    /// The property whose verdict answers the question, or comes nearest to it: what is said of the run in one sentence is
-    /// [`Says`](faultline_check::Says) of this one. The entry's own run is judged by it; with other values it may not be.
+    /// The ID of the property that best answers the question. Its [`Says`](faultline_check::Says) is the run's
+    /// headline. It must be checked in this run, but need not be with other parameter values.
     pub about: &'static str,
-    /// What differs from the protocol's defaults: `("participants", "3")`.
+    /// Overrides of the protocol's defaults: `("participants", "3")`.
     pub parameters: &'static [(&'static str, &'static str)],
     pub seed: u64,
-    /// One fault each, as links write them: `crash=c@after:commit.1:p1`.
+    /// One fault each: `crash=c@after:commit.1:p1`.
     pub faults: &'static [&'static str],
     /// The run's horizon.
     pub until: Span,
-    /// Three faults that matter here, offered beneath the flow, as links write them.
+    /// Suggested changes, offered below the diagram.
     pub suggestions: &'static [Suggestion],
     pub expected: Expectations,
 }
 
 impl Entry {
-    /// What a protocol's usual scenario begins with.
+    /// The default values of a scenario.
     pub const EMPTY: Entry = Entry {
         id: "",
         question: Text::NONE,
@@ -43,7 +43,7 @@ impl Entry {
     };
 }
 
-/// A fault that a scenario offers beneath the flow.
+/// A suggested change to a scenario.
 pub struct Suggestion {
     /// A short imperative: "Restart the coordinator".
     pub name: Text,
@@ -55,11 +55,11 @@ pub const fn suggest(en: &'static str, zh: &'static str, change: Change) -> Sugg
     Suggestion { name: Text::new(en, zh), change }
 }
 
-/// What a suggestion does.
+/// The change that a suggestion makes.
 pub enum Change {
-    /// Adds a fault, written as in a link. With the place `@now` the instant on screen is taken.
+    /// Adds a fault, in link syntax. `@now` means the playhead's time.
     Fault(&'static str),
-    /// Has these faults in place of the scenario's own, written as in a link.
+    /// Replaces the scenario's faults, in link syntax.
     Instead(&'static [&'static str]),
     /// Opens the same seed and faults under another protocol.
     Protocol(&'static str),

@@ -1,4 +1,4 @@
-//! A protocol's own description of its parameters: the page makes a form of it, links are checked against it.
+//! Parameter schemas and values. The UI builds its form from them, and links are validated against them.
 
 pub use faultline_derive::Choices;
 use faultline_sim::sorted::{SortedMap, map_of};
@@ -7,9 +7,9 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::fmt;
 
-/// One parameter.
+/// The schema of one parameter.
 pub struct Parameter {
-    /// Lower case, words joined by hyphens; links use it.
+    /// Kebab case; used in links.
     pub key: &'static str,
     pub name: Text,
     pub help: Text,
@@ -18,7 +18,7 @@ pub struct Parameter {
     pub source: Text,
 }
 
-/// What values a parameter takes.
+/// A parameter's type, range and default.
 #[derive(Clone, Copy)]
 pub enum ParameterKind {
     Number {
@@ -31,19 +31,19 @@ pub enum ParameterKind {
         maximum: Span,
         default: Span,
     },
-    /// One of several words; the first is the default. Deliberate mistakes are choices too.
+    /// One of several choices; the first is the default. Deliberate mistakes are choices too.
     Choice(&'static [Choice]),
 }
 
-/// One word that a parameter may take.
+/// One option of a choice parameter.
 pub struct Choice {
     pub key: &'static str,
     pub name: Text,
-    /// For a deliberate mistake: the `always` property that it breaks.
+    /// For a deliberate mistake, the ID of the property that it violates.
     pub breaks: Option<&'static str>,
 }
 
-/// A type whose values are a parameter's choices; derived.
+/// An enum whose variants are a parameter's choices. It is usually derived.
 pub trait Choices: Copy + 'static {
     const ALL: &'static [Choice];
     fn of(key: &str) -> Self;
@@ -67,7 +67,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// Why a text is no value of a parameter; says what would be.
+/// A parse error that describes the valid values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadValue(pub Text);
 
@@ -81,7 +81,7 @@ impl Parameter {
         choices.iter().filter(|choice| choice.breaks.is_some())
     }
 
-    /// A value in words: a choice by its name.
+    /// A value's display text. A choice is shown by its name.
     pub fn named(&self, value: Value) -> Text {
         let choice = match (&self.kind, value) {
             (ParameterKind::Choice(choices), Value::Choice(key)) => choices.iter().find(|choice| choice.key == key),
@@ -98,7 +98,7 @@ impl Parameter {
         }
     }
 
-    /// Reads a value as links write it.
+    /// Parses a value in link syntax.
     pub fn parse(&self, text: &str) -> Result<Value, BadValue> {
         let key = self.key;
         match &self.kind {
@@ -127,7 +127,7 @@ impl Parameter {
     }
 }
 
-/// Every parameter's value: the defaults, and what differs from them.
+/// The values of all of a protocol's parameters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Values(SortedMap<&'static str, Value>);
 
@@ -144,10 +144,10 @@ impl Values {
         self.0.get(key).copied()
     }
 
-    /// The number of that name.
+    /// The value of a number parameter.
     ///
     /// # Panics
-    /// If the protocol asks for a number that it did not declare: any run of it shows the mistake.
+    /// If the protocol declares no such parameter.
     pub fn number(&self, key: &str) -> u32 {
         match self.get(key) {
             Some(Value::Number(number)) => number,
@@ -155,7 +155,7 @@ impl Values {
         }
     }
 
-    /// The time of that name; panics as [`Values::number`] does.
+    /// The value of a time parameter. Panics like [`Values::number`].
     pub fn time(&self, key: &str) -> Span {
         match self.get(key) {
             Some(Value::Time(span)) => span,
@@ -163,7 +163,7 @@ impl Values {
         }
     }
 
-    /// The word of that name; panics as [`Values::number`] does.
+    /// The key of a choice parameter's value. Panics like [`Values::number`].
     pub fn choice(&self, key: &str) -> &'static str {
         match self.get(key) {
             Some(Value::Choice(word)) => word,

@@ -1,24 +1,24 @@
-//! Where keys belong: what a protocol tells of it when somebody looks. A step of a run says only who may have keys
-//! ([`HashRing`]); from that and the values of its parameters a protocol places each key, ten thousand as well as ten, and
-//! does it with other values as well: with another number of virtual nodes, by another algorithm.
+//! Key placement, computed on demand. A step records only the membership ([`HashRing`]). From that and its parameter
+//! values, a protocol can place any number of keys, also with another algorithm or number of virtual nodes.
 
 use super::parameter::Values;
 use faultline_sim::show::{HashRing, Owner};
 
-/// How a protocol places keys, and by which of its parameters.
+/// A protocol's placement functions and the parameters that control them.
 pub struct Hashing {
-    /// The parameter that names the algorithm, the words of it that are worth standing beside any other, and one with a ring.
+    /// The key of the algorithm parameter. `beside` lists the choices to compare with, and `with_a_ring` is one that
+    /// uses a ring.
     pub algorithm: &'static str,
     pub beside: &'static [&'static str],
     pub with_a_ring: &'static str,
-    /// The interventions by which a node comes and goes.
+    /// The interventions that add and remove a node.
     pub join: &'static str,
     pub leave: &'static str,
-    /// How many virtual nodes there are, where that can be set.
+    /// The virtual-node parameter, if the algorithm has one.
     pub points: fn(&Values) -> Option<Points>,
-    /// All keys, and where they stand on the ring.
+    /// All keys with their ring positions.
     pub keys: fn(&Values) -> Keys,
-    /// Whom each of the keys belongs to. They must stand as [`Hashing::keys`] has them for the same algorithm.
+    /// Assigns each key an owner. The keys must come from [`Hashing::keys`] with the same algorithm.
     pub place: fn(&Values, &HashRing, &Keys) -> Placement,
 }
 
@@ -26,66 +26,65 @@ pub struct Hashing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Points {
     pub parameter: &'static str,
-    /// The numbers that are worth trying, in order.
+    /// Suggested values, in order.
     pub worth_trying: &'static [u32],
-    /// Whether it is a number for the whole ring; otherwise it is one for each node.
+    /// Whether the number is a total for the ring rather than per node.
     pub of_all: bool,
 }
 
-/// Keys, in an order that never changes.
+/// Keys in a fixed order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keys {
     pub names: Vec<String>,
-    /// Where each stands on the ring: of all 64-bit numbers, which make up the circle. Empty where there is no ring.
+    /// Each key's position on the 64-bit ring. Empty if the algorithm has no ring.
     pub positions: Vec<u64>,
 }
 
-/// Where keys belong. Owners are meant by their places among the owners of the [`HashRing`].
+/// An assignment of keys to owners. Owners are indices into [`HashRing::owners`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Placement {
-    /// The circle in order, each arc from the end of the one before it, the first from the end of the last; nothing where
-    /// keys are not on a ring.
+    /// The ring's arcs in order. Each starts where the previous one ends, wrapping around. Empty without a ring.
     pub arcs: Vec<Arc>,
     pub shares: Vec<Share>,
-    /// Whom each key belongs to, if anybody is there, and before the last change of the nodes, if there was one.
+    /// Each key's owner, if any node is available. `before` is the same before the last membership change.
     pub now: Vec<Option<u16>>,
     pub before: Option<Vec<Option<u16>>>,
-    /// The table in which keys are looked up, if there is one.
+    /// The lookup table, if the algorithm has one.
     pub table: Option<Lookup>,
 }
 
-/// A stretch of the circle whose keys belong to one owner: one virtual node, or several in a row.
+/// A ring segment with one owner: one virtual node, or several consecutive ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arc {
     pub until: u64,
     pub owner: u16,
 }
 
-/// What an owner has.
+/// An owner's share of the ring and of the keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Share {
-    /// Its points on the ring, and its part of the circle in millionths.
+    /// Its number of virtual nodes. `millionths` is its fraction of the ring.
     pub points: u32,
     pub millionths: u32,
     pub keys: u32,
 }
 
-/// A table of entries, each an owner's; a key's entry is its hash's remainder.
+/// A lookup table of owners, indexed by a key's hash modulo the table size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lookup {
     pub now: Vec<u16>,
     pub before: Option<Vec<u16>>,
 }
 
-/// How many keys a change has moved, and how many of them had to move.
+/// The number of keys that a membership change remapped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moved {
     pub keys: u32,
-    /// Those of the nodes that have gone, and those that belong to whoever has come.
+    /// The unavoidable moves: keys of the nodes that left, and keys now owned by those that joined.
     pub ideal: u32,
 }
 
-/// How evenly something is shared out: what the busiest and the idlest owner have, in thousandths of their fair share.
+/// Load skew: the largest and the smallest share, in thousandths of the fair share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evenness {
     pub most: u32,
@@ -93,13 +92,13 @@ pub struct Evenness {
 }
 
 impl Placement {
-    /// Whom a key belonged to before the last change of the nodes, if that was another.
+    /// The key's previous owner, if the last membership change moved it.
     pub fn moved_from(&self, key: usize) -> Option<u16> {
         let was = self.before.as_ref()?.get(key).copied().flatten()?;
         (self.now.get(key) != Some(&Some(was))).then_some(was)
     }
 
-    /// What the last change of the nodes has moved.
+    /// The keys remapped by the last membership change.
     pub fn moved(&self, ring: &HashRing) -> Option<Moved> {
         let before = self.before.as_ref()?;
         let is = |place: &Option<u16>, is: fn(&Owner) -> bool| {
@@ -112,12 +111,12 @@ impl Placement {
         Some(Moved { keys: moved().count() as u32, ideal: moved().filter(had_to).count() as u32 })
     }
 
-    /// How evenly the circle is shared out: what a key drawn at random meets.
+    /// The skew of ring ownership, which is the expected skew for uniformly random keys.
     pub fn evenness_of_ring(&self, ring: &HashRing) -> Option<Evenness> {
         if self.arcs.is_empty() { None } else { self.evenness(ring, |share| share.millionths) }
     }
 
-    /// How evenly the keys are shared out.
+    /// The skew of the actual keys.
     pub fn evenness_of_keys(&self, ring: &HashRing) -> Option<Evenness> {
         self.evenness(ring, |share| share.keys)
     }
@@ -127,7 +126,7 @@ impl Placement {
         let has = |(_, share): (_, &Share)| u64::from(of(share));
         let all: u64 = there().map(has).sum();
         let weights: u64 = there().map(|(owner, _)| u64::from(owner.weight)).sum();
-        // Its part of all there is, over the part that it is meant to have.
+        // The actual share divided by the weighted fair share.
         let of_fair = |(owner, share): (&Owner, &Share)| {
             let meant = u128::from(all) * u128::from(owner.weight);
             let thousandths = (u128::from(of(share)) * u128::from(weights) * 1_000 + meant / 2).checked_div(meant)?;
@@ -137,8 +136,8 @@ impl Placement {
         Some(Evenness { most: each().max()?, least: each().min()? })
     }
 
-    /// A key's walk along the ring, from where it stands: each arc that it comes to, the last one its owner's. Arcs
-    /// before that are those of owners that had no room.
+    /// The arcs visited clockwise from a key's position, ending with its owner's. Earlier arcs belong to owners that
+    /// were full.
     pub fn walk(&self, position: u64, owner: u16) -> impl Iterator<Item = Arc> {
         let first = self.arcs.partition_point(|arc| arc.until < position);
         let (before, from) = self.arcs.split_at(first);

@@ -1,4 +1,4 @@
-//! What nearly every file of a protocol names.
+//! Common imports for protocol code.
 
 pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};

@@ -1,4 +1,4 @@
-//! What a protocol tells the laboratory about itself.
+//! The object-safe [`Protocol`] trait and the types in its signatures.
 
 use super::card::{Card, MessageLabel};
 use super::entry::Entry;
@@ -20,7 +20,7 @@ use faultline_text::Text;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-/// A chapter of the catalogue.
+/// A group of related protocols in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Family {
     Transactions,
@@ -67,14 +67,14 @@ impl Family {
     }
 }
 
-/// Something that a protocol lets happen besides the built-in faults.
+/// A protocol-specific fault or operation, such as a failover or a key eviction.
 pub struct Intervention {
-    /// Lower case, words joined by hyphens; links use it.
+    /// Kebab case; used in links.
     pub key: &'static str,
-    /// What a button says: "An operator forces abort". In Chinese it can follow the node's name in a sentence: 手工中止.
+    /// The button label: "An operator forces abort". The Chinese must read well after a node's name: 手工回滚.
     pub name: Text,
     pub help: Text,
-    /// Whether it makes sense at this node.
+    /// Whether it can be applied at this node.
     pub applies: fn(NodeId, &Topology) -> bool,
     pub arguments: &'static [Argument],
 }
@@ -89,7 +89,7 @@ pub struct Argument {
 }
 
 impl Argument {
-    /// What somebody points at.
+    /// An argument that identifies a subject, such as a transaction or a key.
     pub const fn subject(
         key: &'static str,
         en: &'static str,
@@ -109,16 +109,16 @@ impl Argument {
     }
 }
 
-/// What an argument's number means, so that pointing can fill it in.
+/// The meaning of an argument, so that the UI can fill it in from the selected step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArgumentKind {
-    /// The subject of the step pointed at: a transaction, a key.
+    /// The subject of the selected step: a transaction, a key.
     Subject,
     /// A plain number.
     Number,
 }
 
-/// One event of a run for narration: the trace, and the nodes just before the event and just after its effects.
+/// The context for narrating one event: the trace, and the nodes before the event and after its effects.
 pub struct Moment<'a> {
     pub trace: &'a Trace,
     pub event: EventIndex,
@@ -133,12 +133,12 @@ impl Moment<'_> {
         self.trace.event(self.event)
     }
 
-    /// The effects that the event's handler had carried out at once, in order.
+    /// The effects applied immediately after the event, in order.
     pub fn effects(&self) -> &[Step] {
         &self.trace.steps_of(self.event)[1..]
     }
 
-    /// Whether a message of that kind leaves in this event.
+    /// Whether this event sends a message of that kind.
     pub fn sends(&self, kind: &str) -> bool {
         self.effects().iter().any(|effect| match effect.kind {
             StepKind::Send(message) => self.trace.message(message).name.kind == kind,
@@ -146,7 +146,7 @@ impl Moment<'_> {
         })
     }
 
-    /// The messages of that type that leave in this event, in order, each with its receiver.
+    /// The messages of type `M` that this event sends, in order, with their receivers.
     pub fn sent<M: Named>(&self) -> impl Iterator<Item = (NodeId, &M)> {
         self.effects().iter().filter_map(|effect| match effect.kind {
             StepKind::Send(message) => {
@@ -170,12 +170,12 @@ impl Moment<'_> {
         self.written().any(|written| written == kind)
     }
 
-    /// The role that ran at the event's node before it, with its disk.
+    /// The volatile and durable state of the event's node before the event, if it was up and ran `R`.
     pub fn ran<R: Role>(&self) -> Option<(&R, &R::Durable)> {
         running(&self.before[self.step().node.index()])
     }
 
-    /// The role that runs there after it.
+    /// The same after the event.
     pub fn runs<R: Role>(&self) -> Option<(&R, &R::Durable)> {
         running(&self.after[self.step().node.index()])
     }
@@ -202,7 +202,7 @@ impl Moment<'_> {
         }
     }
 
-    /// The timer that ran out in this event, if one of that type did.
+    /// The timer that fired in this event, if it has type `T`.
     pub fn fired<T: Named>(&self) -> Option<&T> {
         match self.step().kind {
             StepKind::Fire(timer) => self.trace.local(timer).payload.get(),
@@ -226,39 +226,39 @@ impl Moment<'_> {
     }
 }
 
-/// What a node runs, with its disk, if it is up and runs such a role.
+/// A node's volatile and durable state, if it is up and runs role `R`.
 pub fn running<R: Role>(node: &Arc<dyn Node>) -> Option<(&R, &R::Durable)> {
     look::<R>(&**node).and_then(|(role, disk)| Some((role?, disk)))
 }
 
-/// What shows best how a property stands: it fills the picture of a run that is asked about it.
+/// The main view for a run about a given property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShownBy {
     /// The messages between the lifelines.
     Messages,
-    /// Who waits for a lock, and on what: [`Panel::Queue`].
+    /// The lock and its wait queue: [`Panel::Queue`].
     Queue,
-    /// Which server has which entries: [`Panel::Logs`].
+    /// The replicated log: [`Panel::Logs`].
     Logs,
-    /// What clients asked and were told: [`Panel::History`].
+    /// The clients' operation history: [`Panel::History`].
     History,
 }
 
-/// What a run is read by when it is made into charts.
+/// The inputs for charting a run.
 pub struct Reading<'a> {
     pub topology: &'a Topology,
     pub values: &'a Values,
     pub faults: &'a [Fault],
 }
 
-/// Begins charts, into which a run is then folded.
+/// A constructor for the accumulator that turns a run into charts.
 pub type BeginsCharting = fn(&Reading) -> Box<dyn Charting>;
 
-/// A word of the protocol, glossed once where it first appears: 准备（prepare）.
+/// A glossary entry, shown where the term first appears: 准备（prepare）.
 pub struct Term {
     /// The message, record, timer or intervention kind.
     pub kind: &'static str,
-    /// Its name in each language, as a label beside an arrow; in English usually the kind itself.
+    /// Its label beside an arrow, in each language.
     pub label: Text,
     /// What it means, in one sentence.
     pub gloss: Text,
@@ -268,25 +268,26 @@ pub struct Term {
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ArrowLabel {
-    /// The message's word, and what it is about where a run has several subjects.
+    /// The message's name, with its subject if the run has several.
     WithSubject,
-    /// The word and what the message carries, in few characters: a fencing token, an id.
+    /// The name and a short value, such as a fencing token or an ID.
     WithValue(String),
     Word,
-    /// Nothing: the message only keeps a connection going.
+    /// No label: the message is a keep-alive.
     Routine,
 }
 
-/// A word that no derive gives: of a record whose kind its content decides, or of an intervention.
+/// Declares a term by hand: for an intervention, or for a record whose kind depends on its content.
 pub const fn term(kind: &'static str, label: Text, gloss: Text) -> Term {
     Term { kind, label, gloss }
 }
 
-/// A protocol of the catalogue, as data and functions; object-safe, so that everything above is compiled once.
+/// A protocol in the catalogue. The trait is object-safe, so that the code that uses it is compiled once. Authors
+/// implement [`Definition`](crate::definition::Definition) instead.
 pub trait Protocol: Sync {
-    /// Lower case, words joined by hyphens; links use it.
+    /// Kebab case; used in links.
     fn id(&self) -> &'static str;
-    /// The model's version; any change of behaviour raises it.
+    /// The model's version. Increment it on any change of behaviour.
     fn version(&self) -> u16;
     fn family(&self) -> Family;
     fn name(&self) -> Text;
@@ -305,11 +306,11 @@ pub trait Protocol: Sync {
     fn key_timeouts(&self) -> &'static [&'static str] {
         &[]
     }
-    /// What the family calls a parameter that has another name here: so that like is compared with like.
+    /// The family-wide key of a parameter that this protocol names differently, so that comparisons can match them.
     fn known_as(&self, key: &'static str) -> &'static str {
         key
     }
-    /// What a message is about, as people write it: links have a plain number.
+    /// Formats a subject for display. Links use the plain number.
     fn number(&self, subject: Subject) -> String {
         subject.0.to_string()
     }
@@ -318,7 +319,7 @@ pub trait Protocol: Sync {
     fn arrow_label(&self, _message: &dyn Payload) -> ArrowLabel {
         ArrowLabel::WithSubject
     }
-    /// Why these values do not go together, if they do not.
+    /// An error message if these values are incompatible.
     fn conflict(&self, _values: &Values) -> Option<Text> {
         None
     }
@@ -329,19 +330,19 @@ pub trait Protocol: Sync {
     fn interventions(&self) -> &'static [Intervention] {
         &[]
     }
-    /// The interventions that ask for ordinary work, by their keys. No promise may depend on them, so random walks by
-    /// exchanges use them.
+    /// The keys of the interventions that submit ordinary client requests. No property may depend on them, so random
+    /// walks over RPC rounds inject them.
     fn requests(&self) -> &'static [&'static str] {
         &[]
     }
     fn topology(&self, values: &Values) -> Topology;
     fn properties(&self) -> &'static [Property];
-    /// Whether the protocol aims at this property with these values: what it does not even promise is not judged.
+    /// Whether the property is checked with these values. One that the protocol does not claim is skipped.
     fn is_judged(&self, _values: &Values, _property: &Property) -> bool {
         true
     }
-    /// Whether the protocol promises this property however early or late timers run out, and its nodes ask again for whatever
-    /// is not answered. Then random walks by exchanges can look for a break of it.
+    /// Whether the property should hold however early or late timers fire, and nodes retry unanswered requests. If so,
+    /// random walks over RPC rounds can search for a violation.
     fn holds_without_timing(&self, _values: &Values, _property: &Property) -> bool {
         false
     }
@@ -350,40 +351,39 @@ pub trait Protocol: Sync {
     fn depends_on_clocks(&self, _values: &Values) -> bool {
         true
     }
-    /// What shows best how this property stands.
+    /// The view that best shows this property.
     fn shown_by(&self, _property: &str) -> ShownBy {
         ShownBy::Messages
     }
-    /// The protocol's words: every message, record and timer kind.
+    /// The glossary: a term for every message, record and timer kind.
     fn terms(&self) -> &'static [Term];
     /// What happened at an event and why it matters, in one sentence that says more than the arrow does.
     fn narrate(&self, moment: &Moment) -> Option<Text>;
-    /// What lasts at nodes, as only somebody who sees the whole world can tell: who holds a lock by its service's word.
+    /// Conditions that only a global observer can detect, such as who really holds a lock.
     fn witnessed(&self, _view: &View) -> Vec<(NodeId, Condition)> {
         Vec::new()
     }
-    /// What a run cost. Protocols that can be compared measure the same.
+    /// A run's metrics. Comparable protocols report the same ones.
     fn measures(&self, trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
         measures(trace, topology, faults, ending)
     }
-    /// The ids of the measures that answer what a run with these values is for: they stand beside its answer.
+    /// The IDs of the measures shown beside the answer for these values.
     fn answering(&self, _values: &Values) -> &'static [&'static str] {
         &[]
     }
-    /// What others have published for these values without faults: it stands behind what was measured.
+    /// A published fault-free result for these values, shown after the measured ones.
     fn published(&self, _values: &Values) -> Option<Measure> {
         None
     }
-    /// Its clients' requests around the run's first partition, if it has both.
+    /// The clients' requests around the run's first partition, if there is one.
     fn timeline(&self, _trace: &Trace, _faults: &[Fault]) -> Option<Timeline> {
         None
     }
-    /// How a run is made into charts over virtual time, where there is something to draw.
+    /// The constructor for charts over virtual time, if the protocol has any.
     fn charting(&self) -> Option<BeginsCharting> {
         None
     }
-    /// The same values under a load of that many requests, and how long such a run may last; none where there is no load
-    /// that could be any size.
+    /// The values and the horizon for a load test with that many requests, or `None` if the workload cannot be scaled.
     fn under_load(&self, _values: &Values, _requests: u32) -> Option<(Values, Span)> {
         None
     }
@@ -400,13 +400,13 @@ pub trait Protocol: Sync {
     fn label(&self, _message: &Message, _moment: &Moment, _values: &Values) -> Option<MessageLabel> {
         None
     }
-    /// Where its keys belong, if it has [`Panel::Ring`].
+    /// Its key placement, if it has a [`Panel::Ring`].
     fn hashing(&self) -> Option<&'static Hashing> {
         None
     }
     /// Its scenarios.
     fn entries(&self) -> &'static [Entry];
-    /// The first of them.
+    /// Its first scenario.
     fn first_entry(&self) -> Option<&'static Entry> {
         self.entries().first()
     }

@@ -1,4 +1,4 @@
-//! Parameters that are declared once: key, range, default and words beside the field that holds the value.
+//! Typed settings: a parameter's key, range, default and text, declared once beside the field that holds its value.
 
 use super::parameter::{Choice, Choices, Parameter, ParameterKind, Value, Values};
 use faultline_check::Claim;
@@ -16,7 +16,7 @@ pub struct Setting<T> {
     read: fn(Value, &ParameterKind) -> Option<T>,
 }
 
-/// Where a default comes from unless a source is named.
+/// The source shown for a default that cites none.
 const OURS: (&str, &str) = ("the laboratory's own", "本实验室自定");
 
 const fn setting<T: Read>(key: &'static str, kind: ParameterKind) -> Setting<T> {
@@ -44,12 +44,12 @@ pub const fn mistakes<T: Choices>() -> Setting<T> {
         .source("each breaks one guarantee, in a scenario of its own", "每个错误破坏一项保证，各有场景演示")
 }
 
-/// One of two words: false at the first, which is the default.
+/// A two-way choice that is false for the first option, which is the default.
 pub const fn either(key: &'static str, words: &'static [Choice; 2]) -> Setting<bool> {
     setting(key, ParameterKind::Choice(words))
 }
 
-/// The same the other way round: true at the first, which is the default.
+/// A two-way choice that is true for the first option, which is the default.
 pub const fn unless(key: &'static str, words: &'static [Choice; 2]) -> Setting<bool> {
     let read = |value, kind: &ParameterKind| bool::read(value, kind).map(|is_second| !is_second);
     Setting { read, ..either(key, words) }
@@ -58,12 +58,12 @@ pub const fn unless(key: &'static str, words: &'static [Choice; 2]) -> Setting<b
 const ON: Choice = word("on", "on", "开启");
 const OFF: Choice = word("off", "off", "关闭");
 
-/// On unless it is switched off.
+/// A switch that is on by default.
 pub const fn on(key: &'static str) -> Setting<bool> {
     unless(key, const { &[ON, OFF] })
 }
 
-/// Off unless it is switched on.
+/// A switch that is off by default.
 pub const fn off(key: &'static str) -> Setting<bool> {
     either(key, const { &[OFF, ON] })
 }
@@ -72,7 +72,7 @@ pub const fn word(key: &'static str, en: &'static str, zh: &'static str) -> Choi
     Choice { key, name: Text::new(en, zh), breaks: None }
 }
 
-/// A word that is a deliberate mistake, and what it breaks.
+/// A choice that is a deliberate mistake, with the property that it violates.
 pub const fn wrong(key: &'static str, en: &'static str, zh: &'static str, breaks: Claim) -> Choice {
     Choice { key, name: Text::new(en, zh), breaks: Some(breaks.id) }
 }
@@ -115,12 +115,12 @@ impl<T> Setting<T> {
     }
 }
 
-/// What a parameter's value is read as.
+/// Conversion from a parameter's [`Value`].
 pub trait Read: Sized {
     fn read(value: Value, kind: &ParameterKind) -> Option<Self>;
 }
 
-/// A whole number of some size.
+/// An unsigned integer type that a number parameter can be read as.
 pub trait Number: Read {}
 
 macro_rules! numbers {
@@ -158,9 +158,9 @@ impl<T: Choices> Read for T {
     }
 }
 
-/// The values of one run, as a type of the protocol's own.
+/// A protocol's parameter values as a typed struct. [`settings!`](crate::settings) implements it.
 pub trait Settings: Clone + Send + Sync + 'static {
-    /// In the order of the form.
+    /// In the order shown in the form.
     const PARAMETERS: &'static [Parameter];
     fn of(values: &Values) -> Self;
 }

@@ -1,26 +1,26 @@
-//! The two clocks of a node. Neither stops in a pause: a node that wakes finds that time has passed.
+//! A node's monotonic and wall clocks. Both keep running while the process is paused.
 
 use super::time::{Instant, Span};
 use serde::{Deserialize, Serialize, Serializer};
 use std::cell::Cell;
 
-/// A reading of one node's monotonic clock in local microseconds, kept in node states.
+/// A reading of a node's monotonic clock, in local microseconds.
 ///
-/// A type of its own because a state's identity takes it relative to now: two states that wait "30 ms more" are equal.
+/// It is serialized relative to the current time, so two states that both have 30 ms left to wait are equal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LocalTime(u64);
 
-/// A reading of one node's wall clock in microseconds since the run's start, as that node believes it, kept in node
-/// states; before the start after a jump backwards. Encoded relative to now, like [`LocalTime`].
+/// A reading of a node's wall clock, in microseconds since the start of the run. A backward jump can make it negative.
+/// Serialized relative to the current time, like [`LocalTime`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct WallTime(i64);
 
 thread_local! {
-    /// What local and wall times are encoded relative to; set only by [`relative_to`].
+    /// The origin for serializing local and wall times. Set only by [`relative_to`].
     static NOW: Cell<(u64, i64)> = const { Cell::new((0, 0)) };
 }
 
-/// Runs `encode` with every local and wall time that it encodes taken relative to these.
+/// Runs `encode` with local and wall times serialized relative to these readings.
 pub fn relative_to<R>(monotonic: LocalTime, wall: WallTime, encode: impl FnOnce() -> R) -> R {
     let before = NOW.replace((monotonic.0, wall.0));
     let result = encode();
@@ -81,7 +81,7 @@ impl Serialize for WallTime {
     }
 }
 
-/// The largest clock-rate error that a fault may set, in parts per million: half to one and a half times real speed.
+/// The largest clock drift that a fault may set, in parts per million: 0.5 to 1.5 times true speed.
 pub const RATE_ERROR_MAX_PPM: i32 = 500_000;
 
 /// A node's oscillator and the two clocks that it drives.
@@ -109,13 +109,13 @@ impl Clock {
         (1_000_000 + i64::from(self.rate_error_ppm)) as u128
     }
 
-    /// The monotonic clock: only its rate can be wrong. Timers use it.
+    /// Reads the monotonic clock, which can drift but never jumps. Timers use it.
     pub fn monotonic(&self, now: Instant) -> LocalTime {
         let elapsed = u128::from(now.since(self.changed_at).as_micros());
         LocalTime(self.reading_then + (elapsed * self.rate() / Self::MILLION) as u64)
     }
 
-    /// The wall clock in microseconds since the run's start as this node believes it; it can jump.
+    /// Reads the wall clock, in microseconds since the start of the run. It can jump.
     pub fn wall_micros(&self, now: Instant) -> i64 {
         (self.monotonic(now).0 as i64).saturating_add(self.wall_offset_micros)
     }
@@ -125,7 +125,7 @@ impl Clock {
         WallTime(self.wall_micros(now))
     }
 
-    /// How far the wall clock stands from true time, in microseconds.
+    /// The wall clock's offset from true time, in microseconds.
     pub fn wall_error_micros(&self, now: Instant) -> i64 {
         self.wall_micros(now) - now.as_micros() as i64
     }

@@ -1,4 +1,4 @@
-//! How often each name was used. Counts only grow, so a snapshot shares with the next one all that was counted before it.
+//! Ordinal counters for message, record and timer names. Snapshots share their immutable layers, as in an LSM tree.
 
 use super::fingerprint::{Hasher, mix};
 use super::name::{Purpose, Uncounted};
@@ -12,30 +12,30 @@ mod pages;
 
 use pages::Pages;
 
-/// A name as one number: purpose, node, peer, kind (by its place in a list) and subject, from the highest bit down.
+/// A packed name. From the highest bit down: purpose, node, peer, kind index and subject.
 type Key = u64;
 
 const KIND_BITS: u32 = 12;
 const NODE_BITS: u32 = 8;
 const SUBJECT_BITS: u32 = 32;
 
-/// A frozen layer is merged with a younger one that has at least a third of its entries: so layers stay few, and an
-/// entry is copied only a few times however many snapshots there are.
+/// A frozen layer is merged with a newer one that has at least a third of its entries. This bounds both the number of
+/// layers and how often an entry is copied.
 const MERGE_FACTOR: usize = 3;
 
-/// Ordinals by name: a few frozen layers, sorted, shared between snapshots, and what was counted since.
+/// Ordinals by name: sorted frozen layers that snapshots share, and one mutable layer.
 #[derive(Clone, Default)]
 pub(super) struct Counts {
     kinds: Vec<&'static str>,
     /// The oldest and largest first.
     frozen: Vec<Arc<[(Key, u32)]>>,
     open: BTreeMap<Key, u32>,
-    /// Instead of the two, where no snapshot is ever taken and subjects are very many: by all of the key but the subject.
+    /// Replaces the layers in runs with many subjects and no snapshots. Indexed by the key without its subject.
     paged: Option<SortedMap<u32, Pages>>,
 }
 
 impl Counts {
-    /// Counts that take about a byte a name, for a run of which no snapshot is taken.
+    /// Counters that take about one byte per name, for a run without snapshots.
     pub fn paged() -> Counts {
         Counts { paged: Some(SortedMap::new()), ..Counts::default() }
     }
@@ -45,7 +45,7 @@ impl Counts {
         self.kind(name).and_then(|kind| self.get(key(name, kind))).map_or(1, |count| count + 1)
     }
 
-    /// Counts one more use of the name; its ordinal.
+    /// Increments the name's counter and returns the new ordinal.
     pub fn count(&mut self, name: &Uncounted) -> u32 {
         let kind = self.kind_or_new(name);
         let key = key(name, kind);
@@ -57,7 +57,7 @@ impl Counts {
         ordinal
     }
 
-    /// Lets clones made from now on share everything counted so far.
+    /// Freezes the mutable layer, so that later clones share it.
     pub fn freeze(&mut self) {
         let mut layer: Vec<(Key, u32)> = std::mem::take(&mut self.open).into_iter().collect();
         while let Some(older) = self.frozen.pop_if(|older| older.len() <= layer.len() * MERGE_FACTOR) {
@@ -68,7 +68,7 @@ impl Counts {
         }
     }
 
-    /// The hash of all that was counted, in whatever order, as a sum of mixed hashes.
+    /// An order-independent hash of all counters.
     pub fn fingerprint(&self) -> u64 {
         let mut all: BTreeMap<Key, u32> = BTreeMap::new();
         let open = self.open.iter().map(|(key, count)| (*key, *count));
@@ -78,20 +78,19 @@ impl Counts {
         all.into_iter().fold(0, |sum, (key, count)| {
             let kind = (key >> SUBJECT_BITS) as usize & ((1 << KIND_BITS) - 1);
             let mut hasher = Hasher::keyed(4);
-            // A kind's place in the list depends on what was counted first: its name stands for it.
+            // A kind's index depends on insertion order, so hash its name instead.
             hasher.text(self.kinds[kind]).number(key & !(((1 << KIND_BITS) - 1) << SUBJECT_BITS));
             sum.wrapping_add(mix(hasher.number(u64::from(count)).finish()))
         })
     }
 
-    /// What every name was counted to, in the order of the names.
+    /// All counters, sorted by name.
     pub fn all(&self) -> BTreeMap<Uncounted, u32> {
         let frozen = self.frozen.iter().flat_map(|layer| layer.iter().copied());
         let counts = frozen.chain(self.open.iter().map(|(key, count)| (*key, *count)));
         counts.map(|(key, count)| (self.name(key), count)).collect()
     }
 
-    /// The name was counted to this.
     pub fn set(&mut self, name: &Uncounted, count: u32) {
         let kind = self.kind_or_new(name);
         self.open.insert(key(name, kind), count);
@@ -137,7 +136,7 @@ fn key(name: &Uncounted, kind: usize) -> Key {
     (ends << KIND_BITS | kind as u64) << SUBJECT_BITS | u64::from(name.subject.0)
 }
 
-/// Both layers as one; where both count a name, the younger is right.
+/// Merges two layers. The newer one wins on equal keys.
 fn merged(older: &[(Key, u32)], younger: &[(Key, u32)]) -> Vec<(Key, u32)> {
     let mut both = Vec::with_capacity(older.len() + younger.len());
     let (mut older, mut younger) = (older.iter().peekable(), younger.iter().peekable());
@@ -172,7 +171,7 @@ mod tests {
     }
 
     proptest! {
-        /// However the counting is cut into snapshots, it counts as one map does.
+        /// Layered counters match a plain map wherever the snapshots are taken.
         #[test]
         fn freezing_changes_no_count(steps in proptest::collection::vec(proptest::option::weighted(0.8, 0u32..200), 0..300)) {
             let mut counts = Counts::default();
@@ -194,7 +193,7 @@ mod tests {
     }
 
     proptest! {
-        /// Pages count as the map does, however large subjects and counts become.
+        /// Paged counters match layered ones, including for large subjects and counts.
         #[test]
         fn pages_change_no_count(steps in proptest::collection::vec((0u32..40, 0u32..4), 0..2_000)) {
             let (mut paged, mut plain) = (Counts::paged(), Counts::default());

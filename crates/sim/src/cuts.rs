@@ -1,8 +1,8 @@
-//! The partitions that searches try: ways to cut the nodes apart.
+//! The network partitions that searches enumerate.
 
 use super::trace::NodeId;
 
-/// Up to so many nodes every way of cutting them in two is tried; beyond, each node cut off alone.
+/// Up to this many nodes, every two-way split is tried. Above it, only single nodes are isolated.
 const EVERY_WAY_NODES_MAX: usize = 6;
 
 /// The sides of a partition.
@@ -16,16 +16,16 @@ fn apart(node: NodeId, count: usize) -> [Vec<NodeId>; 2] {
     [vec![node], nodes(count).filter(|other| *other != node).collect()]
 }
 
-/// Cuts through which nothing passes.
+/// Symmetric partitions of `count` nodes.
 pub fn both_ways(count: usize) -> Vec<Sides> {
     let mut cuts: Vec<Sides> = Vec::new();
     if count >= 2 {
         cuts = nodes(count).map(|node| apart(node, count).into()).collect();
-        // With two nodes, either alone is the same cut.
+        // With two nodes, isolating either gives the same partition.
         cuts.truncate(if count == 2 { 1 } else { count });
     }
     if (4..=EVERY_WAY_NODES_MAX).contains(&count) {
-        // Subsets without the last node, each cut once; those of one node, or all but one, are above.
+        // Leaving out the last node lists each split once. Single-node splits were added above.
         for set in 1u64..1 << (count - 1) {
             let (one, other): (Vec<NodeId>, Vec<NodeId>) = nodes(count).partition(|node| set & (1 << node.0) != 0);
             if one.len() > 1 && other.len() > 1 {
@@ -36,7 +36,8 @@ pub fn both_ways(count: usize) -> Vec<Sides> {
     cuts
 }
 
-/// Cuts through which nothing passes from the first side to the second: each node cannot send, or cannot hear.
+/// Asymmetric partitions, which block traffic from the first side to the second: one node cannot send, or cannot
+/// receive.
 pub fn one_way(count: usize) -> Vec<Sides> {
     if count < 2 {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! How messages reach their nodes: datagrams that a cut loses; connections that keep order, hold, and break at both ends.
+//! Message delivery. A partition drops datagrams; connections are FIFO, buffer during a partition and break on a
+//! timeout.
 
 use super::name::{MessageName, Uncounted};
 use super::network::HalfOpen;
@@ -9,25 +10,25 @@ use super::trace::{Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_BREAK, Due, Flight, World};
 use crate::sorted::SortedMap;
 
-/// Draws of a message's latency beyond its first: its copy's is that of the first and more.
+/// Keys for resampling a latency, distinct from that of the original send.
 const LATENCY_RELEASED: u64 = 2;
 const LATENCY_NOTICE_AGAIN: u64 = 3;
 
-/// What the network does with a message that is due.
+/// The network's decision for a message that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Passage {
     Arrives,
     Lost(Loss),
-    /// A connection keeps it back: a partition, or one before it.
+    /// Blocked on its connection by a partition or by an earlier message.
     Held,
 }
 
 impl World {
-    /// What becomes of a message that is due now; none if it is no longer under way.
+    /// The outcome for a message that is due now, or `None` if it is no longer in flight.
     pub(super) fn passage(&self, index: MessageIndex) -> Option<Passage> {
         let flight = self.flights.get(&index)?;
         let (from, to) = (flight.name.from, flight.name.to);
-        // What has reached a paused node is past every cut.
+        // A partition does not affect a message that is already in a paused node's inbox.
         let cut = flight.arrived == 0 && self.network.is_cut(from, to);
         Some(if let Some(loss) = flight.doom {
             Passage::Lost(loss)
@@ -42,7 +43,7 @@ impl World {
         })
     }
 
-    /// Whether none before it on its connection is still to come. At a paused node those that have arrived queue up.
+    /// Whether the message is at the head of its connection, ignoring those already in a paused node's inbox.
     fn is_first(&self, index: MessageIndex, from: NodeId, to: NodeId) -> bool {
         let paused = self.status(to) == Status::Paused;
         let Some(channel) = self.network.channels.get(&(from, to)) else { return false };
@@ -51,7 +52,7 @@ impl World {
         channel.queue.get(in_inbox) == Some(&index)
     }
 
-    /// Whether a message can come as far as a cut and be held there: from then on its connection may break.
+    /// Whether the message can be the first that a partition blocks, which starts the connection timeout.
     pub(super) fn can_be_held(&self, index: MessageIndex) -> bool {
         self.flights.get(&index).is_some_and(|Flight { name, .. }| {
             let channel = self.network.channels.get(&(name.from, name.to));
@@ -85,7 +86,7 @@ impl World {
         }
     }
 
-    /// One copy of a message is no longer under way.
+    /// Removes one copy of a message from the network.
     fn land(&mut self, index: MessageIndex) {
         let Some(flight) = self.flights.get_mut(&index) else { return };
         flight.copies -= 1;
@@ -103,7 +104,7 @@ impl World {
         }
     }
 
-    /// What had reached a paused process dies with it.
+    /// Drops the datagrams in the inbox of a paused process that crashes.
     pub(super) fn lose_inbox(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         for (_, action) in std::mem::take(&mut self.slots[node.index()].inbox) {
             if let Action::Deliver(index) = action
@@ -116,8 +117,8 @@ impl World {
         }
     }
 
-    /// Puts a message on the connection, which opens with its first: when it is due at the earliest, and why it is lost
-    /// if it is.
+    /// Queues a message on a connection, opening it if necessary. Returns the earliest delivery time, and the reason if
+    /// the message will be lost.
     pub(super) fn enqueue(
         &mut self,
         from: NodeId,
@@ -128,7 +129,7 @@ impl World {
         if self.network.half_open.contains_key(&(from, to)) {
             return (due, Some(Loss::ConnectionBroken));
         }
-        // The other end learns that the last connection is gone before it hears of a new one.
+        // The receiver must see the old connection close before the new one opens.
         let earliest = self.network.half_open.get(&(to, from)).map_or(Instant::START, |half| half.learns);
         let channel = self.network.channels.entry((from, to)).or_default();
         let due = due.max(channel.last_due.max(earliest) + Span::micros(1));
@@ -137,7 +138,7 @@ impl World {
         (due, None)
     }
 
-    /// A partition keeps back what has come as far as it on a connection: it waits, up to the connection's time-out.
+    /// Marks a direction of a connection as blocked by a partition, and starts its timeout.
     fn hold(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some(channel) = self.network.channels.get_mut(&(from, to)) else { return };
@@ -147,7 +148,7 @@ impl World {
         }
     }
 
-    /// A connection breaks when one of its directions has been held up for too long.
+    /// Schedules the connection to break when either direction has been blocked for the connection timeout.
     fn schedule_breaks(&mut self, from: NodeId, to: NodeId) {
         let (one, other) = (from.min(to), from.max(to));
         self.agenda.retain(|_, action| *action != Action::Break { one, other });
@@ -158,7 +159,7 @@ impl World {
         }
     }
 
-    /// A partition has healed: what connections held sets out again, in order, and what is on its way stays behind it.
+    /// Reschedules blocked messages after a partition heals, preserving FIFO order with those still in flight.
     pub(super) fn release_held(&mut self) {
         let network = &self.network;
         let free = |(from, to): (NodeId, NodeId)| !network.is_cut(from, to);
@@ -191,7 +192,7 @@ impl World {
         }
     }
 
-    /// A connection breaks: what is under way on it is lost, and those told learn of it, unless they are down.
+    /// Breaks a connection, drops its in-flight messages and notifies the given nodes unless they are down.
     pub(super) fn break_connection(
         &mut self,
         one: NodeId,
@@ -208,7 +209,7 @@ impl World {
         }
     }
 
-    /// Ends a connection with all that is under way on it.
+    /// Closes a connection and drops its in-flight messages.
     fn close(&mut self, one: NodeId, other: NodeId, recorder: &mut dyn Recorder) {
         let lost = self.network.close(one, other);
         for &index in &lost {
@@ -222,8 +223,8 @@ impl World {
         self.schedule_breaks(one, other);
     }
 
-    /// The machine of a crashed process resets its connections; without power it does nothing, and a peer learns by
-    /// time-out, as one behind a partition does.
+    /// Closes a crashed node's connections. After a process crash the OS sends a reset. After a power loss, or across a
+    /// partition, the peer finds out only by timeout.
     pub(super) fn break_on_crash(&mut self, node: NodeId, powerless: bool, recorder: &mut dyn Recorder) {
         self.network.half_open.retain(|(left, _), _| *left != node);
         for peer in self.network.peers(node) {
@@ -241,7 +242,7 @@ impl World {
         }
     }
 
-    /// A machine has power again, or a cut has healed: those whose connections a crash had ended learn of it.
+    /// Sends the resets that half-open connections are waiting for, after a restart or a healed partition.
     pub(super) fn notify_again(&mut self, restarted: Option<NodeId>) {
         let half_open = &mut self.network.half_open;
         for ((_, gone), half) in half_open.iter_mut() {
@@ -261,7 +262,7 @@ impl World {
         }
     }
 
-    /// The end that is left of a connection will learn that the other has gone.
+    /// Schedules the disconnect at the surviving end of a connection.
     fn notify(&mut self, gone: NodeId, left: NodeId, at: Instant, powerless: bool) {
         let action = Action::Disconnect { node: left, peer: gone };
         self.agenda.retain(|_, other| *other != action);
@@ -271,7 +272,7 @@ impl World {
     }
 }
 
-/// The name by which the notice that a node is gone draws its latency.
+/// The name that keys the latency of a connection reset.
 fn notice(gone: NodeId, left: NodeId, ordinal: u32) -> MessageName {
     MessageName { to: left, kind: "reset", subject: Subject::NONE, from: gone, ordinal }
 }

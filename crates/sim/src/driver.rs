@@ -1,4 +1,4 @@
-//! Drives a world through virtual time under a scenario's faults.
+//! The event loop: it advances a world in virtual time and injects a scenario's faults.
 
 mod choosing;
 mod shape;
@@ -24,7 +24,7 @@ use crate::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// How long a run may grow. Part of the engine: a run that meets them ends, and says so.
+/// Bounds on the length of a run. A run that reaches one stops, and its [`Ending`] says which.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
     pub events_max: u32,
@@ -37,28 +37,28 @@ impl Default for Limits {
     }
 }
 
-/// Whether a lasting fault begins or ends.
+/// The start or the end of a fault with a duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Phase {
     Begin,
     End,
 }
 
-/// What the faults of the scenario still have to do.
+/// The scenario's pending faults.
 #[derive(Clone, Default)]
 struct Plan {
-    /// Beginnings and ends by instant, in the order of the list.
+    /// Starts and ends, ordered by time and then by fault index.
     timed: SortedSet<(Instant, FaultIndex, Phase)>,
-    /// Node faults that wait for a place in their node's run.
+    /// Node faults that wait for their anchor.
     anchored: Vec<(Place, FaultIndex)>,
-    /// Node faults whose place has come.
+    /// Node faults whose anchor has been reached.
     ready: VecDeque<FaultIndex>,
-    /// What is to come first, each from its instant on, which has come.
+    /// Active [`Fault::First`] scheduling choices.
     first: Vec<FaultIndex>,
     messages: Arc<SortedMap<MessageName, MessageFate>>,
 }
 
-/// A world in virtual time.
+/// A discrete-event simulation in progress: a [`World`], its pending faults and the digest so far.
 #[derive(Clone)]
 pub struct Driver {
     world: World,
@@ -66,7 +66,7 @@ pub struct Driver {
     plan: Plan,
     until: Instant,
     limits: Limits,
-    /// For a run by order rather than by time.
+    /// Set if the run replays a schedule instead of following virtual time.
     following: Option<Following>,
     steps: u32,
     events: u32,
@@ -75,7 +75,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// The world before anything has happened, under these faults.
+    /// Creates the initial state of a run that ends at `until` at the latest.
     pub fn new(topology: &Topology, seed: u64, faults: &[Fault], until: Instant, limits: Limits) -> Driver {
         let mut plan = Plan::default();
         let mut messages: SortedMap<MessageName, MessageFate> = SortedMap::new();
@@ -109,12 +109,12 @@ impl Driver {
         }
     }
 
-    /// The same run, in which actions happen in the order of a schedule, if there is one, once its timed prefix is over.
+    /// Makes the run replay `schedule`, if there is one, after the schedule's timed prefix.
     pub fn following(self, schedule: Option<Schedule>, topology: &Topology) -> Driver {
         Driver { following: schedule.map(|schedule| Following::new(schedule, topology)), ..self }
     }
 
-    /// The same run, of which no snapshot will be taken: then names take little memory, however many there are.
+    /// Switches to compact name counters. The run must not have started, and must not be snapshotted.
     pub fn without_snapshots(mut self) -> Driver {
         self.world.count_in_pages();
         self
@@ -133,24 +133,24 @@ impl Driver {
         self.digest.finish()
     }
 
-    /// A copy that shares with those before and after it all that only grows.
+    /// A clone that shares the name counters with earlier and later snapshots.
     pub fn snapshot(&mut self) -> Driver {
         self.world.freeze();
         self.clone()
     }
 
-    /// How many steps have been taken.
+    /// The number of steps so far: events and effects.
     pub fn steps(&self) -> u32 {
         self.steps
     }
 
-    /// How many events have happened.
+    /// The number of events so far.
     pub fn events(&self) -> u32 {
         self.events
     }
 
-    /// Takes one action: a fault whose place has come, the next effect of a handler, or what is due next in time. Says so
-    /// when there is none. An action may be nothing to be seen (a fault that meets nothing).
+    /// Executes one action: a triggered fault, a handler's next effect, or the next event that is due. Returns the
+    /// [`Ending`] if the run is over. An action may record no step, for example a fault that does not apply.
     pub fn advance(&mut self, recorder: &mut dyn Recorder) -> Option<Ending> {
         if self.events >= self.limits.events_max {
             return Some(Ending::TooManyEvents);
@@ -217,15 +217,15 @@ impl Driver {
         None
     }
 
-    /// Does again what a recorded run did, up to that many steps.
+    /// Replays the run without recording until it has taken `steps` steps.
     pub fn replay_to(&mut self, steps: u32) {
         while self.steps < steps && self.advance(&mut Silent).is_none() {}
     }
 }
 
-/// Something due happens, unless a fault strikes just before it; says whether it did.
+/// Dispatches an action that is due. Returns false if a fault anchored before it must be injected first.
 fn occur(world: &mut World, plan: &mut Plan, due: Due, action: Action, recorder: &mut dyn Recorder) -> bool {
-    // A paused node does not get to the place; it comes again when the node wakes.
+    // A paused node does not reach the anchor until it resumes.
     let moments = if plan.anchored.is_empty() { Vec::new() } else { world.moments(action) };
     if plan.come_to(&moments, Place::Before) {
         return false;
@@ -280,15 +280,14 @@ fn end(world: &mut World, faults: &[Fault], index: FaultIndex, recorder: &mut dy
     }
 }
 
-/// The action's first event, and the node that it struck: what else it brings about (messages lost) changes no node.
+/// Reports the state of the node that the action targeted. Side effects such as lost messages change no other node.
 fn settled(world: &World, node: NodeId, recorder: &mut dyn Recorder) {
     let local = world.clock(node).monotonic(world.now);
     recorder.settled(0, node, world.status(node), &|| world.nodes()[node.index()].conditions(local));
 }
 
 impl Plan {
-    /// The run has come just before or after these moments: the faults anchored there are ready. A place is passed once.
-    /// Says whether there were any.
+    /// Triggers the faults anchored on this side of these moments, each only once. Returns whether there were any.
     fn come_to(&mut self, moments: &[Moment], side: fn(Moment) -> Place) -> bool {
         let before = self.anchored.len();
         let ready = &mut self.ready;
@@ -303,11 +302,11 @@ impl Plan {
     }
 }
 
-/// Counts steps and hashes every one of them on its way to the recorder.
+/// A recorder adapter that counts steps and adds them to the digest.
 struct Watch<'a> {
     inner: &'a mut dyn Recorder,
     digest: &'a mut Hasher,
-    /// The number of the first event of the action that is taken.
+    /// The index of the current action's first event.
     first_event: EventIndex,
     steps: u32,
     events: u32,
@@ -338,7 +337,7 @@ impl Recorder for Watch<'_> {
         self.inner.struck(fault);
     }
 
-    /// Where nothing was to be seen, nothing changed: a paused node's inbox, a fault that met nothing.
+    /// An action without steps changed nothing: it went to a paused node's inbox, or was a fault that did not apply.
     fn settled(&mut self, event: EventIndex, node: NodeId, status: Status, conditions: &dyn Fn() -> Vec<Condition>) {
         if self.steps > 0 {
             self.inner.settled(self.first_event + event, node, status, conditions);
@@ -350,7 +349,7 @@ impl Recorder for Watch<'_> {
     }
 }
 
-/// A step's kind as numbers, fixed for ever: digests rest on it.
+/// The encoding of a step kind. Digests depend on it, so it must never change.
 fn encoded(kind: StepKind) -> (u64, u64) {
     match kind {
         StepKind::Start => (1, 0),

@@ -1,4 +1,4 @@
-//! What can be done to a run from outside.
+//! The fault model: everything that can be injected into a run.
 
 use super::name::{MessageName, Moment};
 use super::schedule::Scheduled;
@@ -6,7 +6,7 @@ use super::time::{Instant, Span};
 use super::trace::NodeId;
 use serde::Serialize;
 
-/// When a fault strikes: at an instant, or just before or after something that its node does.
+/// A fault's injection point: an instant, or an anchor just before or after something that its node does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Place {
     At(Instant),
@@ -14,49 +14,51 @@ pub enum Place {
     After(Moment),
 }
 
-/// The most groups that one partition may name, and the most faults that one scenario may hold.
+/// The maximum number of groups in a partition.
 pub const GROUPS_MAX: usize = 8;
+/// The maximum number of faults in a scenario.
 pub const FAULTS_MAX: usize = 256;
 
-/// One fault. Message faults name their message; node faults their node and place.
+/// A fault to inject. A message fault names its message; a node fault names its node and injection point.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Fault {
-    /// The process dies; what it wrote, synced or not, survives in the operating system.
+    /// The process crashes. All its writes survive, because unsynced ones are in the OS page cache.
     Crash { node: NodeId, place: Place },
     /// The machine loses power; of the writes not yet synced, only the first `kept` survive.
     PowerLoss { node: NodeId, place: Place, kept: u32 },
-    /// A node that is down starts again from what is durable.
+    /// A node that is down restarts from its durable state.
     Restart { node: NodeId, place: Place },
-    /// The process stops for a while (a GC pause); the world goes on.
+    /// The process pauses, as in a GC pause, while other nodes and all clocks keep running.
     Pause { node: NodeId, place: Place, lasting: Span },
-    /// Nothing passes between groups, or only not from the first group to the others. Nodes in no group stay connected.
+    /// Blocks traffic between groups, or with `one_way` only from the first group to the others. Nodes in no group stay
+    /// connected.
     Partition { groups: Vec<Vec<NodeId>>, one_way: bool, at: Instant, lasting: Option<Span> },
-    /// A datagram is lost on its way.
+    /// A datagram is dropped.
     Drop { message: MessageName },
     /// A datagram arrives a second time, `after` the first.
     Duplicate { message: MessageName, after: Span },
-    /// A message takes this much longer; on a connection all that follow it wait.
+    /// A message is delayed. On a connection, later messages wait behind it.
     Delay { message: MessageName, by: Span },
-    /// Everything sent from one node to another takes this much longer for a while.
+    /// Adds latency to one direction of a link.
     SlowLink { from: NodeId, to: NodeId, at: Instant, lasting: Option<Span>, by: Span },
     /// The wall clock jumps by this many microseconds.
     ClockJump { node: NodeId, place: Place, by_micros: i64 },
-    /// Both clocks run fast (positive) or slow from here on, by parts per million.
+    /// Clock drift: from here on, both clocks run fast (positive) or slow by this many parts per million.
     ClockRate { node: NodeId, place: Place, error_ppm: i32 },
-    /// What the protocol itself declares: an operator aborts, a record is lost.
+    /// A protocol-specific fault or operation, such as a failover or a key eviction.
     Intervention { node: NodeId, place: Place, key: &'static str, arguments: Vec<u32> },
-    /// From this instant on, or once `after` events have happened at it, all else waits until this has happened, which
-    /// keeps its own time. The faults of the list do not wait.
+    /// A scheduling choice. From `at` on, once `after` events have happened at that instant, everything except other
+    /// faults waits for `action`, which keeps its own due time.
     First { action: Scheduled, at: Instant, after: u32 },
 }
 
 impl Fault {
-    /// The node that it strikes, if it strikes one.
+    /// The target of a node fault.
     pub fn node(&self) -> Option<NodeId> {
         self.strikes().map(|(node, _)| node)
     }
 
-    /// When it strikes, if by place or instant; message faults strike with their message.
+    /// The injection point. A message fault has none: it applies when its message is sent.
     pub fn place(&self) -> Option<Place> {
         match self {
             Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => Some(Place::At(*at)),
@@ -64,7 +66,6 @@ impl Fault {
         }
     }
 
-    /// The node that it strikes and where, if it strikes one.
     fn strikes(&self) -> Option<(NodeId, Place)> {
         match self {
             Fault::Crash { node, place }
@@ -92,7 +93,7 @@ impl Fault {
         }
     }
 
-    /// The same fault at another place; none if it cannot stand there.
+    /// The same fault at another injection point, or `None` if it cannot be injected there.
     pub fn at_place(&self, to: Place) -> Option<Fault> {
         let mut fault = self.clone();
         match &mut fault {
@@ -105,7 +106,7 @@ impl Fault {
         Some(fault)
     }
 
-    /// The message that it strikes, if it strikes one.
+    /// The target of a message fault.
     pub fn message(&self) -> Option<MessageName> {
         match self {
             Fault::Drop { message } | Fault::Duplicate { message, .. } | Fault::Delay { message, .. } => Some(*message),

@@ -1,4 +1,4 @@
-//! Hashes that mean the same everywhere: SipHash over postcard's specified byte encoding, never a derived `Hash`.
+//! Platform-independent hashing: SipHash over postcard's specified encoding, never a derived `Hash`.
 
 use postcard::ser_flavors::Flavor;
 use serde::Serialize;
@@ -6,22 +6,22 @@ use siphasher::sip::SipHasher13;
 use std::cell::RefCell;
 use std::hash::Hasher as _;
 
-/// A hasher of bytes with 64 bits of result on every platform. In [`encoded`] it keeps the bytes instead.
+/// A 64-bit hasher that gives the same result on every platform. Inside [`encoded`] it captures the bytes instead.
 #[derive(Clone)]
 pub struct Hasher {
     hash: SipHasher13,
     keeps: bool,
 }
 
-/// Room for most encodings.
+/// An initial capacity that fits most encodings.
 const ENCODED_BYTES: usize = 256;
 
 thread_local! {
-    /// What the hasher of [`encoded`] has been fed.
+    /// The bytes captured for [`encoded`].
     static KEPT: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The bytes that `feed` feeds, where a hash of them is not enough.
+/// Returns the bytes that `feed` writes, for exact comparison where a hash is not enough.
 pub fn encoded(feed: impl FnOnce(&mut Hasher)) -> Vec<u8> {
     let outer = KEPT.replace(Vec::with_capacity(ENCODED_BYTES));
     feed(&mut Hasher { keeps: true, ..Hasher::keyed(0) });
@@ -52,13 +52,13 @@ impl Hasher {
         self.bytes(&number.to_le_bytes())
     }
 
-    /// Text, with its length, so that neighbouring texts cannot run together.
+    /// Hashes a string with a length prefix, so that adjacent strings are unambiguous.
     pub fn text(&mut self, text: &str) -> &mut Hasher {
         self.number(text.len() as u64).bytes(text.as_bytes())
     }
 
-    /// A multiset: things whose order makes no difference, each fed by `feed` to a hasher of this key. Its sum of mixed
-    /// hashes, or their encodings in order.
+    /// Hashes items regardless of their order, as a sum of mixed hashes keyed by `key`. Inside [`encoded`] it writes
+    /// their sorted encodings.
     pub fn multiset<T>(
         &mut self,
         key: u64,
@@ -84,8 +84,7 @@ impl Hasher {
     }
 }
 
-/// How many bytes are gathered before they are hashed: values are encoded a byte or two at a time, and hashing so few
-/// costs as much as hashing eight.
+/// Postcard writes a byte or two at a time, which costs as much to hash as eight, so writes are buffered.
 const GATHERED_BYTES: usize = 64;
 
 struct Feed<'a> {
@@ -132,18 +131,18 @@ impl Flavor for Feed<'_> {
 /// Feeds the byte encoding of `value` to `hasher`.
 ///
 /// # Panics
-/// If the type cannot be encoded (a map of unknown length, say): a mistake in a protocol, which any run shows.
+/// If the value cannot be encoded, such as a map of unknown length. That is a bug in the protocol.
 pub fn hash_into<T: Serialize + ?Sized>(value: &T, hasher: &mut Hasher) {
     let feed = Feed { hasher, gathered: [0; GATHERED_BYTES], count: 0 };
     postcard::serialize_with_flavor(value, feed).expect("states and messages are plain data");
 }
 
-/// Mixes a number of at most 64 bits into another of as many, never two into the same one.
+/// A bijective mixing function on integers of `bits` bits, at most 64.
 pub const fn mix_within(bits: u32, number: u64) -> u64 {
     let mask = u64::MAX >> (64 - bits);
     let half = bits.div_ceil(2);
-    // Odd factors can be undone, and so can adding one's own upper half to the lower one. Low bits hear of high ones only
-    // by the latter, so it takes three rounds where a whole word takes two.
+    // Odd multipliers and xorshifts are both invertible. Only the xorshift carries high bits into low ones, so this
+    // needs three rounds where a full word needs two.
     let mut x = number;
     let mut round = 0;
     while round < 3 {
@@ -156,8 +155,7 @@ pub const fn mix_within(bits: u32, number: u64) -> u64 {
 /// The multipliers of SplitMix64, and of MurmurHash3's finaliser.
 const FACTORS: [u64; 3] = [0xbf58_476d_1ce4_e5b9, 0x94d0_49bb_1331_11eb, 0xff51_afd7_ed55_8ccd];
 
-/// Mixes a hash so that *sums* of mixed hashes are a good fingerprint of a multiset (equal members add up, where
-/// exclusive-or would cancel them). The finaliser of SplitMix64.
+/// The SplitMix64 finaliser. Sums of mixed hashes make a good multiset fingerprint; XOR would cancel equal members.
 pub const fn mix(hash: u64) -> u64 {
     let mut x = hash.wrapping_add(0x9e37_79b9_7f4a_7c15);
     x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

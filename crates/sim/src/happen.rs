@@ -1,4 +1,4 @@
-//! How a world changes: what each action does, and how a handler's effects are carried out one by one.
+//! State transitions: dispatching events to handlers, and applying their effects one at a time.
 
 use super::fingerprint::Hasher;
 use super::name::{LocalName, MessageName, Purpose, Uncounted};
@@ -10,7 +10,7 @@ use super::trace::{FaultIndex, Local, LocalIndex, Loss, Message, NodeId, Step, S
 use super::world::{Action, Due, Flight, Sync, Timer, World};
 use std::sync::Arc;
 
-/// What the scenario's faults do to one message on its way.
+/// The faults that target one message.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MessageFate {
     pub dropped: Option<FaultIndex>,
@@ -19,7 +19,7 @@ pub(super) struct MessageFate {
 }
 
 impl World {
-    /// What the node is told along with an event.
+    /// The context passed to a node's handler.
     fn context(&self, node: NodeId) -> Now {
         let clock = &self.slots[node.index()].clock;
         Now { me: node, monotonic: clock.monotonic(self.now), wall: clock.wall(self.now), seed: self.seed }
@@ -29,8 +29,8 @@ impl World {
         recorder.step(Step { at: self.now, node, kind }, &self.nodes);
     }
 
-    /// Lets the node handle an event; the effects that it orders stand behind those still to be carried out. The event's
-    /// step is recorded after this, because who watches sees the world that a step led to.
+    /// Runs a handler and queues its effects. Callers record the step afterwards, so that observers see the resulting
+    /// state.
     pub(super) fn handle(
         &mut self,
         node: NodeId,
@@ -42,7 +42,7 @@ impl World {
         self.slots[node.index()].pending.extend(effects);
     }
 
-    /// The node for changing: its own copy, if a snapshot shares it.
+    /// Copy-on-write access to a node that a snapshot may share.
     pub(super) fn node_mut(&mut self, node: NodeId) -> &mut dyn super::node::Node {
         let shared = &mut self.nodes[node.index()];
         if Arc::get_mut(shared).is_none() {
@@ -51,7 +51,7 @@ impl World {
         Arc::get_mut(shared).expect("a fresh copy is not shared")
     }
 
-    /// Something on the agenda happens. A paused node finds it when it wakes.
+    /// Dispatches an action from the event queue. A paused node's actions go to its inbox.
     pub(super) fn occur(&mut self, due: Due, action: Action, recorder: &mut dyn Recorder) {
         let paused = self.status(due.node()) == Status::Paused;
         match action {
@@ -88,7 +88,7 @@ impl World {
         self.step(node, StepKind::Durable(last), recorder);
     }
 
-    /// Carries out the next effect that the node's handlers ordered.
+    /// Applies the node's next pending effect.
     pub(super) fn perform(&mut self, node: NodeId, fate: &MessageFate, recorder: &mut dyn Recorder) {
         let Some(effect) = self.slots[node.index()].pending.pop_front() else { return };
         match effect {
@@ -126,7 +126,7 @@ impl World {
     fn begin_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let now = self.now;
         let slot = &mut self.slots[node.index()];
-        // Nothing was ever written: there is nothing to wait for.
+        // Nothing was ever written, so the fsync is a no-op.
         let Some(last) = slot.last_record else { return };
         let mut hasher = Hasher::keyed(self.seed);
         hasher.text("fsync").text(last.1.kind).number(u64::from(last.1.subject.0) << 32 | u64::from(last.1.ordinal));

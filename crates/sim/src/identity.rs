@@ -1,4 +1,4 @@
-//! What makes two worlds the same: everything that can shape their future, and no bookkeeping.
+//! State identity: a hash of everything that affects a world's future, without bookkeeping.
 
 use super::clock::relative_to;
 use super::fingerprint::Hasher;
@@ -8,15 +8,15 @@ use super::trace::NodeId;
 use super::world::{Action, Flight, Slot, World};
 
 impl World {
-    /// The hash of the world's identity.
+    /// The state hash, for detecting visited states.
     pub fn fingerprint(&self) -> u64 {
         let mut hasher = Hasher::keyed(0);
         self.hash_into(&mut hasher);
         hasher.finish()
     }
 
-    /// Feeds the world's identity to `hasher`: node states, messages under way as a multiset, connections in order, timers
-    /// and fsyncs relative to now, cuts. Ordinals, draws, the instant and the trace are no part of it.
+    /// Hashes node states, in-flight datagrams as a multiset, connections in order, timers and fsyncs relative to now,
+    /// and partitions. Ordinals, random values, the current time and the trace are excluded.
     pub fn hash_into(&self, hasher: &mut Hasher) {
         self.hash_nodes(hasher);
         self.hash_connections(hasher);
@@ -29,7 +29,7 @@ impl World {
         });
     }
 
-    /// Every node with its disk, timers and effects to come; times relative to its own clocks.
+    /// Hashes each node with its disk, timers and pending effects. Times are relative to the node's own clocks.
     pub(super) fn hash_nodes(&self, hasher: &mut Hasher) {
         for (slot, node) in self.slots.iter().zip(&self.nodes) {
             let (monotonic, wall) = (slot.clock.monotonic(self.now), slot.clock.wall(self.now));
@@ -37,7 +37,7 @@ impl World {
         }
     }
 
-    /// The datagram that an action is about, if it is about one, with what is known of its fate.
+    /// Hashes the datagram that an action delivers, if any, with its copies and pending loss.
     pub(super) fn hash_flight(&self, action: Action, hasher: &mut Hasher) {
         if let Action::Deliver(index) = action
             && let Some(flight) = self.flights.get(&index).filter(|flight| !flight.connected)
@@ -66,7 +66,7 @@ impl World {
         }
     }
 
-    /// Channels with what is under way on them, and who is yet to learn that a connection is gone.
+    /// Hashes the channels, their queued messages and the pending disconnects.
     pub(super) fn hash_connections(&self, hasher: &mut Hasher) {
         hasher.number(self.network.channels.len() as u64);
         for ((from, to), channel) in &self.network.channels {
@@ -88,7 +88,7 @@ impl World {
         });
     }
 
-    /// Times in a message are its sender's.
+    /// Times in a message are relative to its sender's clocks.
     pub(super) fn hash_message(&self, flight: &Flight, hasher: &mut Hasher) {
         let clock = self.clock(flight.name.from);
         hasher.number(ends(flight.name.from, flight.name.to)).text(flight.name.kind);

@@ -1,4 +1,10 @@
-//! A deterministic discrete-event simulator without I/O: virtual time, network, disks, clocks, faults and traces.
+//! A deterministic discrete-event simulator without I/O: virtual time, network, disks, clocks, fault injection and
+//! traces.
+//!
+//! A protocol implements a [`role::Role`] for each kind of node and lists its nodes in a [`topology::Topology`]. A
+//! [`world::World`] is the global state. The [`driver::Driver`] advances it in virtual time and injects
+//! [`fault::Fault`]s, and a [`recorder::Recording`] writes the [`trace::Trace`]. The same topology, seed and faults
+//! always give the same run. The model checker uses the same state through [`untimed`].
 
 pub mod clock;
 mod counts;

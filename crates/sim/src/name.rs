@@ -1,10 +1,10 @@
-//! Names that are stable under edits: a new fault renames nothing outside its causal future.
+//! Stable names for messages, records and timers. Adding a fault renames nothing outside its causal future.
 
 use super::payload::{Payload, Subject};
 use super::trace::NodeId;
 use serde::Serialize;
 
-/// A message's name. The driver counts the ordinal, across restarts: first `commit` about t1 from c to p1 is 1.
+/// A message's stable name. The ordinal counts from 1, across restarts, among messages whose other fields are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MessageName {
     pub to: NodeId,
@@ -14,7 +14,7 @@ pub struct MessageName {
     pub ordinal: u32,
 }
 
-/// The name of something that a node does by itself: a record that it writes or makes durable, a timer that fires.
+/// The stable name of a record or a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct LocalName {
     pub node: NodeId,
@@ -23,7 +23,7 @@ pub struct LocalName {
     pub ordinal: u32,
 }
 
-/// What a name is before the driver has counted it.
+/// A name without its ordinal: the key of a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Uncounted {
     pub purpose: Purpose,
@@ -33,7 +33,7 @@ pub(super) struct Uncounted {
     pub subject: Subject,
 }
 
-/// What is counted: each purpose has ordinals of its own.
+/// A namespace of ordinals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Purpose {
     Message,
@@ -47,19 +47,17 @@ impl Uncounted {
         Uncounted { purpose: Purpose::Message, node: from, peer: to, kind: payload.kind(), subject: payload.subject() }
     }
 
-    /// A message by its name.
     pub fn named(name: &MessageName) -> Uncounted {
         let MessageName { from, to, kind, subject, .. } = *name;
         Uncounted { purpose: Purpose::Message, node: from, peer: to, kind, subject }
     }
 
-    /// A record or timer by its name.
     pub fn of_local(purpose: Purpose, name: &LocalName) -> Uncounted {
         let LocalName { node, kind, subject, .. } = *name;
         Uncounted { purpose, node, peer: node, kind, subject }
     }
 
-    /// Counts how often `peer` learned that `node` had gone.
+    /// The key that counts how often `peer` was notified that `node` crashed.
     pub fn disconnect(node: NodeId, peer: NodeId) -> Uncounted {
         Uncounted { purpose: Purpose::Disconnect, node, peer, kind: "reset", subject: Subject::NONE }
     }
@@ -69,10 +67,10 @@ impl Uncounted {
     }
 }
 
-/// A place in a node's run that a fault can be anchored to.
+/// A point in a node's execution that a fault can be anchored to.
 ///
 /// Written in links as `commit.1:p1*2` (sent), `c:prepare.1` (received), `write:prepared.1`, `durable:prepared.1`
-/// (its fsync is complete) and `timer:votes.1` (fired).
+/// (fsync complete) and `timer:votes.1` (fired).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Moment {
     Sends(MessageName),

@@ -1,4 +1,4 @@
-//! What lies between nodes: latency, cuts, slow links, and connections that keep order until they break.
+//! The network model: latency, partitions, slow links and FIFO connections.
 
 use super::fingerprint::{Hasher, hash_into};
 use super::name::MessageName;
@@ -10,17 +10,17 @@ use crate::sorted::{SortedMap, map_of};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// Sets of nodes as bits: a run has at most 64 nodes.
+/// A bit set of nodes.
 pub type NodeSet = u64;
 
-/// The most nodes that a topology may have.
+/// The maximum number of nodes in a topology.
 pub const NODES_MAX: usize = 64;
 
 pub(super) fn set_of(nodes: &[NodeId]) -> NodeSet {
     nodes.iter().fold(0, |set, node| set | 1 << node.0)
 }
 
-/// A partition in force.
+/// An active partition.
 #[derive(Clone, Debug, Serialize)]
 struct Cut {
     fault: FaultIndex,
@@ -41,15 +41,15 @@ impl Cut {
 /// One direction of a connection.
 #[derive(Clone, Debug, Default, Serialize)]
 pub(super) struct Channel {
-    /// Under way, in order; only the first can arrive.
+    /// In-flight messages in FIFO order.
     pub queue: VecDeque<MessageIndex>,
-    /// When the last of them is due: the next may not overtake it.
+    /// The due time of the last message, which the next may not overtake.
     pub last_due: Instant,
-    /// Since when the first is held up by a partition.
+    /// When a partition first blocked the head of the queue.
     pub held_since: Option<Instant>,
 }
 
-/// Latencies, cuts, slow links and connections.
+/// Latencies, active partitions, slow links and connections.
 #[derive(Clone)]
 pub struct Network {
     latency: Distribution,
@@ -59,16 +59,16 @@ pub struct Network {
     slow: Vec<(FaultIndex, NodeId, NodeId, Span)>,
     /// Open connections, a channel for each direction.
     pub(super) channels: SortedMap<(NodeId, NodeId), Channel>,
-    /// Connections that a crash has ended: who has not learned of it yet, and who crashed.
+    /// Connections closed by a crash that the peer has not noticed, keyed by survivor and crashed node.
     pub(super) half_open: SortedMap<(NodeId, NodeId), HalfOpen>,
 }
 
-/// A connection of which only one end is left. What is still sent on it is lost.
+/// A half-open connection. Anything sent on it is lost.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct HalfOpen {
-    /// When the end that is left learns of it.
+    /// When the surviving end notices.
     pub learns: Instant,
-    /// The machine at the other end has no power: it answers nothing, and time must tell.
+    /// The other machine has no power, so it sends no reset.
     pub powerless: bool,
 }
 
@@ -85,7 +85,7 @@ impl Network {
         }
     }
 
-    /// How long this message takes: drawn by its name, so that no other message changes it.
+    /// Samples a message's latency. It is keyed by the message's name, so other messages do not affect it.
     pub(super) fn latency(&self, seed: u64, name: &MessageName, copy: u64) -> Span {
         let mut hasher = Hasher::keyed(seed);
         hasher.text("latency").text(name.kind).number(u64::from(name.subject.0));
@@ -102,7 +102,7 @@ impl Network {
         distribution.sample(hasher.finish()) + slowed
     }
 
-    /// Whether nothing passes from one node to the other now.
+    /// Whether a partition currently blocks traffic from `from` to `to`.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.iter().any(|cut| cut.separates(from, to))
     }
@@ -111,7 +111,7 @@ impl Network {
         self.cuts.push(Cut { fault, groups: groups.iter().map(|group| set_of(group)).collect(), one_way });
     }
 
-    /// The partitions in force, by the faults that made them.
+    /// The fault indices of the active partitions.
     pub fn cuts(&self) -> impl Iterator<Item = FaultIndex> {
         self.cuts.iter().map(|cut| cut.fault)
     }
@@ -120,7 +120,7 @@ impl Network {
         self.slow.push((fault, from, to, by));
     }
 
-    /// Ends a partition or slow link. Says whether it was in force.
+    /// Ends a partition or slow link. Returns whether it was active.
     pub(super) fn heal(&mut self, fault: FaultIndex) -> bool {
         let before = self.cuts.len() + self.slow.len();
         self.cuts.retain(|cut| cut.fault != fault);
@@ -128,7 +128,7 @@ impl Network {
         before != self.cuts.len() + self.slow.len()
     }
 
-    /// Feeds the cuts and slow links in force to `hasher`, whichever came first.
+    /// Hashes the active partitions and slow links, regardless of their order.
     pub(super) fn hash_into(&self, hasher: &mut Hasher) {
         hasher.multiset(0, self.cuts.iter(), |cut, hasher| {
             hasher.number(u64::from(cut.one_way)).number(cut.groups.len() as u64);
@@ -141,17 +141,17 @@ impl Network {
         });
     }
 
-    /// Feeds all that changes to `hasher`, as it stands.
+    /// Hashes all mutable state exactly, with absolute times.
     pub(super) fn hash_as_it_is(&self, hasher: &mut Hasher) {
         hash_into(&(&self.cuts, &self.slow, &self.channels, &self.half_open), hasher);
     }
 
-    /// Whether any latency is drawn.
+    /// Whether any latency is random.
     pub(super) fn draws(&self) -> bool {
         !self.latency.is_fixed() || !self.links.values().all(Distribution::is_fixed)
     }
 
-    /// Feeds the times that connections remember to `hasher`, relative to `now`.
+    /// Hashes the connections' timestamps relative to `now`.
     pub(super) fn hash_timing(&self, now: Instant, hasher: &mut Hasher) {
         let ahead = |at: Instant| at.since(now).as_micros();
         for channel in self.channels.values() {
@@ -176,7 +176,7 @@ impl Network {
         peers
     }
 
-    /// Closes a connection; what was under way on it, in both directions.
+    /// Closes a connection and returns its in-flight messages in both directions.
     pub(super) fn close(&mut self, one: NodeId, other: NodeId) -> Vec<MessageIndex> {
         [(one, other), (other, one)]
             .iter()

@@ -1,4 +1,4 @@
-//! A running node with its disk, erased so that the driver is compiled once for all protocols.
+//! Type-erased nodes, so that the driver is compiled once for all protocols.
 
 use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
@@ -9,34 +9,33 @@ use super::trace::NodeId;
 use std::any::Any;
 use std::sync::Arc;
 
-/// A node as the driver sees it. [`process`] makes one of any [`Role`].
+/// The object-safe interface of a node. [`process`] creates one from a [`Role`].
 pub trait Node: Send + Sync {
     fn start(&mut self, now: Now, effects: &mut Vec<Effect>);
     fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>);
     fn fire(&mut self, now: Now, timer: &dyn Payload, effects: &mut Vec<Effect>);
     fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>);
-    /// Says whether the intervention found anything to act on, in the process or on its disk.
+    /// Applies an intervention to the disk and the process. Returns whether it had any effect.
     fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool;
     /// Appends a record to the log, not yet durable.
     fn write(&mut self, record: &dyn Payload);
-    /// The first `count` records not yet durable become so; the role is told.
+    /// Makes the first `count` unsynced records durable and notifies the role.
     fn synced(&mut self, now: Now, count: usize, effects: &mut Vec<Effect>);
-    /// How many records are written and not yet durable.
+    /// The number of unsynced records.
     fn unsynced(&self) -> usize;
-    /// Whether it has a disk at all.
     fn has_disk(&self) -> bool;
-    /// The process dies; of the records not yet durable the first `kept` survive.
+    /// Discards the volatile state. Only the first `kept` unsynced records survive.
     fn crash(&mut self, kept: usize);
     /// Feeds the node's identity (volatile and durable state) to `hasher`.
     fn hash_into(&self, hasher: &mut Hasher);
-    /// The face; none while the node is down.
+    /// The status label, or `None` while the node is down.
     fn face(&self) -> Option<Face>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     fn as_any(&self) -> &dyn Any;
     fn cloned(&self) -> Arc<dyn Node>;
 }
 
-/// A role, its disk and its set-up.
+/// A role with its configuration and its disk.
 #[derive(Clone)]
 pub struct Process<R: Role> {
     setup: R::Setup,
@@ -44,7 +43,7 @@ pub struct Process<R: Role> {
     role: Option<R>,
     /// What completed fsyncs have made durable.
     durable: R::Durable,
-    /// Written since, in order.
+    /// Records written since the last completed fsync, in order.
     unsynced: Vec<RecordOf<R>>,
 }
 
@@ -53,14 +52,15 @@ pub fn process<R: Role>(setup: R::Setup) -> Arc<dyn Node> {
     Arc::new(Process::<R> { setup, role: None, durable: R::Durable::default(), unsynced: Vec::new() })
 }
 
-/// The role's volatile state and durable disk, if `node` runs that role; no volatile state while it is down.
+/// Downcasts a node to its volatile and durable state, if it runs role `R`. The volatile state is `None` while it is
+/// down.
 pub fn look<R: Role>(node: &dyn Node) -> Option<(Option<&R>, &R::Durable)> {
     let process = node.as_any().downcast_ref::<Process<R>>()?;
     Some((process.role.as_ref(), &process.durable))
 }
 
 impl<R: Role> Process<R> {
-    /// The driver hands each payload to the node whose protocol made it.
+    /// Downcasts a payload. A node only receives payloads of its own protocol.
     fn own<T: super::payload::Named>(payload: &dyn Payload) -> &T {
         payload.get().expect("a protocol's nodes send each other its own messages only")
     }

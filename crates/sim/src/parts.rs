@@ -1,5 +1,5 @@
-//! A world taken apart. Worlds are many where what they are made of is few: a node with its run-time, a message under way,
-//! something that is due, the network. Whoever keeps many worlds keeps each part once, and of a world the parts' numbers.
+//! State interning, like SPIN's collapse compression. Many states share a few distinct components: nodes, in-flight
+//! messages, queued events and the network. Each component is stored once, and a state is a row of component IDs.
 
 use super::counts::Counts;
 use super::fingerprint::{Hasher, encoded, hash_into};
@@ -13,12 +13,12 @@ use super::world::{Action, Due, Flight, Slot, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// As many numbers at the beginning of a row are the instant.
+/// The number of words at the start of a row that hold the current time.
 const NOW_NUMBERS: usize = 2;
-/// About how many bytes a part takes beside what its encoding says.
+/// The estimated size of a component beyond its encoding, in bytes.
 const PART_BYTES: usize = 512;
 
-/// Something that worlds are made of.
+/// An interned component of a [`World`].
 pub struct Part(Kind);
 
 enum Kind {
@@ -28,7 +28,7 @@ enum Kind {
     Network(Box<Network>),
 }
 
-/// A node with its run-time, how often it has used its names, and the records and timers that it may yet speak of.
+/// A node with its runtime state, its name counters, and the records and timers that it still refers to.
 struct NodePart {
     node: Arc<dyn Node>,
     slot: Slot,
@@ -36,17 +36,17 @@ struct NodePart {
     locals: Vec<Local>,
 }
 
-/// Gives the number of the part of an encoding, which is made if it is new.
+/// An interner: it returns the ID for an encoding, and constructs the component if it is new.
 pub type Number<'a> = dyn FnMut(&[u8], &mut dyn FnMut() -> Part) -> u32 + 'a;
 
 impl Part {
-    /// About how many bytes a part of this encoding takes.
+    /// Estimates the memory used by a component with this encoding.
     pub fn bytes(encoding: &[u8]) -> usize {
         size_of::<Part>() + PART_BYTES + 3 * encoding.len()
     }
 
-    /// Whether nothing has happened to a node since it was put together of this part: whatever does changes the node, but
-    /// for a pause, what had reached it, and effects that were left undone.
+    /// Whether a node is unchanged since it was restored from this component. Pointer equality covers everything except
+    /// pauses, disk stalls, the inbox and pending effects.
     fn is_still(&self, process: &Arc<dyn Node>, slot: &Slot) -> bool {
         let Kind::Node(part) = &self.0 else { return false };
         let is_idle = |slot: &Slot| slot.pending.is_empty() && slot.inbox.is_empty() && slot.pauses.is_empty();
@@ -56,9 +56,9 @@ impl Part {
 }
 
 impl World {
-    /// Appends the world as a row of numbers. `trace` knows its messages and locals by their indices. Indices are no part
-    /// of it: they say how many came before. `before` are the nodes' parts of the world that this one was, with their
-    /// numbers, if it was put together: most of them are as they were.
+    /// Interns the world's components and appends their IDs to `row`. Message and local indices depend on history, so
+    /// they are resolved through `trace` and renumbered. `before` holds the node components of the state that this one
+    /// was restored from, if any; unchanged nodes are not encoded again.
     pub fn take_apart(&self, trace: &Trace, before: &[(u32, &Part)], number: &mut Number, row: &mut Vec<u32>) {
         let now = self.now.as_micros();
         row.extend([now as u32, (now >> 32) as u32]);
@@ -117,11 +117,11 @@ impl World {
         }
     }
 
-    /// The world that was taken apart into a row, made from this one, which has the same nodes; with a trace that knows
-    /// what can still be spoken of.
+    /// Restores a world from a row, with a trace of the messages, records and timers that it refers to. `self` must
+    /// have the same topology.
     ///
     /// # Panics
-    /// If the numbers are not those of such a world's parts: a mistake of the caller.
+    /// If the row does not come from [`World::take_apart`] on such a world.
     pub fn put_together<'a>(&self, row: &[u32], part: impl Fn(u32) -> &'a Part) -> (World, Trace) {
         let (mut row, mut trace) = (row.iter().copied(), Trace::default());
         let mut next = || row.next().expect("a world's row");
@@ -155,12 +155,12 @@ impl World {
     }
 }
 
-/// The numbers of the nodes' parts in a world's row.
+/// The IDs of the node components in a row.
 pub fn nodes_of(row: &[u32], nodes: usize) -> &[u32] {
     &row[NOW_NUMBERS..][..nodes]
 }
 
-/// Whatever of a node's run-time is a local's index, always in the same order.
+/// Visits every record and timer index in a node's runtime state, in a fixed order.
 fn each_local(slot: &mut Slot, mut change: impl FnMut(&mut LocalIndex)) {
     slot.last_record.iter_mut().for_each(|(index, _)| change(index));
     slot.syncs.iter_mut().for_each(|sync| change(&mut sync.last.0));

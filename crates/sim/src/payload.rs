@@ -1,4 +1,4 @@
-//! What nodes send, write and set for themselves: plain data with a name, erased so that the driver knows no protocol.
+//! Type-erased messages, records and timers, which keep the driver independent of protocols.
 
 use super::fingerprint::{Hasher, hash_into};
 pub use faultline_derive::Named;
@@ -14,7 +14,7 @@ impl Subject {
     pub const NONE: Subject = Subject(0);
 }
 
-/// What a message may be about: its first field, where it is derived.
+/// A value that can be a payload's [`Subject`]. `#[derive(Named)]` uses the first field.
 #[diagnostic::on_unimplemented(
     message = "a message is about its first field, and `{Self}` is no subject",
     note = "put the transaction, key or number that it is about first"
@@ -45,29 +45,29 @@ impl About for u32 {
     }
 }
 
-/// What a decision says.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Outcome {
     Commit,
     Abort,
 }
 
-/// How much a message or record weighs to a reader; the picture draws each differently.
+/// The category of a message or record, which determines how it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tone {
-    /// Asks something of its receiver.
+    /// A request to the receiver.
     Request,
-    /// Answers: a vote, an acknowledgement.
+    /// A response, such as a vote or an acknowledgement.
     Reply,
     /// Carries or makes durable an irrevocable decision.
     Decision(Outcome),
 }
 
-/// The protocol's own data, as the driver sees it. Implemented through [`Named`] for any plain data type.
+/// A type-erased message, record or timer. Every [`Named`] type implements it.
 pub trait Payload: Any + Debug + Send + Sync {
-    /// Its name: lower case, words joined by hyphens, stable for ever because links use it.
+    /// Its kind, in kebab case. Links use it, so it must never change.
     fn kind(&self) -> &'static str;
-    /// What it is about.
+    /// The transaction, key or slot that it concerns.
     fn subject(&self) -> Subject;
     fn tone(&self) -> Tone;
     /// Feeds its fixed byte encoding to `hasher`.
@@ -75,7 +75,7 @@ pub trait Payload: Any + Debug + Send + Sync {
     fn as_any(&self) -> &dyn Any;
 }
 
-/// What a protocol implements for its message, record and timer types to make them payloads.
+/// The trait for a protocol's message, record and timer types. It is usually derived.
 pub trait Named: Clone + Debug + Serialize + Send + Sync + 'static {
     /// See [`Payload::kind`].
     fn kind(&self) -> &'static str;
@@ -106,7 +106,7 @@ impl<T: Named> Payload for T {
 }
 
 impl dyn Payload {
-    /// The payload as the protocol's own type, if it is one.
+    /// Downcasts the payload.
     pub fn get<T: Named>(&self) -> Option<&T> {
         self.as_any().downcast_ref()
     }

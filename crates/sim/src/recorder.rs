@@ -1,4 +1,4 @@
-//! Who watches a world change: the recording of a run, or nobody when an instant is computed again.
+//! Observers of a simulation, and the recorder that builds the trace.
 
 use super::clock::Clock;
 use super::node::Node;
@@ -12,17 +12,17 @@ use crate::sorted::sort_by;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Is told everything that happens, in order.
+/// Receives everything that happens in a run, in order.
 pub trait Recorder {
     /// A message was named; its `Send` step follows.
     fn message(&mut self, _index: MessageIndex, _message: Message) {}
     /// A record or timer was named; its `Write` or `Set` step follows.
     fn local(&mut self, _index: LocalIndex, _local: Local) {}
-    /// A step was taken and led to these nodes.
+    /// A step was taken. The nodes are in their resulting state.
     fn step(&mut self, _step: Step, _nodes: &[Arc<dyn Node>]) {}
-    /// A message fault met its message: the step just recorded, or about to be.
+    /// A message fault was applied to the message that was just sent.
     fn struck(&mut self, _fault: FaultIndex) {}
-    /// A node has handled an event: whether it runs, and what lasts at it now.
+    /// Reports a node's status and active conditions after an event.
     fn settled(
         &mut self,
         _event: EventIndex,
@@ -35,7 +35,7 @@ pub trait Recorder {
     fn clock(&mut self, _now: Instant, _node: NodeId, _clock: &Clock) {}
 }
 
-/// Whether a node runs.
+/// A node's process status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
     Running,
@@ -43,28 +43,28 @@ pub enum Status {
     Down,
 }
 
-/// Nobody.
+/// A recorder that discards everything, for replays and searches.
 pub struct Silent;
 
 impl Recorder for Silent {}
 
-/// Watches a run step by step as it is recorded: the monitors.
+/// Observes each step as it is recorded. Property monitors run through this trait.
 pub trait Watcher {
-    /// A step was taken, is in the trace, and led to these nodes.
+    /// Called after the step is added to the trace, with the nodes in their resulting state.
     fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>]);
-    /// What lasts at nodes after that step, as only somebody who sees the whole world can tell.
+    /// The active conditions that only a global observer can detect.
     fn witnessed(&self) -> &[(NodeId, Condition)] {
         &[]
     }
 }
 
-/// Writes the trace, and tells a watcher of each step.
+/// A recorder that builds the trace and passes each step to a watcher.
 pub struct Recording<W: Watcher> {
     pub trace: Trace,
     pub watcher: W,
-    /// For each node the stretches that have not ended, sorted.
+    /// Each node's open intervals, sorted.
     open: Vec<Vec<(StretchKind, usize)>>,
-    /// Those of them that no node knows of, but the watcher does: their places.
+    /// The indices of the open intervals that the watcher reported.
     witnessed: Vec<usize>,
 }
 
@@ -74,7 +74,7 @@ impl<W: Watcher> Recording<W> {
         Recording { trace, watcher, open: vec![Vec::new(); nodes], witnessed: Vec::new() }
     }
 
-    /// Ends what the watcher does not see any more, and begins what it sees now.
+    /// Closes the intervals that the watcher no longer reports, and opens the new ones.
     fn settle_witnessed(&mut self) {
         let (now, stretches) = (self.watcher.witnessed(), &mut self.trace.stretches);
         let event = self.trace.events.len().saturating_sub(1) as EventIndex;
@@ -140,7 +140,7 @@ impl<W: Watcher> Recorder for Recording<W> {
         }
         sort_by(&mut current, StretchKind::cmp);
         current.dedup();
-        // Both lists are sorted: walking them side by side keeps this cheap where a node has many conditions.
+        // Both lists are sorted, so one merge pass is enough.
         let stretches = &mut self.trace.stretches;
         let open = &mut self.open[node.index()];
         let mut before = std::mem::replace(open, Vec::with_capacity(current.len())).into_iter().peekable();

@@ -1,5 +1,5 @@
-//! What a protocol writes: roles with one handler per event. A handler changes its volatile state at once and orders
-//! effects; the driver carries them out one by one, and a fault may fall between any two of them.
+//! The node API: a role is a state machine with one handler per event. A handler updates volatile state immediately and
+//! queues effects. The driver applies them one at a time, so a fault can be injected between any two.
 
 use super::clock::{LocalTime, WallTime};
 use super::payload::{Named, Payload};
@@ -10,21 +10,21 @@ use super::trace::NodeId;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// What survives a crash: what the node's records, read in order, make of an empty disk.
+/// State that survives a crash: the result of replaying the node's write-ahead log.
 pub trait Durable: Clone + Default + Serialize + Send + Sync + 'static {
-    /// Whether there is a disk that it stands on.
+    /// Whether the node has a disk.
     const IS_ON_DISK: bool = true;
     type Record: Named;
-    /// Reads one more record of the log.
+    /// Applies the next log record.
     fn apply(&mut self, record: &Self::Record);
-    /// An intervention on the disk itself, such as losing a record; it works on a node that is down too. Says whether it
-    /// found anything to change.
+    /// Applies an intervention to the disk, such as losing a record, even while the node is down. Returns whether it
+    /// had any effect.
     fn intervene(&mut self, _key: &str, _arguments: &[u32]) -> bool {
         false
     }
 }
 
-/// A disk on which every record is kept as it was written.
+/// Durable state that is just the log itself.
 #[derive(Clone, Debug, Serialize)]
 pub struct Records<R>(pub Vec<R>);
 
@@ -41,11 +41,11 @@ impl<R: Named> Durable for Records<R> {
     }
 }
 
-/// A node without a disk.
+/// The durable state of a node without a disk.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Diskless;
 
-/// The record of a node without a disk: there is none.
+/// The uninhabited record type of [`Diskless`].
 #[derive(Clone, Debug, Serialize)]
 pub enum NoRecord {}
 
@@ -66,42 +66,44 @@ impl Durable for Diskless {
     }
 }
 
-/// One role of a protocol: its volatile state, and what it does at each event.
+/// A node's state machine: its volatile state and its event handlers.
 ///
-/// A role has no clock, no randomness and no input of its own: all comes with the [`Turn`].
+/// Handlers must be deterministic. Clocks, random values and I/O all go through the [`Turn`].
 pub trait Role: Clone + Serialize + Send + Sync + Sized + 'static {
     /// The protocol's messages.
     type Message: Named;
     type Timer: Named;
     type Durable: Durable;
-    /// What the node is told once and for ever: its parameters and peers.
+    /// Immutable configuration, such as parameters and peers. It survives restarts.
     type Setup: Clone + Send + Sync + 'static;
 
-    /// Starts from what is durable: at first an empty disk, after a crash what survived.
+    /// Builds the volatile state from the disk, at the first start and after every restart.
     fn start(setup: &Self::Setup, turn: &mut Turn<Self>) -> Self;
+    /// Handles a message.
     fn receive(&mut self, from: NodeId, message: &Self::Message, turn: &mut Turn<Self>);
+    /// Handles an expired timer.
     fn fire(&mut self, _timer: &Self::Timer, _turn: &mut Turn<Self>) {}
-    /// An fsync is complete: the turn's disk shows what became durable.
+    /// Called when an fsync completes. [`Turn::disk`] now includes its records.
     fn synced(&mut self, _turn: &mut Turn<Self>) {}
-    /// The connection to `peer` broke; what was under way on it is lost.
+    /// Called when the connection to `peer` breaks. Its in-flight messages are lost.
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn<Self>) {}
-    /// An intervention that the protocol declares. Says whether it found anything to act on.
+    /// Handles one of the protocol's interventions. Returns whether it had any effect.
     fn intervene(&mut self, _key: &str, _arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
         false
     }
 
-    /// The state on the node's face.
+    /// The node's status label.
     fn face(&self, disk: &Self::Durable) -> Face;
-    /// What lasts now: locks held, waits, doubts; each at most once.
+    /// The active conditions, without duplicates: locks held, waits and in-doubt transactions.
     fn conditions(&self, _disk: &Self::Durable, _now: LocalTime) -> Vec<Condition> {
         Vec::new()
     }
 }
 
-/// The messages of a role's disk.
+/// The log record type of a role.
 pub type RecordOf<R> = <<R as Role>::Durable as Durable>::Record;
 
-/// One effect, in the order in which its handler asked for it.
+/// A side effect queued by a handler. Effects are applied in order.
 #[derive(Clone, Debug)]
 pub enum Effect {
     Send { to: NodeId, payload: Arc<dyn Payload>, connected: bool },
@@ -111,17 +113,16 @@ pub enum Effect {
     Cancel { timer: Arc<dyn Payload> },
 }
 
-/// What the driver tells a node along with an event.
+/// The node's ID, its clock readings and the run's seed at an event.
 #[derive(Clone, Copy, Debug)]
 pub struct Now {
     pub me: NodeId,
     pub monotonic: LocalTime,
-    /// The wall clock as this node believes it.
     pub wall: WallTime,
     pub seed: u64,
 }
 
-/// One event's view of its node: what is durable, what the clocks say, and the effects ordered so far.
+/// A handler's context: it reads the disk and the clocks, and queues effects.
 pub struct Turn<'a, R: Role> {
     now: Now,
     disk: &'a R::Durable,
@@ -134,7 +135,7 @@ impl<R: Role> Turn<'_, R> {
         self.now.me
     }
 
-    /// What is durable: completed fsyncs only. At a start, all that survived.
+    /// The durable state as of the last completed fsync. After a restart, everything that survived the crash.
     pub fn disk(&self) -> &R::Durable {
         self.disk
     }
@@ -144,22 +145,23 @@ impl<R: Role> Turn<'_, R> {
         self.now.monotonic
     }
 
-    /// The wall clock as this node believes it.
+    /// The node's wall clock, which can be skewed and can jump.
     pub fn wall(&self) -> WallTime {
         self.now.wall
     }
 
-    /// 64 random bits that depend on the run's seed, the purpose and the name given, and on nothing else.
+    /// Returns 64 random bits keyed only by the run's seed, `purpose` and `name`. Equal keys give equal values, even on
+    /// different nodes.
     pub fn draw(&self, purpose: &str, name: &[u64]) -> u64 {
         draw(self.now.seed, purpose, name)
     }
 
-    /// Sends a datagram: it may be lost, doubled and overtaken.
+    /// Sends a datagram, which may be dropped, duplicated or reordered.
     pub fn send(&mut self, to: NodeId, message: R::Message) {
         self.effects.push(Effect::Send { to, payload: Arc::new(message), connected: false });
     }
 
-    /// Sends on the connection to a peer: in order, once, until it breaks.
+    /// Sends over a TCP-like connection: in order and exactly once, until the connection breaks.
     pub fn send_connected(&mut self, to: NodeId, message: R::Message) {
         self.effects.push(Effect::Send { to, payload: Arc::new(message), connected: true });
     }
@@ -169,22 +171,22 @@ impl<R: Role> Turn<'_, R> {
         self.effects.push(Effect::Write { record: Arc::new(record) });
     }
 
-    /// Makes all writes so far durable. The effects ordered after it wait for its end; other events do not.
+    /// Makes all earlier writes durable. This handler's later effects wait for it to complete; other events do not.
     pub fn fsync(&mut self) {
         self.effects.push(Effect::Fsync);
     }
 
-    /// Sets a timer by this node's monotonic clock, or sets it anew.
+    /// Sets a timer on the monotonic clock, replacing any timer of the same kind and subject.
     pub fn set(&mut self, timer: R::Timer, after: Span) {
         self.effects.push(Effect::Set { timer: Arc::new(timer), after });
     }
 
+    /// Cancels the timer of this kind and subject, if it is set.
     pub fn cancel(&mut self, timer: R::Timer) {
         self.effects.push(Effect::Cancel { timer: Arc::new(timer) });
     }
 }
 
-/// Where nodes get their turns from: only the erased node below makes them.
 pub(super) fn turn<'a, R: Role>(now: Now, disk: &'a R::Durable, effects: &'a mut Vec<Effect>) -> Turn<'a, R> {
     Turn { now, disk, effects }
 }

@@ -1,5 +1,4 @@
-//! An order of actions instead of their times: what a search without time has found, when no faults could bring that
-//! order about in time.
+//! Schedules: explicit orders of actions. They replay model-checker counterexamples that no timed faults reproduce.
 
 use super::delivery::Passage;
 use super::name::MessageName;
@@ -12,74 +11,73 @@ use super::world::{Action, Due, World};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The most actions that one schedule may name.
+/// The maximum number of actions in a schedule.
 pub const SCHEDULE_MAX: usize = 4_000;
 
-/// A timed prefix, then actions in their order. Nodes that are about to start do so by themselves.
+/// A timed prefix followed by actions in a fixed order. Node starts are implicit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedule {
-    /// Up to and with this instant the run is timed as any other is; without it the order begins once the nodes have
-    /// started.
+    /// The end of the timed prefix, inclusive. With `None`, the schedule begins once the nodes have started.
     pub from: Option<Instant>,
     /// At most [`SCHEDULE_MAX`].
     pub actions: Arc<[Scheduled]>,
 }
 
-/// An action by its name.
+/// An action identified by stable names rather than trace indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Scheduled {
-    /// A message reaches its node, or is lost there. A doubled one has one name for both.
+    /// A message is delivered or lost. Both copies of a duplicated message have the same name.
     Arrives(MessageName),
-    /// A timer that is set runs out.
+    /// A timer fires.
     Fires { node: NodeId, kind: &'static str, subject: Subject },
     /// The node's oldest fsync completes.
     Syncs(NodeId),
     /// The node learns that its connection to the peer is gone.
     Disconnects { node: NodeId, peer: NodeId },
-    /// A connection has held data through a partition for too long.
+    /// A connection blocked by a partition times out.
     Breaks { one: NodeId, other: NodeId },
 }
 
 impl Schedule {
-    /// The instant of the action in this place, the first being 0, when each takes `pace`.
+    /// The instant of the action at index `place`, if each action takes `pace`.
     pub fn instant(&self, place: usize, pace: Span) -> Instant {
         self.from.unwrap_or(Instant::START) + pace.times(place as u64 + 1)
     }
 
-    /// An instant before that, and after the action before it.
+    /// The instant halfway between that action and the previous one.
     pub fn gap(&self, place: usize, pace: Span) -> Instant {
         self.from.unwrap_or(Instant::START) + pace.times(place as u64) + Span::micros(pace.as_micros() / 2)
     }
 }
 
-/// How much time each action takes: as long as a message usually does, and at least so long that a fault can strike
-/// between two of them.
+/// The virtual time per scheduled action: the typical latency, and at least enough to inject a fault between two
+/// actions.
 pub fn pace(topology: &Topology) -> Span {
     Span::micros(topology.base_latency.as_micros().max(2))
 }
 
-/// How far a run is with its schedule.
+/// A run's position in its schedule.
 #[derive(Clone)]
 pub(super) struct Following {
     schedule: Schedule,
     pace: Span,
-    /// How many actions are done, or could not be done.
+    /// The number of actions executed or skipped.
     pub done: usize,
 }
 
-/// What a run does next, faults apart.
+/// A run's next action, ignoring faults.
 pub(super) enum Upcoming {
-    /// Something, at this instant, that waits for no turn.
+    /// An action that the schedule does not control.
     Act(Instant, Due, Action),
-    /// What a fault of the list lets come first, however late it is due.
+    /// An action that a [`Fault::First`](crate::fault::Fault::First) moves ahead of the others.
     First(Instant, Due, Action, FaultIndex),
-    /// The next action of the schedule; nothing if it cannot happen and is passed over.
+    /// The next scheduled action, or `None` if it is not enabled and is skipped.
     Turn(Instant, Option<(Due, Action)>),
     End(Ending),
 }
 
 impl Upcoming {
-    /// What a run by time does next.
+    /// The next action of a timed run.
     pub fn in_time(world: &World) -> Upcoming {
         let next = world.next_due();
         next.map_or(Upcoming::End(Ending::Quiescent), |(due, action)| Upcoming::Act(due.at.max(world.now), due, action))
@@ -91,7 +89,7 @@ impl Following {
         Following { schedule, pace: pace(topology), done: 0 }
     }
 
-    /// What a run by order does next.
+    /// The next action of a scheduled run.
     pub fn next(&self, world: &World) -> Upcoming {
         let timed = |(due, _): &(Due, Action)| self.schedule.from.is_some_and(|from| due.at <= from);
         if let Some((due, action)) = world.next_due().filter(timed) {
@@ -111,8 +109,7 @@ impl Following {
 }
 
 impl World {
-    /// A node that is about to start, or a message that is known to be lost and falls by the way: neither waits for its
-    /// turn.
+    /// An action that schedules leave implicit: a node start, or the loss of a message that is already marked as lost.
     fn start_or_fall(&self) -> Option<(Due, Action)> {
         let now = |(_, action): &(&Due, &Action)| match action {
             Action::Start(node) => self.status(*node) == Status::Running,
@@ -122,7 +119,7 @@ impl World {
         self.agenda.iter().find(now).map(|(due, action)| (*due, *action))
     }
 
-    /// What a name means here and now; none if that cannot happen.
+    /// Resolves a name to an enabled action.
     fn scheduled(&self, wanted: &Scheduled) -> Option<(Due, Action)> {
         let is = |action: &Action| match (wanted, action) {
             (Scheduled::Arrives(name), Action::Deliver(index)) => {
@@ -139,23 +136,23 @@ impl World {
         self.enabled_due().find(|(_, action)| is(action))
     }
 
-    /// What a name means here and now, if that is something to be seen.
+    /// Resolves a name to an enabled action that records an event.
     pub(super) fn seen(&self, wanted: &Scheduled) -> Option<(Due, Action)> {
         self.scheduled(wanted).filter(|(_, action)| self.is_seen(*action))
     }
 
-    /// Whether something that can happen is an event: a connection holds a message back without one.
+    /// Whether an enabled action records an event. Blocking a message on a connection does not.
     fn is_seen(&self, action: Action) -> bool {
         !matches!(action, Action::Deliver(index) if self.passage(index) == Some(Passage::Held))
     }
 
-    /// All that may happen next and has a name, with the instant at which it is due, in the order of time.
+    /// The enabled actions that have names, with their due times, in time order.
     pub(super) fn awaited(&self) -> impl Iterator<Item = (Instant, Scheduled)> {
         let seen = self.enabled_due().filter(move |(due, action)| self.is_seen(*action) && !due.is_second_copy());
         seen.filter_map(move |(due, action)| Some((due.at.max(self.now), self.name_in_order(action)?)))
     }
 
-    /// The name of what can happen here and now; none for what waits for no turn.
+    /// The action's name in a schedule, or `None` if schedules leave it implicit.
     pub fn name_in_order(&self, action: Action) -> Option<Scheduled> {
         match action {
             Action::Deliver(index) => self.message_under_way(index).map(Scheduled::Arrives),

@@ -1,4 +1,4 @@
-//! What nodes let one see: a small closed vocabulary of plain data, so that a view never asks which protocol it draws.
+//! View models: the plain data that protocols expose for display, so that views stay independent of protocols.
 
 mod history;
 mod logs;
@@ -16,22 +16,22 @@ use super::trace::NodeId;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// How a node's state stands to a reader; a face is drawn by it, never by colour alone.
+/// The category of a node's status. It is never shown by colour alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mood {
-    /// Nothing under way.
+    /// No work in progress.
     Idle,
-    /// Working, nothing promised.
+    /// Working, with no commitment made.
     Busy,
-    /// Cannot go on without somebody else.
+    /// Blocked on another node.
     Waiting,
-    /// Holds something that others want.
+    /// Holds a contended resource.
     Holding,
     /// Has decided.
     Decided(Outcome),
 }
 
-/// A node's state on its face: one or two words.
+/// A node's status label: one or two words and a category.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Face {
     pub word: Text,
@@ -44,29 +44,28 @@ impl Face {
     }
 }
 
-/// A condition that lasts: drawn as a bar beside the lifeline while it is true, measured for comparisons.
+/// A condition that holds over an interval. It is drawn as a bar beside the lifeline and measured for comparisons.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Condition {
     pub kind: ConditionKind,
     pub subject: Subject,
 }
 
-/// What kinds of conditions there are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum ConditionKind {
-    /// Holds a lock or reservation, and really does.
+    /// Holds a lock or reservation.
     Holds,
-    /// Believes that it holds one, and does not by the word of whoever grants it.
+    /// Believes that it holds one, but the granting service disagrees.
     BelievesToHold,
     /// Waits for another to release a lock or reservation.
     WaitsForLock,
-    /// Has promised and may not decide by itself.
+    /// Has voted and cannot decide unilaterally.
     InDoubt,
-    /// Takes itself for the leader, whether others follow or not.
+    /// Considers itself the leader, whether or not others follow it.
     Leads,
 }
 
-/// A part of a run's state that has a picture of its own.
+/// A structured view of a run's state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Panel {
     Ledger(Ledger),
@@ -99,25 +98,24 @@ pub struct Database {
     pub journals: Vec<Journal>,
 }
 
-/// A small table beside the rows, of what was done: a fence, an outbox.
+/// An auxiliary table, such as a TCC fence table or an outbox.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Journal {
     pub name: Text,
-    /// Each line's key and what it says: "t1", "TRIED".
+    /// Each line's key and value: "t1", "TRIED".
     pub lines: Vec<(String, Text)>,
 }
 
-/// What is set aside in a row, for orders that are not finished.
+/// The amounts that unfinished transactions have reserved in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reserved {
-    /// Taken out of what is available, and not gone yet.
+    /// Deducted from the available amount, but not yet confirmed.
     pub frozen: i64,
     /// Expected, and not available yet.
     pub pending: i64,
 }
 
-/// One row: what is committed (and available), what an undecided transaction has written over it, what is set aside, who
-/// holds it, who waits for it.
+/// A row with its committed and uncommitted values, its reservations, and its lock holder and waiters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     pub key: String,
@@ -130,7 +128,7 @@ pub struct Row {
     pub waiting: Vec<Subject>,
 }
 
-/// A sum over several databases: what it is now, by what is committed, and what it must be when nothing is under way.
+/// A sum of committed values across databases. It must equal `expected` when no transaction is in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ConservedSum {
     pub name: Text,
@@ -138,167 +136,167 @@ pub struct ConservedSum {
     pub now: i64,
     /// Whether some transaction is decided at one database and not yet at another.
     pub under_way: bool,
-    /// Where it is, where that is worth telling; the amounts add up to what it is now.
+    /// An optional breakdown. The amounts add up to `now`.
     pub parts: Vec<SumPart>,
 }
 
-/// Who may have keys: all that a protocol needs to tell where each key belongs (`protocols::placement`), which takes too
-/// long to be told of every step.
+/// The membership of a hash ring. Key placement is too expensive to compute at every step, so `protocols::placement`
+/// derives it on demand.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HashRing {
     pub title: Text,
     pub owners: Vec<Owner>,
-    /// Whether any of them has come or gone.
+    /// Whether a node has joined or left.
     pub changed: bool,
 }
 
-/// A node that keys may belong to.
+/// A node that can own keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Owner {
     pub node: NodeId,
-    /// Whether keys may belong to it now, and before the last change of the nodes.
+    /// Whether it is a member now; `was_available` is the same before the last membership change.
     pub available: bool,
     pub was_available: bool,
-    /// How much of the keys it is meant to have, relative to the others.
+    /// Its relative share of the keys.
     pub weight: u32,
-    /// It has as much to do as it may have: what belongs to it goes on to the next.
+    /// It has reached its load bound, so its keys spill over to the next node.
     pub full: bool,
 }
 
-/// How busy several nodes are.
+/// The load on several nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Loads {
     pub title: Text,
     pub nodes: Vec<Load>,
 }
 
-/// How busy a node is.
+/// The load on one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Load {
     pub node: NodeId,
-    /// Whether whoever sends it requests believes it to be well.
+    /// Whether its callers consider it healthy.
     pub available: bool,
-    /// Requests since it started, and how many of them it has not answered: those on their way to it and those that it
-    /// serves, with those that wait there apart.
+    /// Requests since it started. The unanswered ones are `in_flight` (in transit or being served) or `waiting`
+    /// (queued).
     pub requests: u32,
     pub in_flight: u32,
     pub waiting: u32,
 }
 
-/// What of a sum is in one place.
+/// One term of a [`ConservedSum`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SumPart {
     pub name: Text,
     pub amount: i64,
 }
 
-/// A queue for a lock: who has it, who only believes so, who waits in which order, and what the resource was told.
+/// A lock with its holder, its stale holders, its wait queue and the writes to the protected resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Queue {
     pub title: Text,
     pub lock: LockState,
-    /// Who believes to hold the lock and does not, by the service's word: the longest-standing first.
+    /// Clients that wrongly believe that they hold the lock, oldest first.
     pub believers: Vec<Believer>,
-    /// In the order in which the lock would come to them where there is an order; otherwise as they came.
+    /// In grant order if the lock is fair, otherwise in arrival order.
     pub waiters: Vec<Waiter>,
-    /// What each of several services has granted, where no single one decides; otherwise empty.
+    /// Each server's grant, for quorum locks such as Redlock. Otherwise empty.
     pub grants: Vec<ServerGrant>,
     /// The latest writes that reached the resource, oldest first.
     pub writes: Vec<ResourceWrite>,
 }
 
 impl Queue {
-    /// A queue of which nothing more is known.
+    /// A queue without stale holders, grants or writes.
     pub fn of(title: Text, lock: LockState, waiters: Vec<Waiter>) -> Queue {
         Queue { title, lock, believers: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new() }
     }
 }
 
-/// How a lock stands by the service's word.
+/// The state of a lock according to the lock service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LockState {
     Free,
-    /// The service cannot be asked: it is down.
+    /// The lock service is down.
     Unknown,
     Held(Holder),
 }
 
-/// Who holds a lock, by the service's word.
+/// The holder of a lock according to the lock service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Holder {
     pub node: NodeId,
     /// When it was granted.
     pub since: Instant,
-    /// Whether it believes so itself: not while the reply is under way, lost, or the holder is down.
+    /// Whether the holder knows. False while it is down, or while the response is in flight or lost.
     pub believes: bool,
     pub fencing_token: Option<u64>,
-    /// None if the service never takes it back by itself.
+    /// `None` if the lock never expires.
     pub lease: Option<Lease>,
-    /// How often the lease has been renewed, as far as the holder has heard.
+    /// The number of renewals acknowledged to the holder.
     pub renewals: u32,
-    /// The name of its place in the service's queue, where there is one.
+    /// The name of its entry in the service's queue, if any.
     pub entry: Option<String>,
 }
 
 impl Holder {
-    /// A holder who knows it, for as long as it likes.
+    /// A holder that knows it has the lock, without a lease or a fencing token.
     pub const fn of(node: NodeId, since: Instant) -> Holder {
         Holder { node, since, believes: true, fencing_token: None, lease: None, renewals: 0, entry: None }
     }
 }
 
-/// A lease as it runs down, by the clock of whoever gave it.
+/// A lease, timed by the grantor's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lease {
-    /// When it ends if nothing renews it and no clock is changed.
+    /// The expiry time, assuming no renewal and no clock fault.
     pub ends: Instant,
-    /// From when it is given, or renewed, to its end.
+    /// The duration from a grant or renewal to expiry.
     pub length: Span,
 }
 
-/// Who believes to hold a lock that is not its own.
+/// A stale holder: a client that wrongly believes that it holds the lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Believer {
     pub node: NodeId,
-    /// Since when it has believed so without being right.
+    /// When its belief became false.
     pub since: Instant,
     pub fencing_token: Option<u64>,
 }
 
-/// Who waits, and on what.
+/// A client that waits for the lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Waiter {
     pub node: NodeId,
-    /// Since when it has wanted the lock; none if it does not any more, and only its entry still stands in the queue.
+    /// When it started waiting, or `None` if it has given up and only its queue entry remains.
     pub since: Option<Instant>,
     pub waits_on: WaitsOn,
-    /// The name of its place in the service's queue, where there is one.
+    /// The name of its entry in the service's queue, if any.
     pub entry: Option<String>,
 }
 
 /// What a waiter waits on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WaitsOn {
-    /// A reply; until when it is waited for.
+    /// A response, with its deadline.
     Reply { until: Option<Instant> },
-    /// The instant at which it asks again.
+    /// The next poll.
     Poll { at: Option<Instant> },
-    /// A message that the lock is free; the instant at which it asks again without one.
+    /// A release notification, with the time at which it retries without one.
     Subscription { until: Option<Instant> },
-    /// A message that an entry of the queue is gone, and whose that is.
+    /// A watch on the deletion of a queue entry, with that entry's owner.
     Watch { entry: String, of: Option<NodeId> },
-    /// Nothing: it is down, or does not know that it stands in the queue.
+    /// Nothing: it is down, or does not know that it is queued.
     Nothing,
 }
 
-/// What one of several services has granted.
+/// One server's grant in a quorum lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServerGrant {
     pub server: NodeId,
     pub state: GrantState,
 }
 
-/// To whom one of several services has granted the lock.
+/// The state of the lock on one server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum GrantState {
     Free,
@@ -317,25 +315,25 @@ pub struct ResourceWrite {
     pub standing: Standing,
 }
 
-/// How the writer of a write stood to the lock when it arrived.
+/// The writer's lock status when its write arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Standing {
-    /// Nobody had been granted the lock after it.
+    /// The lock had not been granted to a later client.
     Current,
-    /// Somebody had, and the resource had not accepted a write of theirs yet: no fence can tell.
+    /// It had, but the resource had accepted no write from that client yet, so fencing cannot detect it.
     Stale,
-    /// Somebody had, and the resource had already accepted a write of theirs.
+    /// It had, and the resource had already accepted a write from that client.
     Overtaken,
 }
 
-/// Queues of messages that wait at nodes: tables of messages to be sent, topics, what was put aside.
+/// The message queues at nodes: outbox tables, topics and dead-letter queues.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mailboxes {
     pub title: Text,
     pub boxes: Vec<Mailbox>,
 }
 
-/// One queue of messages, in the order in which they came.
+/// One message queue, in arrival order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mailbox {
     pub node: NodeId,
@@ -343,10 +341,10 @@ pub struct Mailbox {
     pub letters: Vec<Letter>,
 }
 
-/// A message in a queue: what it is about, and where it stands, in a word or two.
+/// A queued message and its state, in a word or two.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Letter {
-    /// As people call it: `t1`.
+    /// Its display name: `t1`.
     pub name: String,
     pub state: Text,
     pub mood: Mood,

@@ -1,17 +1,16 @@
-//! Order that takes little code: maps and sets as flat lists in the order of their keys, for what stays small or grows at
-//! its end; and one sort for items of every type.
+//! Sorted-vector maps and sets, and a type-erased sort, to reduce WebAssembly size.
 //!
-//! A `BTreeMap` is a thousand instructions for every pair of types, a flat list a few dozen. Where entries come and go in
-//! the middle of very many, the standard library's trees stay.
+//! A `BTreeMap` compiles to about a thousand instructions per instantiation, a sorted vector to a few dozen. Use these
+//! for small or append-mostly collections, and `BTreeMap` for large ones with random inserts.
 
 use litemap::LiteMap;
 use serde::{Serialize, Serializer};
 use std::cmp::Ordering;
 
-/// A map in the order of its keys. Serialized it is what a `BTreeMap` is.
+/// A sorted-vector map that serializes like a `BTreeMap`.
 pub type SortedMap<K, V> = LiteMap<K, V>;
 
-/// A map of pairs, put in one by one: for a few, or where they are in order, that is quicker than a sort, and less code.
+/// Builds a map by repeated insertion. For small or sorted input that is faster than sorting, and less code.
 pub fn map_of<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> SortedMap<K, V> {
     let mut map = SortedMap::new();
     for (key, value) in pairs {
@@ -20,7 +19,7 @@ pub fn map_of<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> SortedMap<K
     map
 }
 
-/// A set in order. Serialized it is what a `BTreeSet` is.
+/// A sorted-vector set that serializes like a `BTreeSet`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SortedSet<T>(SortedMap<T, ()>);
 
@@ -55,12 +54,12 @@ impl<T: Ord> SortedSet<T> {
         self.0.contains_key(item)
     }
 
-    /// Adds an item; whether it is new.
+    /// Adds an item. Returns whether it was new.
     pub fn insert(&mut self, item: T) -> bool {
         self.0.insert(item, ()).is_none()
     }
 
-    /// Removes an item; whether it was there.
+    /// Removes an item. Returns whether it was present.
     pub fn remove(&mut self, item: &T) -> bool {
         self.0.remove(item).is_some()
     }
@@ -90,7 +89,7 @@ impl<T: Ord> FromIterator<T> for SortedSet<T> {
 }
 
 impl<T: Ord> Extend<T> for SortedSet<T> {
-    /// Item by item, which for a few is quicker than a sort, and less code.
+    /// Inserts one item at a time, for the same reason as [`map_of`].
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
         for item in items {
             self.insert(item);
@@ -122,12 +121,12 @@ impl<T: Serialize> Serialize for SortedSet<T> {
     }
 }
 
-/// Sorts as [`slice::sort_by`] does, and equal items keep their order. The sort itself moves numbers and is compiled once,
-/// where the standard library's is compiled for every type of items.
+/// A stable sort like [`slice::sort_by`]. It sorts indices, so the algorithm is compiled once rather than per item
+/// type.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let mut from = order(items.len(), &|one, other| compare(&items[one], &items[other]));
     for first in 0..items.len() {
-        // Each item of a cycle goes where it belongs, and what stood there goes on; then the cycle is of single places.
+        // Apply one cycle of the permutation, marking each visited index as a fixed point.
         let mut place = first;
         loop {
             let next = std::mem::replace(&mut from[place], place);
@@ -145,7 +144,7 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     sort_by(items, |one, other| key(one).cmp(&key(other)));
 }
 
-/// The places of so many items in their order.
+/// The permutation that sorts `count` items.
 fn order(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut places: Vec<usize> = (0..count).collect();
     places.sort_by(|one, other| compare(*one, *other));

@@ -1,4 +1,4 @@
-//! What faults do to a world.
+//! Fault injection: the state changes when a fault starts and ends.
 
 use super::disk;
 use super::fault::Fault;
@@ -7,7 +7,7 @@ use super::trace::{FaultIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_START, Due, World};
 
 impl World {
-    /// A fault strikes now. Says whether it found something to strike; message faults strike when their message is sent.
+    /// Injects a fault and returns whether it applied. Message faults are applied at send time instead.
     pub(super) fn strike(&mut self, index: FaultIndex, fault: &Fault, recorder: &mut dyn Recorder) -> bool {
         match fault {
             Fault::Crash { node, .. } => self.crash(index, *node, None, false, recorder),
@@ -72,7 +72,7 @@ impl World {
         }
     }
 
-    /// A fault that lasts is over. Says whether it was in force.
+    /// Ends a fault that has a duration. Returns whether it was active.
     pub(super) fn end(&mut self, index: FaultIndex, fault: &Fault, recorder: &mut dyn Recorder) -> bool {
         match fault {
             Fault::Pause { node, .. } => self.wake(index, *node, recorder),
@@ -97,8 +97,7 @@ impl World {
         }
     }
 
-    /// A pause is over. With the last one the node wakes: what came due meanwhile happens now, its queued messages before
-    /// its timers.
+    /// Ends one pause. After the last one the node resumes and handles what became due, messages before timers.
     fn wake(&mut self, index: FaultIndex, node: NodeId, recorder: &mut dyn Recorder) -> bool {
         let now = self.now;
         let slot = &mut self.slots[node.index()];
@@ -111,7 +110,7 @@ impl World {
             slot.status = Status::Running;
             for (due, action) in std::mem::take(&mut slot.inbox) {
                 let put_off = due.put_off(now);
-                // Timers and fsyncs know their place on the agenda.
+                // Timers and fsyncs store their event-queue key, which must be kept up to date.
                 let stored = match action {
                     Action::Fire { kind, subject, .. } => {
                         slot.timers.get_mut(&(kind, subject)).map(|timer| &mut timer.due)
@@ -129,7 +128,7 @@ impl World {
         true
     }
 
-    /// The process dies; of its unsynced writes the first `kept` survive, or all.
+    /// Crashes the process. The first `kept` unsynced writes survive, or all of them with `None`.
     fn crash(
         &mut self,
         index: FaultIndex,
@@ -164,7 +163,7 @@ impl World {
         true
     }
 
-    /// Timers run by the monotonic clock: a new rate moves when they are due.
+    /// Timers follow the monotonic clock, so a change of rate moves their due times.
     fn reschedule_timers(&mut self, node: NodeId) {
         let slot = &mut self.slots[node.index()];
         for ((kind, subject), timer) in &mut slot.timers {

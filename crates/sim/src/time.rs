@@ -1,15 +1,15 @@
-//! Virtual time: integers, in microseconds, never the machine's clock.
+//! Virtual time in integer microseconds, independent of the host's clock.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 use std::str::FromStr;
 
-/// A length of virtual time in virtual microseconds.
+/// A duration of virtual time, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Span(u64);
 
-/// An instant of virtual time: virtual microseconds since the start of the run.
+/// An instant of virtual time, in microseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Instant(u64);
 
@@ -43,8 +43,8 @@ impl Span {
         Span(self.0.saturating_mul(factor))
     }
 
-    /// As people read it, for what a run has measured: three digits of one unit, from a minute on whole seconds, from an hour
-    /// on whole minutes. `0`, `250 µs`, `1.25 ms`, `31.8 s`, `1 min 5 s`.
+    /// Formats a measurement for display: three significant digits, then whole seconds from a minute and whole minutes
+    /// from an hour. `0`, `250 µs`, `1.25 ms`, `31.8 s`, `1 min 5 s`.
     pub fn short(self) -> String {
         let divided = |size: u64| self.0.saturating_add(size / 2) / size;
         let (size, unit) = match self.0 {
@@ -112,7 +112,7 @@ impl Sub for Span {
     }
 }
 
-/// A number of the smaller of two units, sixty of which are one of the larger.
+/// Formats a count of the smaller unit in two units, where 60 of the smaller make one of the larger.
 fn in_two(number: u64, larger: &str, smaller: &str) -> String {
     match number % 60 {
         0 => format!("{} {larger}", number / 60),
@@ -125,7 +125,7 @@ const UNITS: [(&str, u64); 6] =
     [("d", 86_400_000_000), ("h", 3_600_000_000), ("min", 60_000_000), ("s", 1_000_000), ("ms", 1_000), ("us", 1)];
 
 impl fmt::Display for Span {
-    /// The shortest exact way to write it, in one unit: `12ms`, `1.5s`, `250us`, `0ms`.
+    /// The exact link notation, in one unit: `12ms`, `1.5s`, `250us`, `0ms`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, size) = match self.0 {
             0 => ("ms", 1_000),
@@ -151,7 +151,7 @@ impl fmt::Display for Instant {
     }
 }
 
-/// Why a text is no time.
+/// The error for a string that is not a valid time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoTime;
 

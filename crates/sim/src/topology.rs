@@ -1,4 +1,4 @@
-//! What a protocol hands the driver: its nodes, where they stand, and the links between them.
+//! A simulated cluster: its nodes and the links between them.
 
 use super::node::Node;
 use super::random::Distribution;
@@ -8,23 +8,23 @@ use faultline_text::{Text, say, without_gloss};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// What a node is to its protocol, so that faults carry over between protocols.
+/// A node's function in its protocol. It maps a fault to the equivalent node of another protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Position {
-    /// The one who asks.
+    /// The node that starts requests, such as a client.
     Initiator,
-    /// The one who decides.
+    /// The node that decides, such as a coordinator.
     Decider,
-    /// One who holds data; the first is 1.
+    /// A service that holds data, numbered from 1.
     Service(u8),
     /// A shared store.
     Store,
 }
 
-/// A node before the run.
+/// The specification of a node.
 #[derive(Clone)]
 pub struct NodeSpec {
-    /// At most three characters, for narrow lanes; unique, lower case: links use it.
+    /// The node's ID in links: unique, lower case and at most three characters.
     pub name: &'static str,
     pub title: Text,
     pub position: Position,
@@ -33,11 +33,11 @@ pub struct NodeSpec {
     pub fsync: Distribution,
 }
 
-/// How long a connection holds data through a partition before it breaks, unless a topology says otherwise.
+/// The default for [`Topology::connection_timeout`].
 const CONNECTION_TIMEOUT: Span = Span::seconds(30);
 
 impl Topology {
-    /// Nodes that are all as far from each other.
+    /// A topology in which all links have the same latency distribution.
     pub fn of(nodes: Vec<NodeSpec>, latency: Distribution, base_latency: Span) -> Topology {
         Topology { nodes, latency, links: Vec::new(), connection_timeout: CONNECTION_TIMEOUT, base_latency }
     }
@@ -54,7 +54,7 @@ pub fn node<R: super::role::Role>(
     NodeSpec { name, title, position, node: super::node::process::<R>(setup.clone()), fsync }
 }
 
-/// How long messages take, where it differs from the topology's own distribution.
+/// A latency override for one direction of a link.
 #[derive(Clone, Debug)]
 pub struct LinkSpec {
     pub from: NodeId,
@@ -62,24 +62,25 @@ pub struct LinkSpec {
     pub latency: Distribution,
 }
 
-/// Everything that the driver needs to know of a protocol with its parameters set.
+/// The nodes and the network of a protocol for given parameter values.
 #[derive(Clone)]
 pub struct Topology {
     pub nodes: Vec<NodeSpec>,
     pub latency: Distribution,
     pub links: Vec<LinkSpec>,
-    /// How long a connection holds data through a partition before it breaks.
+    /// How long a partition can block a connection before it breaks.
     pub connection_timeout: Span,
     /// The typical latency: the unit of the folded axis.
     pub base_latency: Span,
 }
 
 impl Topology {
-    /// The node of that name.
+    /// Looks up a node by its ID in links.
     pub fn named(&self, name: &str) -> Option<NodeId> {
         self.nodes.iter().position(|node| node.name == name).map(|index| NodeId(index as u8))
     }
 
+    /// The node's ID in links. User-facing text uses [`Topology::display_name`].
     pub fn name(&self, node: NodeId) -> &'static str {
         self.nodes[node.index()].name
     }

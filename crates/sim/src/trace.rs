@@ -1,4 +1,4 @@
-//! What happened in a run: steps of fixed size in order, and tables of the messages, records and timers they speak of.
+//! The execution trace: fixed-size steps, and tables of the messages, records and timers that they refer to.
 
 use super::clock::Clock;
 use super::name::{LocalName, MessageName, Moment};
@@ -8,7 +8,7 @@ use super::time::Instant;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A node: its place in the protocol's list of nodes.
+/// A node's index in its topology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct NodeId(pub u8);
 
@@ -18,18 +18,18 @@ impl NodeId {
     }
 }
 
-/// The place of a step in [`Trace::steps`].
+/// An index into [`Trace::steps`].
 pub type StepIndex = u32;
-/// The place of an event in [`Trace::events`].
+/// An index into [`Trace::events`].
 pub type EventIndex = u32;
-/// The place of a message in [`Trace::messages`].
+/// An index into [`Trace::messages`].
 pub type MessageIndex = u32;
-/// The place of a record or timer in [`Trace::locals`].
+/// An index into [`Trace::locals`].
 pub type LocalIndex = u32;
-/// The place of a fault in the scenario's list.
+/// An index into the scenario's faults.
 pub type FaultIndex = u16;
 
-/// One action taken: who, when, what. Small and of fixed size; sentences and panels come from replaying.
+/// One event or effect. It stays small because narration and panels are recomputed by replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     pub at: Instant,
@@ -46,7 +46,8 @@ pub enum Loss {
     ConnectionBroken,
 }
 
-/// What a step did. *Events* come from the world; *effects* are what a handler ordered, one by one, at the same instant.
+/// The kind of a step. An *event* happens to a node; *effects* are its handler's output, applied in order at the same
+/// instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StepKind {
     /// Event: the node starts, for the first time or after a restart.
@@ -55,17 +56,17 @@ pub enum StepKind {
     Deliver(MessageIndex),
     /// Event: a timer fires.
     Fire(LocalIndex),
-    /// Event: an fsync is complete; all records up to and with this one are durable.
+    /// Event: an fsync completes. All records up to and including this one are durable.
     Durable(LocalIndex),
     /// Event: the node learns that its connection to the peer is broken.
     Disconnected(NodeId),
     /// Event: a message is lost (the step's node is the one that would have received it).
     Lose(MessageIndex, Loss),
-    /// Event: a fault strikes (a partition's step stands at its first node).
+    /// Event: a fault is injected. A partition is recorded at its first node.
     Strike(FaultIndex),
-    /// Event: a fault that lasts ends.
+    /// Event: a pause, partition or slow link ends.
     Heal(FaultIndex),
-    /// Effect: a message leaves.
+    /// Effect: a message is sent.
     Send(MessageIndex),
     /// Effect: a record is written, not yet durable.
     Write(LocalIndex),
@@ -95,9 +96,9 @@ pub struct Message {
     /// On a connection rather than as a datagram.
     pub connected: bool,
     pub sent: StepIndex,
-    /// When it was, or is, due to arrive if nothing holds it up; for a delayed message, when it would have been.
+    /// Its nominal arrival time, before delay faults and blocking on a connection.
     pub due: Instant,
-    /// The steps that deliver it (two when duplicated) or lose it; none while it is under way.
+    /// The steps that deliver or lose it: two if it is duplicated, none while it is in flight.
     pub ends: Vec<StepIndex>,
 }
 
@@ -110,7 +111,7 @@ pub struct Local {
     pub due: Instant,
 }
 
-/// A condition of a node, or its being down or paused, from one event to another.
+/// An interval between two events during which a node is down, is paused or has a condition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stretch {
     pub node: NodeId,
@@ -120,7 +121,7 @@ pub struct Stretch {
     pub to: Option<EventIndex>,
 }
 
-/// What lasts.
+/// The state that holds during a [`Stretch`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum StretchKind {
     Down,
@@ -131,30 +132,30 @@ pub enum StretchKind {
 /// Why a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Ending {
-    /// Nothing can happen any more.
+    /// No action is enabled and no fault is pending.
     Quiescent,
     /// The scenario's `until` came first.
     Horizon,
-    /// The scenario's schedule is at its end, and more could happen.
+    /// The schedule is exhausted while actions are still enabled.
     Order,
-    /// More events than a run may have.
+    /// The run reached its event limit.
     TooManyEvents,
-    /// More events than may share one instant: a protocol that loops without time passing.
+    /// The run reached its limit of events per instant: the protocol loops without time passing.
     TooManyAtOneInstant,
 }
 
-/// Everything that happened.
+/// The complete record of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     pub steps: Vec<Step>,
-    /// Where each event stands in `steps`; its effects follow it, up to the next event.
+    /// Each event's index in `steps`. Its effects follow it, up to the next event.
     pub events: Vec<StepIndex>,
     pub messages: Vec<Message>,
     pub locals: Vec<Local>,
     pub stretches: Vec<Stretch>,
-    /// Every fault's steps, in the order of the scenario's list; a fault without any did not apply.
+    /// The steps of each fault, by fault index. A fault without steps did not apply.
     pub struck: Vec<Vec<StepIndex>>,
-    /// Clock readings change only by faults: each node's clock from a given instant on.
+    /// Clock changes caused by faults: a node's clock from the given instant on.
     pub clocks: Vec<(Instant, NodeId, Clock)>,
 }
 
@@ -181,7 +182,7 @@ impl Trace {
         self.events.partition_point(|start| self.steps[*start as usize].at <= at).saturating_sub(1) as EventIndex
     }
 
-    /// The step as a moment, by which a fault can name its place; none if nothing there has a name.
+    /// The step as an anchor for faults, or `None` if it has no stable name.
     pub fn moment(&self, step: StepKind) -> Option<Moment> {
         match step {
             StepKind::Send(index) => Some(Moment::Sends(self.message(index).name)),
@@ -208,7 +209,7 @@ impl Trace {
         &self.locals[index as usize]
     }
 
-    /// Whether the fault met something to strike.
+    /// Whether the fault had any effect.
     pub fn applied(&self, fault: FaultIndex) -> bool {
         self.struck.get(usize::from(fault)).is_some_and(|steps| !steps.is_empty())
     }

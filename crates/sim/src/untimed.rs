@@ -1,9 +1,8 @@
-//! A world without time: everything that can happen next may happen next, whenever it would be due. For exhaustive
-//! searches, which take every order.
+//! Untimed semantics for model checking: any enabled action may happen next, regardless of its due time.
 //!
-//! Whatever happens to a node, it carries out all the effects that its handler ordered at once: they touch nothing but
-//! its own disk, its own timers and what is under way, so whatever else could happen between two of them can as well
-//! happen before or after. Only its own crash cannot, and that can be asked for after any number of effects.
+//! A handler and its effects are one atomic step. The effects touch only the node's own disk and timers and add
+//! in-flight messages, so they commute with other nodes' actions. The exception is a crash of the node itself, which
+//! can be injected after any number of effects.
 
 use super::cuts::Sides;
 use super::delivery::Passage;
@@ -19,31 +18,30 @@ use super::trace::{FaultIndex, Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, Due, Flight, Timer, World};
 use serde::{Deserialize, Serialize};
 
-/// When a timer may fire in a world without time.
+/// When a timer may fire during model checking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimerRule {
-    /// Only when nothing else can happen; the earliest due first, those due at one instant in every order.
+    /// Only when no other action is enabled, earliest first. Timers due at the same instant fire in every order.
     Patient,
-    /// At any moment: a node may always have been slow, or have waited too short a time. Clocks are frozen, so nothing
-    /// expires that is compared with a clock.
+    /// At any time, as in the asynchronous model. Clocks are frozen, so leases and TTLs never expire.
     Any,
 }
 
-/// Once anything but the first start has happened it is this late: so a node can tell a restart from the first start.
+/// The earliest time after the initial starts. It is nonzero so that a node can tell a restart from its first start.
 const UNDER_WAY: Instant = Instant::from_micros(1);
 
-/// What a fault here is called in steps: there is no list of faults that it stands in.
+/// A placeholder index: the model checker has no fault list.
 const NO_FAULT: FaultIndex = 0;
 
 impl World {
-    /// What can happen next, faults apart, but for the effects of handlers. Nodes that are about to start do so one after
-    /// the other, before anything else: none of them can notice.
+    /// The enabled actions under `rule`, excluding faults. Pending node starts run first and in a fixed order, which no
+    /// node can observe.
     pub fn choices(&self, rule: TimerRule) -> Vec<Action> {
         let enabled = self.enabled();
         if let Some(start) = enabled.iter().find(|action| matches!(action, Action::Start(_))) {
             return vec![*start];
         }
-        // A connection that a partition has held up breaks by a time-out too.
+        // A blocked connection also breaks by timeout, so it counts as a timer.
         let fires = |action: &Action| matches!(action, Action::Fire { .. } | Action::Break { .. });
         if rule == TimerRule::Any {
             return enabled;
@@ -55,8 +53,8 @@ impl World {
         enabled.into_iter().filter(|action| self.fires_at(*action) == first).collect()
     }
 
-    /// One of the choices happens, and its node carries out its effects: all, or only so many. Gives how many it carried
-    /// out. Time passes only for a patient timer.
+    /// Executes an action and up to `effects_max` of its effects, and returns how many were applied. Only a timer under
+    /// [`TimerRule::Patient`] advances time.
     pub fn choose(&mut self, action: Action, rule: TimerRule, effects_max: u32, recorder: &mut dyn Recorder) -> u32 {
         if !matches!(action, Action::Start(_)) {
             self.now = self.now.max(UNDER_WAY);
@@ -77,12 +75,12 @@ impl World {
         effects
     }
 
-    /// Time passes, if it is not as late as that already.
+    /// Advances time to `at`, unless it is already later.
     pub fn pass_until(&mut self, at: Instant) {
         self.now = self.now.max(at);
     }
 
-    /// An action happens now if it can, and its node carries out all effects. Says whether it could.
+    /// Executes an action with all its effects. Returns false if it is not enabled.
     pub fn happen_now(&mut self, action: Action, recorder: &mut dyn Recorder) -> bool {
         let has_happened = self.apply(action, recorder);
         self.perform_all(recorder);
@@ -99,12 +97,12 @@ impl World {
         self.slots[node.index()].last_record.is_some()
     }
 
-    /// How many effects a choice would have.
+    /// The number of effects that the action would have.
     pub fn effects_of(&self, action: Action, rule: TimerRule) -> u32 {
         self.clone().choose(action, rule, u32::MAX, &mut Silent)
     }
 
-    /// The node that something happens to.
+    /// The node at which an action happens.
     pub fn node_of(&self, action: Action) -> Option<NodeId> {
         match action {
             Action::Perform(node) | Action::Start(node) | Action::Sync(node) => Some(node),
@@ -114,10 +112,9 @@ impl World {
         }
     }
 
-    /// The node that an action is alone at, and a name by which it is known among what can happen there. Whatever happens
-    /// at other nodes, faults apart, neither hinders nor changes it, and it neither hinders nor changes that: it touches
-    /// the node's state, disk and timers, takes a message that is there and puts others beside it, or behind it on a
-    /// connection. None where more is touched, or time passes.
+    /// For partial-order reduction: the node and a stable ID of an action that is independent of all actions at other
+    /// nodes, except faults. Such an action touches only its node's state, disk and timers, consumes at most one
+    /// message and sends others. `None` if it touches more or advances time.
     pub fn alone_at(&self, action: Action, rule: TimerRule) -> Option<(NodeId, u64)> {
         let node = self.node_of(action).filter(|node| self.status(*node) == Status::Running)?;
         let mut hasher = Hasher::keyed(0);
@@ -127,7 +124,7 @@ impl World {
                 self.hash_message(self.flights.get(&index)?, hasher.text("deliver"));
             }
             Action::Sync(_) => drop(hasher.text("sync")),
-            // A patient timer waits until nothing else can happen anywhere, and lets time pass for all.
+            // Under `Patient`, a timer depends on every other action and advances global time.
             Action::Fire { kind, subject, .. } if rule == TimerRule::Any => {
                 hasher.text("fire").text(kind).number(u64::from(subject.0));
             }
@@ -136,7 +133,7 @@ impl World {
         Some((node, hasher.finish()))
     }
 
-    /// The process dies; of the writes not yet synced the first `kept` survive, or all.
+    /// Crashes the node. With `kept`, it is a power loss that only the first `kept` unsynced writes survive.
     pub fn crash_now(&mut self, node: NodeId, kept: Option<u32>, recorder: &mut dyn Recorder) {
         let place = Place::At(self.now);
         let fault = match kept {
@@ -146,38 +143,38 @@ impl World {
         self.strike(NO_FAULT, &fault, recorder);
     }
 
-    /// A node that is down is about to start again.
+    /// Schedules the restart of a node that is down.
     pub fn restart_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         self.now = self.now.max(UNDER_WAY);
         self.strike(NO_FAULT, &Fault::Restart { node, place: Place::At(self.now) }, recorder);
     }
 
-    /// The process stops; what its last handler ordered and has not carried out yet it does when it wakes.
+    /// Pauses the node. Its pending effects wait until it resumes.
     pub fn pause_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let pause = Fault::Pause { node, place: Place::At(self.now), lasting: Span::ZERO };
         self.strike(NO_FAULT, &pause, recorder);
     }
 
-    /// A paused node goes on, at first with what it had left undone.
+    /// Resumes a paused node and applies its pending effects.
     pub fn wake_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let pause = Fault::Pause { node, place: Place::At(self.now), lasting: Span::ZERO };
         self.end(NO_FAULT, &pause, recorder);
         self.perform_all(recorder);
     }
 
-    /// A partition begins that has this number.
+    /// Starts a partition, identified by `number`.
     pub fn cut_now(&mut self, number: FaultIndex, sides: &Sides, one_way: bool, recorder: &mut dyn Recorder) {
         let cut = Fault::Partition { groups: sides.clone(), one_way, at: self.now, lasting: None };
         self.strike(number, &cut, recorder);
     }
 
-    /// The partition of that number is over.
+    /// Heals the partition identified by `number`.
     pub fn heal_now(&mut self, number: FaultIndex, sides: &Sides, recorder: &mut dyn Recorder) {
         let cut = Fault::Partition { groups: sides.clone(), one_way: false, at: self.now, lasting: None };
         self.end(number, &cut, recorder);
     }
 
-    /// What the protocol declares happens at a node, with all effects. Says whether it found anything to act on.
+    /// Applies an intervention with all its effects. Returns whether it had any effect.
     pub fn intervene_now(
         &mut self,
         node: NodeId,
@@ -198,13 +195,13 @@ impl World {
         }
     }
 
-    /// The datagrams under way that nothing has befallen yet, each with how many copies there are of it.
+    /// The in-flight datagrams that are not marked as lost, each with its number of copies.
     pub fn datagrams(&self) -> Vec<(MessageIndex, u8)> {
         let free = self.flights.iter().filter(|(_, flight)| !flight.connected && flight.doom.is_none());
         free.map(|(index, flight)| (*index, flight.copies)).collect()
     }
 
-    /// A datagram is lost on its way, with its copy if it has one.
+    /// Drops a datagram, including its duplicate.
     pub fn lose_now(&mut self, index: MessageIndex, recorder: &mut dyn Recorder) {
         if let Some(flight) = self.flights.remove(&index) {
             self.forget_lost_messages();
@@ -212,7 +209,7 @@ impl World {
         }
     }
 
-    /// A datagram will arrive a second time.
+    /// Duplicates a datagram.
     pub fn double_now(&mut self, index: MessageIndex) {
         let now = self.now;
         if let Some(flight) = self.flights.get_mut(&index).filter(|flight| flight.copies == 1) {
@@ -221,9 +218,9 @@ impl World {
         }
     }
 
-    /// About how many bytes a copy of this world takes that shares its nodes with another.
+    /// Estimates the size in bytes of a clone that shares its nodes with this world.
     pub fn bytes(&self) -> usize {
-        // A map keeps its entries in leaves of up to eleven, of which half are used at worst.
+        // A B-tree leaf holds up to eleven entries and is at least half full.
         let map = |entries: usize, entry: usize| entries.div_ceil(6) * 11 * entry;
         let slots = self.slots.iter().map(|slot| {
             size_of_val(slot) + slot.timers.len() * (size_of::<Timer>() + 24) + slot.pending.len() * size_of::<Effect>()
@@ -233,12 +230,12 @@ impl World {
         size_of_val(self) + slots.sum::<usize>() + flights + agenda
     }
 
-    /// A message under way.
+    /// The name of an in-flight message.
     pub fn message_under_way(&self, index: MessageIndex) -> Option<MessageName> {
         self.flights.get(&index).map(|flight| flight.name)
     }
 
-    /// What happens, in a few words: "p1 receives prepare from c".
+    /// Describes an action by the IDs that links use: "p1 receives prepare from c".
     pub fn described(&self, action: Action, topology: &Topology) -> String {
         let name = |node: NodeId| topology.name(node);
         match action {
@@ -273,9 +270,8 @@ impl World {
         }
     }
 
-    /// Where a crash after so many effects of a choice stands in its node's run: before the next effect that can be
-    /// named, or after the last thing that could be; what lies between makes no difference to a process that dies. None
-    /// if nothing in it has a name.
+    /// The anchor for a crash after `effects` effects of an action: before the next named effect, or else after the
+    /// last named step. Unnamed effects in between do not survive a crash. `None` if no step has a name.
     pub fn place_in_part(&self, action: Action, rule: TimerRule, effects: u32) -> Option<Place> {
         let node = self.node_of(action)?;
         let mut last = self.moments(action).pop();
@@ -309,7 +305,7 @@ impl World {
     }
 }
 
-/// A kind with its subject, which 0 stands for the absence of.
+/// Formats `kind.subject`, omitting subject 0.
 fn what(kind: &str, subject: u32) -> String {
     if subject == 0 { kind.to_owned() } else { format!("{kind}.{subject}") }
 }

@@ -1,5 +1,5 @@
-//! A world: every node's state, the messages under way, the timers, the clocks. It lists what can happen next and does
-//! any of it; time, the order of things and the scenario's faults are the driver's.
+//! The global state and its transition relation. A world lists the enabled actions and applies any of them; the driver
+//! chooses their order, advances time and injects faults.
 
 use super::clock::{Clock, LocalTime};
 use super::counts::Counts;
@@ -20,10 +20,10 @@ use crate::sorted::SortedMap;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// One thing that can happen next.
+/// A state transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
-    /// The node carries out the next effect that its last handler ordered.
+    /// The node applies its next pending effect.
     Perform(NodeId),
     Start(NodeId),
     /// The node's oldest fsync completes.
@@ -38,19 +38,19 @@ pub enum Action {
         kind: &'static str,
         subject: Subject,
     },
-    /// A connection has held data through a partition for too long.
+    /// A connection blocked by a partition times out.
     Break {
         one: NodeId,
         other: NodeId,
     },
 }
 
-/// When an action is due, and its place among others of the same instant: by class and name, never by insertion.
+/// An event-queue key. Ties in time are broken by class and name, never by insertion order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Due {
     pub at: Instant,
     class: u8,
-    /// For what a pause has put off: when it was due at first.
+    /// The original due time, if a pause postponed the action.
     first: Instant,
     node: NodeId,
     kind: &'static str,
@@ -59,7 +59,7 @@ pub(super) struct Due {
     ordinal: u32,
 }
 
-/// A message under way.
+/// An in-flight message.
 #[derive(Clone)]
 pub(super) struct Flight {
     pub name: MessageName,
@@ -67,12 +67,12 @@ pub(super) struct Flight {
     pub connected: bool,
     /// Why it will not arrive, if that is known already.
     pub doom: Option<Loss>,
-    /// How many copies are under way, and how many of them have reached their node, which is paused.
+    /// The number of copies in flight. `arrived` of them are in a paused node's inbox.
     pub copies: u8,
     pub arrived: u8,
 }
 
-/// An fsync under way.
+/// An fsync in progress.
 #[derive(Clone)]
 pub(super) struct Sync {
     pub due: Due,
@@ -94,28 +94,29 @@ pub(super) struct Timer {
     pub due: Due,
 }
 
-/// A node's run-time: everything about it that is not the protocol's.
+/// A node's runtime state: everything that the simulator owns rather than the protocol.
 #[derive(Clone)]
 pub(super) struct Slot {
     pub status: Status,
     pub clock: Clock,
     pub fsync: Distribution,
-    /// Effects that the last handler ordered and that are not carried out yet.
+    /// Effects that are queued but not yet applied.
     pub pending: VecDeque<Effect>,
     pub syncs: VecDeque<Sync>,
-    /// While it is, `syncs` are not on the agenda.
+    /// During a stall, `syncs` are not in the event queue.
     pub is_disk_stalled: bool,
     pub timers: SortedMap<(&'static str, Subject), Timer>,
-    /// The pauses in force; the node wakes when the last of them ends.
+    /// The active pauses. The node resumes when the last one ends.
     pub pauses: Vec<FaultIndex>,
-    /// What came due while the node was paused.
+    /// Actions that became due while the node was paused.
     pub inbox: Vec<(Due, Action)>,
     /// Records written and not yet covered by an fsync; the last record written.
     pub uncovered: Vec<LocalName>,
     pub last_record: Option<(LocalIndex, LocalName)>,
 }
 
-/// See the module's own words.
+/// The global state of a simulation: nodes, disks, clocks, the network and the event queue. Clones share nodes until
+/// they change.
 #[derive(Clone)]
 pub struct World {
     pub(super) now: Instant,
@@ -124,8 +125,9 @@ pub struct World {
     pub(super) slots: Vec<Slot>,
     pub(super) network: Network,
     pub(super) flights: BTreeMap<MessageIndex, Flight>,
+    /// The event queue.
     pub(super) agenda: BTreeMap<Due, Action>,
-    // Bookkeeping of the driver, no part of the world's identity:
+    // Bookkeeping, excluded from state identity.
     pub(super) counts: Counts,
     pub(super) next_message: MessageIndex,
     pub(super) next_local: LocalIndex,
@@ -155,7 +157,7 @@ impl Due {
         }
     }
 
-    /// Stands among the messages, so that a paused node finds it before those of the next connection.
+    /// Sorts with the messages, so that a paused node sees the disconnect before messages of the next connection.
     pub fn disconnect(at: Instant, node: NodeId, peer: NodeId) -> Due {
         Due::plain(at, CLASS_DELIVER, node, peer, 0)
     }
@@ -185,12 +187,12 @@ impl Due {
         self.node
     }
 
-    /// Whether it is the second copy of a doubled message: what it is called has happened before.
+    /// Whether this is the second copy of a duplicated message, whose name has already occurred.
     pub fn is_second_copy(&self) -> bool {
         self.class == CLASS_DELIVER && self.ordinal & 1 == 1
     }
 
-    /// Feeds what orders it among what is due, relative to `now`, to `hasher`; its ordinal only where draws depend on it.
+    /// Hashes the key relative to `now`. The ordinal matters only if random values depend on it.
     pub fn hash_into(&self, now: Instant, ordinals: bool, hasher: &mut Hasher) {
         let relative = |at: Instant| at.as_micros().wrapping_sub(now.as_micros());
         let ends = u64::from(self.class) << 16 | u64::from(self.node.0) << 8 | u64::from(self.peer.0);
@@ -201,17 +203,16 @@ impl Due {
         }
     }
 
-    /// The same thing, put off.
     pub fn put_off(self, at: Instant) -> Due {
         Due { at, ..self }
     }
 }
 
 impl World {
-    /// The world before anything has happened: every node about to start.
+    /// The initial state, in which every node is about to start.
     ///
     /// # Panics
-    /// If the topology has more than [`NODES_MAX`] nodes: a mistake in a protocol.
+    /// If the topology has more than [`NODES_MAX`] nodes.
     pub fn new(topology: &Topology, seed: u64) -> World {
         assert!(topology.nodes.len() <= NODES_MAX, "a run has at most {NODES_MAX} nodes");
         let mut agenda = BTreeMap::new();
@@ -249,7 +250,7 @@ impl World {
         }
     }
 
-    /// The virtual instant.
+    /// The current virtual time.
     pub fn now(&self) -> Instant {
         self.now
     }
@@ -280,13 +281,13 @@ impl World {
         self.flights.values().map(|flight| &flight.name)
     }
 
-    /// Everything that can happen next, in the order in which a timed run would do it.
+    /// The enabled actions, in the order in which a timed run would execute them.
     pub fn enabled(&self) -> Vec<Action> {
         let performs = (0..self.slots.len() as u8).map(NodeId).filter(|node| self.can_perform(*node));
         performs.map(Action::Perform).chain(self.enabled_due().map(|(_, action)| action)).collect()
     }
 
-    /// What stands on the agenda and can happen now.
+    /// The enabled actions in the event queue.
     pub(super) fn enabled_due(&self) -> impl Iterator<Item = (Due, Action)> {
         let starting = self.starting();
         let others = self.agenda.iter().map(|(due, action)| (*due, *action));
@@ -299,8 +300,8 @@ impl World {
         self.agenda.values().map(started).fold(0, |set, node| set | node)
     }
 
-    /// Whether something on the agenda can happen now, were it due. A node carries out its effects before anything else
-    /// happens to it, and starts before that.
+    /// Whether a queued action is enabled, ignoring its due time. A node must start, and then apply its pending
+    /// effects, before it handles another event.
     fn can_occur(&self, due: &Due, action: Action, starting: NodeSet) -> bool {
         let node = due.node;
         let ready = self.slots[node.index()].pending.is_empty();
@@ -312,7 +313,7 @@ impl World {
             Action::Start(_) => runs,
             Action::Deliver(index) => match self.passage(index) {
                 Some(Passage::Arrives) => runs && started,
-                // What is as good as lost is no part of the world's identity, and nothing that one could choose.
+                // A message marked as lost is excluded from state identity, so it must not be a choice.
                 Some(Passage::Lost(_)) => ready && self.flights[&index].doom.is_none(),
                 Some(Passage::Held) => self.can_be_held(index),
                 None => false,
@@ -322,7 +323,7 @@ impl World {
         }
     }
 
-    /// Does one thing that can happen; what cannot happen does nothing. Says whether it could.
+    /// Executes an action. Returns false, and does nothing, if it is not enabled.
     pub fn apply(&mut self, action: Action, recorder: &mut dyn Recorder) -> bool {
         if let Action::Perform(node) = action {
             let can_perform = self.can_perform(node);
@@ -346,18 +347,18 @@ impl World {
         self.agenda.first_key_value().map(|(due, action)| (*due, *action))
     }
 
-    /// Takes an action off the agenda: it happens now.
+    /// Removes an action from the event queue.
     pub(super) fn take(&mut self, due: &Due) {
         self.agenda.remove(due);
     }
 
-    /// The first node that has effects to carry out, and can.
+    /// The first running node with pending effects.
     pub(super) fn next_to_perform(&self) -> Option<NodeId> {
         (0..self.slots.len() as u8).map(NodeId).find(|node| self.can_perform(*node))
     }
 
-    /// The places in its node's run that an action is, for faults anchored to them: one, but for an fsync that makes
-    /// several records durable. None if the node does not get to it now.
+    /// The anchors that an action passes: one, or several for an fsync that covers several records. Empty if the node
+    /// does not reach them now.
     pub(super) fn moments(&self, action: Action) -> Vec<Moment> {
         match action {
             Action::Sync(node) if self.status(node) == Status::Running => {
@@ -368,7 +369,7 @@ impl World {
         }
     }
 
-    /// The first of the action's places in its node's run.
+    /// The action's first anchor.
     pub(super) fn moment(&self, action: Action) -> Option<Moment> {
         match action {
             Action::Deliver(index) => self.flights.get(&index).and_then(|flight| {
@@ -407,17 +408,18 @@ impl World {
 }
 
 impl World {
-    /// Counts names in little memory, where no clone is ever made. Nothing may have happened yet.
+    /// Switches to compact counters, for a run that has not started and is never cloned.
     pub(super) fn count_in_pages(&mut self) {
         self.counts = Counts::paged();
     }
 
-    /// Lets clones made from now on share all that only grows.
+    /// Lets later clones share the name counters.
     pub(super) fn freeze(&mut self) {
         self.counts.freeze();
     }
 
-    /// Removes the deliveries of messages that are no longer in flight from the agenda and from paused nodes' inboxes.
+    /// Removes the deliveries of messages that are no longer in flight from the event queue and from paused nodes'
+    /// inboxes.
     pub(super) fn forget_lost_messages(&mut self) {
         let is_lost = |action: &Action| matches!(action, Action::Deliver(index) if !self.flights.contains_key(index));
         self.agenda.retain(|_, action| !is_lost(action));
@@ -426,12 +428,11 @@ impl World {
         }
     }
 
-    /// Whether the node has effects to carry out, and can.
+    /// Whether the node is running and has pending effects.
     fn can_perform(&self, node: NodeId) -> bool {
         self.status(node) == Status::Running && !self.slots[node.index()].pending.is_empty()
     }
 
-    /// Gives a fault the node itself.
     pub(super) fn with_node(&mut self, node: NodeId, change: impl FnOnce(&mut dyn Node)) {
         change(self.node_mut(node));
     }

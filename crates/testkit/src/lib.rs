@@ -40,12 +40,13 @@ pub fn skip(reason: &str) {
     let _ = io::stdout().write_all(format!("SKIPPED: {reason}\n").as_bytes());
 }
 
-/// What a link says.
+/// Parses a link into a scenario, and panics if it is invalid.
 pub fn scenario(catalogue: Catalogue, link: &str) -> Scenario {
     Link::read(link, catalogue).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence())).scenario
 }
 
-/// The link of a run in which some of these faults (`crash=1,drop=1`) break the claim; none if all were tried.
+/// Searches for a violation of the property within a fault budget (`crash=1,drop=1`). Returns the counterexample's
+/// link, or `None` if the search is exhausted.
 pub fn can_break(catalogue: Catalogue, link: &str, claim: Claim, faults: &str) -> Option<String> {
     let scenario = scenario(catalogue, link);
     let budget = Budget::read(faults, None, scenario.protocol, &scenario.protocol.topology(&scenario.values));
@@ -56,13 +57,13 @@ pub fn can_break(catalogue: Catalogue, link: &str, claim: Claim, faults: &str) -
     found.first().map(|found| found.link().to_string())
 }
 
-/// The lines of a table of vectors whose fields may be quoted, without its head.
+/// Parses CSV test vectors, which may have quoted fields, without the header.
 pub fn table<const COLUMNS: usize>(text: &str) -> Vec<[String; COLUMNS]> {
     let lines = csv::Reader::from_reader(text.as_bytes()).into_deserialize::<Vec<String>>();
     lines.map(|line| line.unwrap().try_into().unwrap()).collect()
 }
 
-/// The rows of a table, without its head, each cut at its commas.
+/// Splits unquoted CSV into rows, without the header.
 pub fn rows(table: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
     table.lines().skip(1).map(|line| line.split(',').collect())
 }
@@ -79,7 +80,7 @@ pub fn measure(run: &Run, id: &str) -> Measure {
     run.measures().into_iter().find(|measure| measure.id == id).unwrap_or_else(|| panic!("no measure {id}"))
 }
 
-/// Whether the run ends with the claim judged to hold.
+/// Whether the property holds at the end of the run.
 pub fn holds(run: &Run, claim: Claim) -> bool {
     run.verdicts.iter().find(|judged| judged.property.id == claim.id).unwrap().verdict == Verdict::Holds
 }

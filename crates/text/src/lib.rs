@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
 
-/// A language of the interface.
+/// A UI language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Language {
     #[default]
@@ -12,28 +12,28 @@ pub enum Language {
     SimplifiedChinese,
 }
 
-/// One thing said in English and in Simplified Chinese.
+/// A string in English and in Simplified Chinese.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Text {
     pub en: Cow<'static, str>,
     pub zh: Cow<'static, str>,
 }
 
-/// Words without the gloss that follows them in Chinese: 协调者 of 协调者（coordinator）.
+/// Strips a trailing gloss from a Chinese term: 协调者（coordinator） becomes 协调者.
 pub fn without_gloss(words: &str) -> &str {
     words.split_once('（').map_or(words, |(words, _)| words)
 }
 
 impl Text {
-    /// Fixed words.
+    /// Static text.
     pub const fn new(en: &'static str, zh: &'static str) -> Text {
         Text { en: Cow::Borrowed(en), zh: Cow::Borrowed(zh) }
     }
 
-    /// No words yet: for what is said later.
+    /// The empty text.
     pub const NONE: Text = Text { en: Cow::Borrowed(""), zh: Cow::Borrowed("") };
 
-    /// A name that is the same in both languages: a message's, a node's.
+    /// Text that is the same in both languages, such as a message or product name.
     pub const fn same(word: &'static str) -> Text {
         Text::new(word, word)
     }
@@ -52,7 +52,7 @@ impl Text {
         Text { en: en.into(), zh: zh.into() }
     }
 
-    /// The words in one language.
+    /// The text in one language.
     pub fn in_language(&self, language: Language) -> &str {
         match language {
             Language::English => &self.en,

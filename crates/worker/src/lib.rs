@@ -1,4 +1,4 @@
-//! What the web worker does, without the browser: long-running tasks and the messages that control them.
+//! The web worker's browser-independent logic: long-running tasks and the messages that control them.
 
 pub mod merge;
 pub mod message;

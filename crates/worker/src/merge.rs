@@ -8,17 +8,17 @@ use faultline_scenario::fault_search::{Account, Reached};
 use faultline_scenario::sweep::Grid;
 use faultline_sim::time::Instant;
 
-/// What one worker knows, and whether it is done.
+/// One worker's partial result, and whether it has finished.
 pub type Part = (Answer, bool);
 
 impl Task {
-    /// Whether more than one worker can do it.
+    /// Whether the task can be split across workers.
     pub fn can_be_shared(&self) -> bool {
         matches!(self, Task::SearchFaults(_) | Task::Reach(..) | Task::FillTable(..) | Task::Sweep(_))
     }
 
-    /// What the workers know together, and whether that is the answer; none before each has said something. Parts stand in the
-    /// order of their shares.
+    /// Merges partial results, given in share order, and reports whether the result is final. `None` until every worker
+    /// has reported.
     pub fn together(&self, parts: &[Option<&Part>], catalogue: Catalogue) -> Option<Part> {
         let parts: Vec<&Part> = parts.iter().copied().collect::<Option<_>>()?;
         if let [only] = parts[..] {
@@ -87,7 +87,7 @@ mod full {
 
     const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-    /// The answer of so many workers, none of which is as fast as the others.
+    /// Runs the task on this many workers, each at a different speed.
     fn answer(task: &Task, workers: u8) -> Answer {
         let mut works: Vec<Work> =
             Share::among(workers).map(|share| Work::begin(task, share, KNOWN).expect("a task")).collect();

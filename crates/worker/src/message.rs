@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 /// A message to the worker.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// The attachment is a chapter's order, as JSON.
+    /// The attachment is a chapter's request, as JSON.
     Chapter,
     /// Model-check a reference model, for benchmarks. The attachment is its name and constants: `two-phase 7`.
     Model,
@@ -26,7 +26,7 @@ pub enum Request {
 /// A message from the worker.
 #[derive(Serialize, Deserialize)]
 pub enum Response {
-    /// The attachment is a report on a chapter's order, as JSON.
+    /// The attachment is the response to a chapter's request, as JSON.
     Chapter,
     /// The attachment is `<distinct states> <generated states> <microseconds>`, or empty if there is no such model.
     Model,
@@ -39,13 +39,13 @@ pub enum Response {
 /// A request for a run or a task.
 #[derive(Serialize, Deserialize)]
 pub enum Order {
-    /// Make the run of this link; the number comes back with every report on it.
+    /// Simulate this link. Every response carries the same number.
     Run { number: u32, link: String },
-    /// Show what can be seen just after an event of the run made last.
+    /// Compute the scene just after an event of the latest run.
     Scene { number: u32, event: EventIndex },
-    /// Begin a share of this task; the number comes back with every report on it. What was under way is dropped.
+    /// Start a share of this task, cancelling the current one. Every response carries the same number.
     Work { number: u32, task: Box<Task>, share: Share },
-    /// Drop the work of that number.
+    /// Cancel the task with this number.
     Stop { number: u32 },
 }
 
@@ -62,14 +62,14 @@ pub enum Report {
         number: u32,
         scene: Box<Scene>,
     },
-    /// What is known of a task: now and then while it goes on, and at its end.
+    /// A task's progress or final result.
     Worked {
         number: u32,
         answer: Box<Answer>,
         done: bool,
         took_micros: u64,
     },
-    /// The link could not be read: only if page and worker disagree.
+    /// The link could not be parsed, which happens only if the page and the worker disagree.
     Refused {
         number: u32,
     },

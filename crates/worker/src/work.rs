@@ -1,5 +1,5 @@
-//! What takes long enough to be reported on and stopped: searches and samplings, as they are asked for, under way, and as
-//! far as they are known. Whoever carries them out does so in slices: the worker, or the page where there is none.
+//! Long-running tasks that report progress and can be cancelled. They run in time slices, in the worker or, if there is
+//! none, on the page's main thread.
 
 use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::Catalogue;
@@ -18,34 +18,34 @@ use faultline_scenario::window::long_enough;
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
-/// What is asked for.
+/// A serializable task description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
-    /// The fewest faults that break a property.
+    /// Find the fewest faults that violate a property.
     SearchFaults(fault_search::Question),
-    /// How few faults suffice from each of these instants on; the question's own instant is not looked at.
+    /// Find the fewest faults needed from each of these instants. The question's own start time is ignored.
     Reach(fault_search::Question, Vec<Instant>),
-    /// Every order, without time.
+    /// Model-check all interleavings.
     SearchOrders(order_search::Question),
-    /// The scenario of this link under so many seeds.
+    /// A seed sweep: run this link's scenario with this many seeds.
     RunSeeds(String, u32),
-    /// The comparison of this id under so many seeds.
+    /// Run the comparison with this ID over this many seeds.
     FillTable(String, u32),
-    /// The scenario of this link under so many requests.
+    /// Load-test this link's scenario with this many requests.
     LoadTest(String, u32),
-    /// The runs of a design of the shop.
+    /// Simulate a design of the shop.
     StudyShop(Design),
-    /// The search that needs no choices.
+    /// The search that needs no configuration.
     DefaultSearch(default_search::Request),
     /// That search at every point of a grid of parameters.
     Sweep(sweep::Request),
 }
 
-/// A task as far as it is known what comes of it.
+/// A task's partial or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Answer {
     Explored(fault_search::Account),
-    /// By instant, in order.
+    /// Sorted by instant.
     Reached(Vec<(Instant, Reached)>),
     Checked(order_search::Account),
     Sampled(Survey),
@@ -56,7 +56,7 @@ pub enum Answer {
     Swept(Grid),
 }
 
-/// A task under way. [`Work::go_on`] takes it further.
+/// A task in progress. [`Work::go_on`] advances it.
 pub enum Work {
     SearchFaults(Box<Exploring>),
     Reach(Box<Reach>),
@@ -70,7 +70,7 @@ pub enum Work {
 }
 
 impl Task {
-    /// The same with no more memory than so much, by estimate.
+    /// Caps the task's estimated memory use.
     #[must_use]
     pub fn within(mut self, memory_bytes_max: u64) -> Task {
         let memory = match &mut self {
@@ -84,7 +84,7 @@ impl Task {
 }
 
 impl Work {
-    /// Begins a share of it; none if the task cannot be read.
+    /// Starts a share of a task, or returns `None` if the task is invalid.
     pub fn begin(task: &Task, share: Share, catalogue: Catalogue) -> Option<Work> {
         Some(match task {
             Task::SearchFaults(question) => {
@@ -115,7 +115,7 @@ impl Work {
         })
     }
 
-    /// Goes on for about so many steps of runs, or by a batch of states; says whether it is done.
+    /// Runs for about `steps` simulation steps, or one batch of states. Returns whether the task has finished.
     pub fn go_on(&mut self, steps: u32) -> bool {
         match self {
             Work::SearchFaults(exploring) => exploring.go_on(steps),
@@ -130,7 +130,7 @@ impl Work {
         }
     }
 
-    /// What is known so far.
+    /// The result so far.
     pub fn answer(&self) -> Answer {
         match self {
             Work::SearchFaults(exploring) => Answer::Explored(exploring.account()),

@@ -1,6 +1,5 @@
-//! What comes next when somebody chooses it: something that may happen does, at its own time, and all that would have come
-//! before it comes after it. So every choice is a run that can be: whatever is late only took longer, and no clock or
-//! timer ever runs early.
+//! Interactive scheduling. The chosen action happens at its own due time, and everything due earlier is delayed until
+//! after it. Every choice is therefore a valid run: no clock or timer ever runs early.
 
 use super::{Driver, Plan};
 use crate::fault::Fault;
@@ -10,26 +9,26 @@ use crate::time::Instant;
 use crate::trace::FaultIndex;
 use crate::world::World;
 
-/// Something that may happen next.
+/// An enabled action that can be scheduled next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub action: Scheduled,
     /// When it is due, which is when it happens.
     pub due: Instant,
-    /// Where the run stands, see [`Fault::First`].
+    /// The position in the run; see [`Fault::First`].
     at: Instant,
     after: u32,
 }
 
 impl Choice {
-    /// What lets it come first. For what comes first by itself that changes nothing.
+    /// The fault that schedules this action next. It has no effect if the action is next anyway.
     pub fn fault(&self) -> Fault {
         Fault::First { action: self.action, at: self.at, after: self.after }
     }
 }
 
 impl Driver {
-    /// The same run, with all done that leaves no step: an event may end in such effects.
+    /// Applies the pending effects that record no step, such as cancelling a timer that is not set.
     #[must_use]
     pub fn settled(mut self) -> Driver {
         while self.plan.ready.is_empty() && self.world.next_to_perform().is_some() {
@@ -43,8 +42,8 @@ impl Driver {
         self
     }
 
-    /// Everything that may happen next but for faults, in the order of time. What is due only once a fault of the list
-    /// begins or ends is left out: that comes before it in any case.
+    /// The enabled actions other than faults, by due time. Those due after the next fault starts or ends are omitted,
+    /// because a fault cannot be delayed.
     pub fn choices(&self) -> Vec<Choice> {
         let world = &self.world;
         // Only a fault comes between a handler and its effects.
@@ -59,7 +58,7 @@ impl Driver {
     }
 }
 
-/// What a run in time does next, the beginnings and ends of faults apart.
+/// The next action of a timed run, ignoring the starts and ends of faults.
 pub(super) fn upcoming(world: &World, plan: &Plan, faults: &[Fault], events_now: u32) -> Upcoming {
     let by_itself = Upcoming::in_time(world);
     let is_here = |from: u32| match by_itself {

@@ -1,5 +1,4 @@
-//! What makes two timed runs the same from here on: the world, when everything in it is due, and what the faults still
-//! have to do.
+//! State hashing for timed runs: the world, its event queue and the pending faults.
 
 use super::{Driver, Phase};
 use crate::fault::{Fault, Place};
@@ -8,19 +7,19 @@ use crate::name::{Moment, Purpose, Uncounted};
 use crate::world::World;
 
 impl Driver {
-    /// The hash of everything that can shape the rest of the run but for the instant, to which all times are relative,
-    /// and the horizon. Two drivers of the same shape at the same instant go on alike; at different instants they do if
-    /// nothing is drawn, see [`Driver::draws`].
+    /// Hashes everything that determines the rest of the run, except the current time and the horizon. Times are
+    /// relative to now. Drivers with equal hashes behave identically from the same instant, and from different instants
+    /// too if nothing is random (see [`Driver::draws`]).
     ///
-    /// The faults that are still to come are part of it; how far the run has counted its names only where draws, or
-    /// faults still to come, depend on that.
+    /// Pending faults are included. Name counters are included only where random values or pending faults depend on
+    /// them.
     pub fn shape(&self) -> u64 {
         let mut hasher = Hasher::keyed(3);
         self.world.hash_timing(&mut hasher);
         let now = self.world.now.as_micros();
         for (at, index, phase) in &self.plan.timed {
             if *at > self.until {
-                // It never comes to that, but the run does not come to rest either.
+                // Beyond the horizon, but it still keeps the run from becoming quiescent.
                 hasher.number(u64::MAX);
                 continue;
             }
@@ -49,7 +48,7 @@ impl Driver {
         hasher.finish()
     }
 
-    /// Whether faults of the list are still to begin or to end.
+    /// Whether any fault has yet to start or end.
     pub fn is_awaiting_faults(&self) -> bool {
         let sent = |name| self.world.counts.next(&Uncounted::named(name)) > name.ordinal;
         !self.plan.timed.is_empty()
@@ -59,12 +58,12 @@ impl Driver {
             || !self.plan.messages.keys().all(sent)
     }
 
-    /// Whether any latency or disk is drawn, so that the same world behaves differently at another time.
+    /// Whether any latency or fsync time is random, so that equal worlds can diverge.
     pub fn draws(&self) -> bool {
         self.world.draws()
     }
 
-    /// How often what a place names has been counted.
+    /// The next ordinal of the name that an anchor refers to.
     fn counted(&self, place: &Place) -> u64 {
         let (Place::Before(moment) | Place::After(moment)) = place else { return 0 };
         let name = match moment {
@@ -76,7 +75,7 @@ impl Driver {
     }
 }
 
-/// Where a fault that lasts began makes no difference to its end.
+/// Hashes a fault without its start, which does not affect how it ends.
 fn hash_what_ends(fault: &Fault, hasher: &mut Hasher) {
     match fault {
         Fault::Pause { node, .. } => hash_into(&(1, node), hasher),
@@ -91,7 +90,7 @@ impl World {
         self.network.draws() || !self.slots.iter().all(|slot| slot.fsync.is_fixed())
     }
 
-    /// Node states, connections, and all that is due in its order and with its time.
+    /// Hashes node states, connections and the event queue with its order and times.
     fn hash_timing(&self, hasher: &mut Hasher) {
         let ordinals = self.draws();
         self.hash_nodes(hasher);

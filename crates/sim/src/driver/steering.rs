@@ -1,7 +1,6 @@
-//! What a search needs of a driver: to see what comes next, to strike where the run stands, and to end what lasts.
+//! The driver's API for searches: peek at the next step, inject a fault mid-run, and end an active fault.
 //!
-//! A fault that is added does exactly what it does in a run that knows it from the start: so what a search finds is a
-//! plain list of faults.
+//! An added fault behaves exactly as if the run had it from the start, so a counterexample is a plain list of faults.
 
 use super::{Driver, Phase};
 use crate::fault::{Fault, Place};
@@ -14,10 +13,10 @@ use crate::trace::{Ending, FaultIndex, NodeId};
 use crate::world::{Action, Due, World};
 use std::sync::Arc;
 
-/// What a driver's next step will be.
+/// A driver's next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// A fault of the list begins or ends.
+    /// A fault starts or ends.
     Fault {
         at: Instant,
         fault: FaultIndex,
@@ -31,32 +30,32 @@ pub enum Next {
 pub struct Act {
     pub at: Instant,
     pub node: NodeId,
-    /// Its place in the node's run, unless it has none, or one that the run has passed before.
+    /// Its anchor, unless it has none or the run has already passed it.
     pub moment: Option<Moment>,
-    /// Whether a fault at the node just after it can differ from one just before it. Setting a timer makes no
-    /// difference: whatever strikes the node ends or outlasts it.
+    /// Whether a fault just after it can differ from one just before it. False for setting a timer, which a fault at
+    /// the node either cancels or leaves intact.
     pub counts: bool,
     /// For a message about to leave: whether it goes over a connection.
     pub connected: bool,
 }
 
 impl Driver {
-    /// The instant that the run has come to.
+    /// The current virtual time.
     pub fn now(&self) -> Instant {
         self.world.now
     }
 
-    /// The last instant of the run.
+    /// The run's horizon.
     pub fn until(&self) -> Instant {
         self.until
     }
 
-    /// The faults of the run, those added included, in the order of their indices.
+    /// The run's faults by index, including added ones.
     pub fn faults(&self) -> &[Fault] {
         &self.faults
     }
 
-    /// What the next step will be.
+    /// Peeks at the next step.
     pub fn next(&self) -> Next {
         if self.events >= self.limits.events_max {
             return Next::End(Ending::TooManyEvents);
@@ -85,9 +84,9 @@ impl Driver {
         if next.0 > self.until { Next::End(Ending::Horizon) } else { next.1 }
     }
 
-    /// Adds a fault that begins here or later. One that is anchored strikes before anything else happens, so its anchor
-    /// must be the last thing that happened or the next that will; an instant must not have passed; a message must be
-    /// about to leave, or leave later.
+    /// Adds a fault that starts now or later. An anchored fault is injected immediately, so its anchor must be the
+    /// previous or the next action. A timed fault must not be in the past, and a message fault's message must not have
+    /// been sent.
     pub fn add(&mut self, fault: Fault) -> FaultIndex {
         let index = self.faults.len() as FaultIndex;
         match &fault {
@@ -103,8 +102,8 @@ impl Driver {
         index
     }
 
-    /// Lets a fault that lasts, or a message that a fault keeps back, end at an instant still to come, and writes that
-    /// into the list of faults. Says whether there was anything to end.
+    /// Makes an active fault end, or a delayed or duplicated message arrive, at the future instant `at`, and updates
+    /// the fault list to match. Returns false if there is nothing to end.
     pub fn conclude(&mut self, index: FaultIndex, at: Instant) -> bool {
         let ends = self.plan.timed.iter().find(|(_, fault, phase)| (*fault, *phase) == (index, Phase::End)).copied();
         let world = &mut self.world;
@@ -162,7 +161,7 @@ impl World {
         Act { at: due.at, node, moment: moment.filter(|_| !due.is_second_copy()), counts, connected: false }
     }
 
-    /// Lets a copy of a message that is under way arrive at another instant; when it was due.
+    /// Moves the delivery of one copy of an in-flight message. Returns its previous due time.
     fn reschedule(&mut self, name: &MessageName, copy: u32, at: Instant) -> Option<Instant> {
         let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
         let wanted = Action::Deliver(*index);
@@ -173,7 +172,7 @@ impl World {
         Some(due.at)
     }
 
-    /// The records at the node that no fsync has made durable.
+    /// The number of records that the node has written but not fsynced.
     pub fn unsynced(&self, node: NodeId) -> usize {
         self.nodes[node.index()].unsynced()
     }
@@ -183,17 +182,17 @@ impl World {
         !self.network.peers(node).is_empty()
     }
 
-    /// The instants at which something is due.
+    /// The due times in the event queue.
     pub fn dues(&self) -> impl Iterator<Item = Instant> + '_ {
         self.agenda.keys().map(|due| due.at)
     }
 
-    /// Whether a message that is under way goes over a connection, which loses none by itself.
+    /// Whether an in-flight message is on a connection, where it cannot be dropped individually.
     pub fn is_on_connection(&self, name: &MessageName) -> bool {
         self.flights.values().any(|flight| flight.name == *name && flight.connected)
     }
 
-    /// When a copy of a message that is under way is due.
+    /// The earliest due time of an in-flight message.
     pub fn due_of(&self, name: &MessageName) -> Option<Instant> {
         let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
         let wanted = Action::Deliver(*index);

@@ -8,7 +8,7 @@ const ONE: u64 = 1 << FRACTION_BITS;
 /// ln 2 in units of 2⁻³².
 pub(super) const LN_2: u64 = 2_977_044_472;
 
-/// The logarithm is tabled at this many steps per doubling: linear interpolation is then at most 3 · 10⁻⁶ too low.
+/// Table steps per doubling. Linear interpolation then underestimates the logarithm by at most 3 · 10⁻⁶.
 const LOGARITHM_STEP_BITS: u32 = 8;
 const LOGARITHM_STEPS: usize = 1 << LOGARITHM_STEP_BITS;
 static LOGARITHMS: [u64; LOGARITHM_STEPS + 1] = logarithms();
@@ -19,14 +19,14 @@ const POWER_STEPS: usize = 1 << POWER_STEP_BITS;
 static COARSE_POWERS: [u64; POWER_STEPS] = powers(0);
 static FINE_POWERS: [u64; POWER_STEPS] = powers(POWER_STEP_BITS);
 
-/// The normal tail is tabled at 32 steps per standard deviation, as far as 2⁻⁶⁴ needs: interpolating its logarithm
-/// linearly then misses the tail by at most a part in 8,000 of itself.
+/// The normal tail has 32 table steps per standard deviation, down to 2⁻⁶⁴. Interpolating its logarithm linearly gives
+/// a relative error of at most 1 in 8,000.
 const NORMAL_STEP_BITS: u32 = 5;
 const NORMAL_STEPS: usize = (9 << NORMAL_STEP_BITS) + 8;
 static NORMAL_SURPRISES: [u64; NORMAL_STEPS + 1] = normal_surprises();
 const _: () = assert!(normal_surprises()[NORMAL_STEPS] > 64 * ONE);
 
-/// floor(number · draw / 2⁶⁴): which of `number` equal shares the draw falls into.
+/// floor(number · draw / 2⁶⁴): maps a random value to one of `number` equal buckets.
 pub(super) const fn share(draw: u64, number: u64) -> u64 {
     ((draw as u128 * number as u128) >> 64) as u64
 }
@@ -45,8 +45,8 @@ pub(super) fn surprise(count: u64) -> u64 {
     64 * ONE - log2(count | 1)
 }
 
-/// number · 2^exponent, rounded to the nearest integer, at most `u64::MAX`, for numbers below 2⁶³; the exponent is in
-/// units of 2⁻³². At most 2 · 10⁻⁸ of itself too low.
+/// number · 2^exponent, rounded to the nearest integer and saturating, for numbers below 2⁶³. The exponent is in units
+/// of 2⁻³². The relative error is at most 2 · 10⁻⁸, always downwards.
 pub(super) fn times_power_of_two(number: u64, exponent: i64) -> u64 {
     debug_assert!(number < 1 << 63);
     let whole = exponent >> FRACTION_BITS;
@@ -136,7 +136,7 @@ const fn powers(skipped_bits: u32) -> [u64; POWER_STEPS] {
 /// The density is tabled at half steps by a recurrence, and integrated from far out by Simpson's rule. No constant
 /// is needed: the tail beyond 0 is ½, so the surprise there is 1.
 const fn normal_surprises() -> [u64; NORMAL_STEPS + 1] {
-    /// Where the density is taken for 0: at 12 standard deviations.
+    /// The density is treated as 0 beyond 12 standard deviations.
     const FAR_STEPS: usize = 12 << NORMAL_STEP_BITS;
     /// exp(−h² / 2) for a half step h of 1/64, in units of 2⁻⁶⁴: the Taylor series at 2⁻¹³.
     const FIRST_RATIO: u128 = (1 << 64) - (1 << 51) + (1 << 38) / 2 - (1 << 25) / 6 + (1 << 12) / 24;

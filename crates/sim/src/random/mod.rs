@@ -1,12 +1,12 @@
-//! Draws by name, and the distributions that they are mapped to.
+//! Keyed random values and probability distributions.
 //!
-//! A draw is a hash of what it is for, never the next number of a stream: a fault that is added to a run leaves every
-//! other draw as it was. A distribution maps one draw to one value by inverting its distribution function (Devroye,
-//! *Non-Uniform Random Variate Generation*, 1986, chapter II.2), in integers only, so that the browser agrees with the
-//! native run. The map never decreases with the draw.
+//! A random value is a hash of the seed and a label, not the next output of a generator, so adding a fault to a run
+//! changes no other value. Distributions use inverse transform sampling (Devroye, *Non-Uniform Random Variate
+//! Generation*, 1986, chapter II.2) in integer arithmetic, so browser and native runs agree. Samples are monotonic in
+//! the random value.
 //!
-//! Quality: where a draw stands for the probability u = draw / 2⁶⁴ and F is the distribution function, the value
-//! misses u by at most 10⁻⁴ in F, before it is rounded to a whole microsecond and clamped to [`TIME_MAX_MICROS`].
+//! Accuracy: with u = draw / 2⁶⁴ and F the CDF, F(sample) is within 10⁻⁴ of u before the sample is rounded to a
+//! microsecond and clamped to [`TIME_MAX_MICROS`].
 
 mod fixed_point;
 mod zipf;
@@ -17,9 +17,9 @@ use super::fingerprint::Hasher;
 use super::time::{Span, TIME_MAX_MICROS};
 use serde::{Deserialize, Serialize};
 
-/// 64 evenly distributed bits that depend on the run's `seed`, on what they are for and on the name of who asks.
+/// Returns 64 uniformly distributed bits keyed by `seed`, `purpose` and `parts`.
 ///
-/// One purpose always takes the same number of parts, in the same order.
+/// A given purpose must always use the same number of parts, in the same order.
 pub fn draw(seed: u64, purpose: &str, parts: &[u64]) -> u64 {
     let mut hasher = Hasher::keyed(seed);
     hasher.text(purpose);
@@ -29,39 +29,38 @@ pub fn draw(seed: u64, purpose: &str, parts: &[u64]) -> u64 {
     hasher.finish()
 }
 
-/// Which of `choices` equally likely numbers from 0 a draw stands for; it never decreases with the draw.
+/// Maps a random value uniformly and monotonically to `0..choices`.
 pub const fn one_of(draw: u64, choices: u64) -> u64 {
     fixed_point::share(draw, choices)
 }
 
-/// How lengths of virtual time are distributed. Spans beyond [`TIME_MAX_MICROS`] count as that.
+/// A distribution of durations. Values are clamped to [`TIME_MAX_MICROS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Distribution {
     /// Always the same span.
     Fixed(Span),
     /// Every microsecond from `from` to `to`, both included, is equally likely; always `from` if `to` is less.
     Uniform { from: Span, to: Span },
-    /// Time between events that do not know of each other: F(x) = 1 − exp(−x / mean).
+    /// Inter-arrival times of a Poisson process: F(x) = 1 − exp(−x / mean).
     Exponential { mean: Span },
     /// Latencies and service times: the logarithm is normal, F(x) = Φ(ln(x / median) / sigma).
     /// `sigma_thousandths` is sigma in thousandths: 0 is fixed, 500 a moderate spread, 2,000 a very wide one.
     LogNormal { median: Span, sigma_thousandths: u32 },
-    /// Heavy tails: F(x) = 1 − (minimum / x)^alpha. `alpha_thousandths` is alpha in thousandths, from 1 to
-    /// [`Distribution::ALPHA_MAX_THOUSANDTHS`]; beyond, the nearer end counts. Up to 1,000 only the clamp keeps the
-    /// mean finite.
+    /// Heavy tails: F(x) = 1 − (minimum / x)^alpha. `alpha_thousandths` is clamped between 1 and
+    /// [`Distribution::ALPHA_MAX_THOUSANDTHS`]. Up to 1,000, the mean is finite only because samples are clamped.
     Pareto { minimum: Span, alpha_thousandths: u32 },
 }
 
 impl Distribution {
-    /// The largest alpha of a Pareto distribution, in thousandths: all but fixed.
+    /// The largest Pareto alpha, in thousandths. The distribution is then almost constant.
     pub const ALPHA_MAX_THOUSANDTHS: u32 = 1_000_000;
 
-    /// Whether it is the same span whatever is drawn.
+    /// Whether this is [`Distribution::Fixed`].
     pub fn is_fixed(&self) -> bool {
         matches!(self, Distribution::Fixed(_))
     }
 
-    /// The span that `draw` stands for: the quantile at draw / 2⁶⁴, to the nearest microsecond.
+    /// Maps a random value to the quantile at draw / 2⁶⁴, to the nearest microsecond.
     pub fn sample(&self, draw: u64) -> Span {
         let micros = match *self {
             Distribution::Fixed(span) => clamped(span),
@@ -80,7 +79,7 @@ fn clamped(span: Span) -> u64 {
     span.as_micros().min(TIME_MAX_MICROS)
 }
 
-// The others stand for themselves, so that the page can load them with their tables when somebody asks for them.
+// Each sampler is a separate function, so that code splitting can load it and its tables on demand.
 fn uniform(from: u64, to: u64, draw: u64) -> u64 {
     let choices = to.saturating_sub(from) + 1;
     from + fixed_point::share(draw, choices)
@@ -113,7 +112,7 @@ fn pareto(minimum: u64, alpha_thousandths: u32, draw: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// 10,001 draws spread evenly, and draws ever closer to both ends.
+    /// 10,001 evenly spaced values, plus values that approach both ends of the range.
     pub(super) fn draws() -> Vec<u64> {
         let even = (0..=10_000).map(|part| (u128::from(u64::MAX) * part / 10_000) as u64);
         let tail = (0..64).flat_map(|bit| [1 << bit, 3 << bit >> 1, 5 << bit >> 2].into_iter());
@@ -145,7 +144,7 @@ mod tests {
         if z < 0.0 { (normal_tail(-z), 1.0 - normal_tail(-z)) } else { (1.0 - normal_tail(z), normal_tail(z)) }
     }
 
-    /// Holds `distribution` to what `split` says: the probabilities of less and of more than some microseconds.
+    /// Checks `distribution` against `split`, which returns the CDF and its complement at a number of microseconds.
     fn check(distribution: Distribution, split: impl Fn(f64) -> (f64, f64)) {
         let mut before = Span::ZERO;
         for draw in draws() {
@@ -153,12 +152,12 @@ mod tests {
             assert!(span >= before, "{distribution:?} decreases at {draw}");
             assert!(span <= Span::micros(TIME_MAX_MICROS));
             before = span;
-            // A value stands for all that would be rounded or clamped to it.
+            // A sample represents every value that rounds or clamps to it.
             let micros = span.as_micros() as f64;
             let (below, more) = split((micros - 0.5).max(0.0));
             let (less, above) = if span.as_micros() == TIME_MAX_MICROS { (1.0, 0.0) } else { split(micros + 0.5) };
             assert!(below - 1e-4 <= wanted && wanted <= less + 1e-4, "{distribution:?} at {draw}: {span}");
-            // The long tail is good relative to itself, too.
+            // The relative error in the tail is bounded too.
             let left = probability(!draw);
             let tail_is_good = above * 0.999 <= left && left <= more * 1.001;
             assert!(!draw < 10_000 || tail_is_good, "{distribution:?} at {draw}: {span}");
@@ -227,7 +226,7 @@ mod tests {
         }
     }
 
-    /// These values are the same on every platform; a change of any of them is a new version of every model.
+    /// These values are the same on every platform. Changing any of them changes the version of every model.
     #[test]
     fn golden_draws_and_samples() {
         let arrival = draw(7, "arrival", &[1, 2]);

@@ -1,4 +1,4 @@
-//! Zipf's law: which of many things is asked for, some being far more popular than others.
+//! The Zipf distribution, for skewed key popularity.
 
 use super::fixed_point::{FRACTION_BITS, log2, share, times_power_of_two};
 
@@ -8,15 +8,14 @@ const ENTRIES_PER_DOUBLING: u32 = 256;
 /// The weight of the first rank.
 const WEIGHT_ONE: u64 = 1 << 40;
 
-/// Ranks 0 to `ranks` − 1, the one numbered r with a probability proportional to 1 / (r + 1)^exponent. Web requests
-/// have exponents of 0.64 to 0.83 (Breslau and others, *Web Caching and Zipf-like Distributions*, INFOCOM 1999).
+/// A distribution over `0..ranks` in which rank r has a probability proportional to 1 / (r + 1)^exponent. Web requests
+/// have exponents of 0.64 to 0.83 (Breslau et al., *Web Caching and Zipf-like Distributions*, INFOCOM 1999).
 ///
-/// A table of at most 3,400 entries instead of one per rank: neighbouring high ranks hardly differ in popularity, so
-/// that an entry shares its weight evenly among the ranks from its first to the next entry's.
+/// The table has at most 3,400 entries: neighbouring high ranks are almost equally popular, so they share an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zipf {
     ranks: u32,
-    /// The weight of all ranks before each entry's first, and at the end of all.
+    /// The cumulative weight before each entry, followed by the total.
     weights_before: Vec<u64>,
 }
 
@@ -43,7 +42,7 @@ impl Zipf {
         Zipf { ranks, weights_before }
     }
 
-    /// The rank that `draw` stands for, counted from 0; it never decreases with the draw.
+    /// Maps a random value monotonically to a rank, counted from 0.
     pub fn rank(&self, draw: u64) -> u32 {
         let target = share(draw, self.weights_before[self.weights_before.len() - 1]);
         let entry = self.weights_before.partition_point(|weight| *weight <= target) - 1;

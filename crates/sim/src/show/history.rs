@@ -1,73 +1,72 @@
-//! What clients asked of one object, what they were told, and whether that can be explained.
+//! The operation history of one object, with the result of its linearizability check.
 
 use crate::trace::NodeId;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// The operations of all clients on one object, as far as they have come.
+/// All clients' operations on one object so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct History {
     pub title: Text,
-    /// Whoever may ask.
     pub clients: Vec<NodeId>,
-    /// What the object held before anybody asked.
+    /// The object's initial value.
     pub initially: String,
-    /// In the order of their calls.
+    /// In invocation order.
     pub operations: Vec<Operation>,
     pub explained: Explained,
 }
 
 impl History {
-    /// How many calls and answers there are.
+    /// The number of invocations and responses.
     pub fn steps(&self) -> u32 {
         self.operations.iter().map(|operation| operation.answered.unwrap_or(operation.called)).max().unwrap_or(0)
     }
 }
 
-/// Something that a client asked, and asked again until it was told. Its times say only what came before what: calls and
-/// answers are numbered from 1 in their order.
+/// A client operation, including its retries. Times are logical: invocations and responses are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Operation {
     pub client: NodeId,
     pub called: u32,
-    /// None as long as there is no answer.
+    /// `None` while the operation is pending.
     pub answered: Option<u32>,
-    /// Whether it may change what the object holds; otherwise it reads.
+    /// Whether it can modify the object; otherwise it is a read.
     pub changes: bool,
-    /// What was asked and told, in a word or two: "read 3".
+    /// A short label: "read 3".
     pub says: Text,
     /// The value alone, if there is one: "3".
     pub value: String,
 }
 
-/// Whether the answers could come from one object that carries out one operation after the other.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Explained {
-    /// They could: in this order the operations took effect.
+    /// Linearizable, in this order.
     InOrder(Vec<Effect>),
+    /// Not linearizable.
     Not(Contradiction),
-    /// There are more orders than were tried.
+    /// The check reached its search limit.
     Undecided,
 }
 
-/// The instant at which an operation took effect.
+/// An operation's linearization point.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Effect {
-    /// Its place in the history.
+    /// Its index in the history.
     pub operation: u32,
-    /// What the object held from then on.
+    /// The object's value afterwards.
     pub holds: String,
 }
 
-/// The first answer that no order explains.
+/// The first response that no linearization allows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contradiction {
-    /// The place of its operation in the history.
+    /// The operation's index in the history.
     pub operation: u32,
-    /// The few operations that exclude its answer, in the order of their calls.
+    /// The operations that rule out its response, in invocation order.
     pub excluded_by: Vec<u32>,
-    /// The sentence that says it.
+    /// A one-sentence explanation.
     pub says: Text,
-    /// What it could have been told, where that is known: "could only be 5 or 6".
+    /// The valid responses, if known: "could only be 5 or 6".
     pub possible: Option<Text>,
 }

@@ -1,66 +1,66 @@
-//! Copies of one log, and the quorums that stand on them.
+//! The view model of a replicated log and its quorums.
 
 use super::Lease;
 use crate::trace::NodeId;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// Copies of one log on several servers, side by side.
+/// The replicas of one log, side by side.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Logs {
     pub title: Text,
-    /// What the numbers in and before the entries count: "term", "round", "epoch".
+    /// The protocol's name for an epoch: "term", "round", "epoch".
     pub epochs: Text,
     pub servers: Vec<ServerLog>,
-    /// What stands on several servers at once: votes, entries.
+    /// Quorums of votes or of replicated entries.
     pub quorums: Vec<Quorum>,
-    /// The first entry, from 1, that was decided and is another one now on some server.
+    /// The index, from 1, of the first committed entry that now differs on some server.
     pub broken: Option<u32>,
 }
 
-/// When something was made: entries of one epoch have one colour.
+/// A term, ballot or epoch. Entries of one epoch have one colour.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Epoch {
     /// From 1, in order; 0 if there was none yet.
     pub number: u32,
-    /// As people write it: "3", "2.1".
+    /// Its display name: "3", "2.1".
     pub name: String,
 }
 
 impl Epoch {
-    /// One that is called by its number.
+    /// An epoch named by its number.
     pub fn of(number: u32) -> Epoch {
         Epoch { number, name: number.to_string() }
     }
 }
 
-/// One server's copy of a log.
+/// One server's replica of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServerLog {
     pub node: NodeId,
     pub place: Place,
     /// The newest epoch that it knows.
     pub epoch: Epoch,
-    /// So many entries, the first ones, stand in a snapshot.
+    /// The number of entries compacted into a snapshot.
     pub snapshot: u32,
-    /// Those behind the snapshot, in order; none where there is a hole.
+    /// The entries after the snapshot. A hole is `None`.
     pub entries: Vec<Option<LogEntry>>,
-    /// So many entries, the first ones, have had their effect on its state.
+    /// The number of entries applied to the state machine.
     pub applied: u32,
-    /// How long it may lead without asking anybody.
+    /// Its leader lease.
     pub lease: Option<Lease>,
 }
 
-/// What a server is to the others that have the log.
+/// A server's role in the replication group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Place {
     Follows,
     Leads,
-    /// Asks to lead.
+    /// A candidate.
     Asks,
-    /// Gets the log and does not count yet.
+    /// A learner: it receives the log but does not vote.
     Learns,
-    /// Does not count any more.
+    /// Removed from the configuration.
     Left,
     Down,
 }
@@ -69,32 +69,32 @@ pub enum Place {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogEntry {
     pub epoch: Epoch,
-    /// What it says, if that is short enough to stand in it; otherwise its epoch stands there.
+    /// Its value, if it is short enough to show. Otherwise the epoch is shown.
     pub value: Option<String>,
     pub state: EntryState,
-    /// It came in this step.
+    /// Whether it was added in this step.
     pub is_new: bool,
 }
 
-/// How certain an entry is to its server.
+/// An entry's replication state on its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum EntryState {
-    /// The leader has another one in its place: this one will go.
+    /// It conflicts with the leader's entry and will be overwritten.
     Conflicting,
     InMemory,
     OnDisk,
-    /// The server knows that it is decided.
+    /// The server knows that it is committed.
     Decided,
 }
 
-/// Servers that have the same, and what follows from that.
+/// A set of servers that agree on a vote or an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
     pub on: QuorumOn,
     pub servers: Vec<NodeId>,
-    /// Whether it decides something; otherwise it is shown because one might think so.
+    /// Whether it is decisive. If not, it is shown because it looks as if it were.
     pub decides: bool,
-    /// What it did, in a few words: "elected by 3 of 5".
+    /// A short label: "elected by 3 of 5".
     pub says: Text,
 }
 
@@ -103,6 +103,6 @@ pub struct Quorum {
 pub enum QuorumOn {
     /// Votes and promises.
     Epoch,
-    /// The entries up to and with this one, from 1.
+    /// The entries up to and including this index, from 1.
     Entry(u32),
 }

@@ -1,4 +1,4 @@
-//! Which row lives on which shard, and what moves.
+//! The view model of row placement and migration across shards.
 
 use crate::trace::NodeId;
 use faultline_text::Text;
@@ -7,25 +7,25 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shards {
     pub title: Text,
-    /// Whether the run is about nothing but where rows lie: then this tells more of it than its messages.
+    /// Whether the run is only about placement, so that this panel replaces the messages as the main view.
     pub tells_all: bool,
     pub shards: Vec<ShardRows>,
 }
 
-/// What one shard has: first the rows that it answers for, each in the order of their keys.
+/// One shard's rows: those that it owns first, each group in key order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShardRows {
     pub node: NodeId,
     pub rows: Vec<(u32, RowState)>,
 }
 
-/// How a row stands at one shard.
+/// A row's migration state on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum RowState {
     Stays,
     /// To that shard.
     WillMove(NodeId),
-    /// It is here, and another shard still answers for it.
+    /// Copied here, but another shard still owns it.
     Copied,
     Moved,
     /// A newer version was written elsewhere.

@@ -4,7 +4,7 @@ use crate::time::Instant;
 use crate::trace::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// Who was served before, during and after the first partition of a run.
+/// Request outcomes before, during and after a run's first partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Timeline {
     pub cut: Instant,
@@ -12,11 +12,11 @@ pub struct Timeline {
     pub healed: Instant,
     /// The nodes of the partition's smallest group.
     pub minority: Vec<NodeId>,
-    /// In the order of their calls.
+    /// In invocation order.
     pub requests: Vec<TimedRequest>,
 }
 
-/// One request, from its first sending to its end.
+/// One request, from its first attempt to its completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimedRequest {
     pub client: NodeId,
@@ -27,11 +27,11 @@ pub struct TimedRequest {
     pub service: Service,
 }
 
-/// What came of a request.
+/// The outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Service {
     Served,
-    /// No answer, a refusal or an error.
+    /// No response, a rejection or an error.
     Failed,
     /// A write that was acknowledged, and lost later.
     Lost,

@@ -32,7 +32,7 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
     }
 }
 
-/// So the page knows from an address which protocol to load.
+/// The page uses the prefix to decide which protocol to load.
 pub fn a_scenario_is_named_after_its_protocol(catalogue: Catalogue) {
     for Listed { protocol, entry } in catalogue.entries() {
         let rest = entry.id.strip_prefix(protocol.id());
@@ -140,7 +140,7 @@ pub fn suggestions_lead_somewhere(catalogue: Catalogue) {
                         read.unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
                     }
                 }
-                // It may be of another family, which `tests/registry.rs` knows.
+                // The target may be in another family, so `tests/registry.rs` checks it.
                 Change::Protocol(_) => {}
                 Change::Parameter(key, value) => {
                     let parameter = listed.protocol.parameters().iter().find(|parameter| parameter.key == key);

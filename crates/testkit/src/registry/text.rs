@@ -6,14 +6,14 @@ pub fn has_han(text: &str) -> bool {
     text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character))
 }
 
-/// Said in both languages.
+/// Asserts that the English has no Chinese characters and the Chinese has some.
 #[track_caller]
 pub fn in_both_languages(what: &str, text: &Text) {
     assert!(!text.en.trim().is_empty() && !has_han(&text.en), "{what}: English is “{}”", text.en);
     assert!(has_han(&text.zh), "{what}: Chinese is “{}”", text.zh);
 }
 
-/// A name: may be the same word in both languages, but never empty.
+/// Asserts that a name is not empty. It may be the same in both languages.
 #[track_caller]
 pub fn named(what: &str, text: &Text) {
     assert!(!text.en.trim().is_empty() && !text.zh.trim().is_empty(), "{what}");

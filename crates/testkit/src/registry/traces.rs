@@ -47,7 +47,7 @@ pub fn the_same_scenario_gives_the_same_run(catalogue: Catalogue) {
     }
 }
 
-/// What stays with whoever made a run is worked out there: the names of messages alone do not tell it.
+/// Payloads are not transferred from the worker, so measures and charts must be computed there.
 pub fn a_run_that_was_made_elsewhere_costs_the_same_and_has_the_same_charts(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         let run = Run::of(Link::read(&format!("1/{}", protocol.id()), catalogue).unwrap().scenario);

@@ -1,4 +1,4 @@
-//! Every scenario ends as its sources say, every promise is broken somewhere, and what is said of a run is short and true.
+//! Checks of verdicts: expected results, a counterexample for every safety property, and short, accurate headlines.
 
 use super::text::{has_han, in_both_languages};
 use crate::runs;
@@ -44,7 +44,7 @@ pub fn every_scenario_is_judged_by_what_its_question_is_about(catalogue: Catalog
     }
 }
 
-/// The longest of the sentences that a run says of itself: it stands as a headline on a phone.
+/// The maximum length of a headline, which must fit on a phone.
 const SAID_LATIN_MAX: usize = 40;
 const SAID_HAN_MAX: usize = 16;
 
@@ -133,7 +133,7 @@ pub fn a_mistake_breaks_its_property_and_nothing_does_without_it(catalogue: Cata
     }
 }
 
-/// What is promised in the end is also broken by a run that ends without it.
+/// A liveness property that is still unmet at the end of the run counts as violated.
 fn is_broken(run: &Run, property: &str) -> bool {
     let mut judged = run.verdicts.iter().filter(|judged| judged.property.id == property);
     judged.any(|judged| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
