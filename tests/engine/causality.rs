@@ -36,12 +36,12 @@ impl Future {
             future.reaches(node, begins);
         }
         for run in runs {
-            future.strikes_links(&run.trace, fault, begins);
+            future.add_network_effects(&run.trace, fault, begins);
         }
         loop {
             let before = future.0.clone();
             for run in runs {
-                future.spreads(&run.trace);
+                future.propagate(&run.trace);
             }
             if future.0 == before {
                 return future;
@@ -50,7 +50,7 @@ impl Future {
     }
 
     /// The fault's direct effects on messages and connections.
-    fn strikes_links(&mut self, trace: &Trace, fault: &Fault, begins: Instant) {
+    fn add_network_effects(&mut self, trace: &Trace, fault: &Fault, begins: Instant) {
         let strikes = |from: NodeId, to: NodeId| match fault {
             Fault::Partition { groups, one_way, .. } => {
                 let side = |node: NodeId| groups.iter().position(|group| group.contains(&node));
@@ -76,7 +76,7 @@ impl Future {
     }
 
     /// Propagates the influence along messages and disconnects.
-    fn spreads(&mut self, trace: &Trace) {
+    fn propagate(&mut self, trace: &Trace) {
         for message in &trace.messages {
             let felt = self.0[message.name.from.index()];
             let sent = trace.steps[message.sent as usize].at;

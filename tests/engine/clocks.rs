@@ -19,7 +19,7 @@ fn a_jump_moves_the_wall_clock_and_no_timer() {
 }
 
 #[test]
-fn a_rate_moves_timers_that_are_set() {
+fn drift_reschedules_pending_timers() {
     for (error_ppm, fires) in [(250_000, "84ms"), (-200_000, "120ms")] {
         let played = stage(&[ticking()]).fault(Fault::ClockRate { node: A, place: at(20), error_ppm }).run();
         assert_eq!(played.lines_of(A).last().expect("lines"), &format!("{fires} a fires tick.0*1"));
@@ -28,7 +28,7 @@ fn a_rate_moves_timers_that_are_set() {
 }
 
 #[test]
-fn a_rate_touches_no_other_node_and_later_timers_run_by_it() {
+fn drift_affects_later_timers_but_no_other_node() {
     let script =
         || vec![(Start, vec![Set("tick", Span::millis(10))]), (Fire("tick"), vec![Set("tock", Span::millis(10))])];
     let played =
@@ -47,7 +47,7 @@ fn neither_clock_stops_in_a_pause() {
 }
 
 #[test]
-fn clocks_go_on_while_a_node_is_down() {
+fn clocks_advance_while_a_node_is_down() {
     let played = stage(&[vec![]])
         .fault(Fault::Crash { node: A, place: at(10) })
         .fault(Fault::Restart { node: A, place: at(30) })
@@ -58,7 +58,7 @@ fn clocks_go_on_while_a_node_is_down() {
 proptest! {
     /// A timer fires at the first instant at which the local clock reaches its deadline, under any drift.
     #[test]
-    fn a_timer_fires_when_the_local_clock_says_so(
+    fn a_timer_fires_at_its_local_deadline(
         changes in proptest::collection::vec((0u64..150, -500_000i32..=500_000), 0..6),
         after in 0u64..200_000,
     ) {

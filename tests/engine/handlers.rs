@@ -106,7 +106,7 @@ fn nothing_is_durable_before_its_fsync_is_complete() {
 }
 
 #[test]
-fn a_place_counts_every_record_that_an_fsync_makes_durable() {
+fn every_record_covered_by_an_fsync_is_an_anchor() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync, Send(B, "done")])];
     for record in ["one", "two"] {
         let place = Place::After(Moment::Durable(own(A, record)));
@@ -152,7 +152,7 @@ fn an_fsync_after_a_restart_covers_nothing_from_before_the_crash() {
 }
 
 #[test]
-fn an_fsync_that_a_crash_cut_short_never_completes() {
+fn an_fsync_interrupted_by_a_crash_never_completes() {
     let script = vec![(Start, vec![Write("one"), Fsync, Send(B, "done")])];
     let played = stage(&[script, vec![]])
         .fault(Fault::Crash { node: A, place: at(2) })
@@ -176,7 +176,7 @@ fn an_fsync_that_a_crash_cut_short_never_completes() {
 }
 
 #[test]
-fn names_count_across_restarts() {
+fn ordinals_continue_across_restarts() {
     let script = vec![(Start, vec![Write("begun"), Send(B, "hello"), Set("tick", Span::millis(100))])];
     let played = stage(&[script, vec![]])
         .fault(Fault::Crash { node: A, place: at(10) })
@@ -225,7 +225,7 @@ fn after_a_pause_between_effects_the_rest_runs_unchecked_then_messages_then_time
 }
 
 #[test]
-fn a_timer_set_anew_on_waking_does_not_fire_at_once() {
+fn a_timer_reset_on_resume_does_not_fire_immediately() {
     let lease =
         vec![(Start, vec![Set("lease", Span::millis(5))]), (Receive("beat"), vec![Set("lease", Span::millis(5))])];
     let other = vec![(Start, vec![Set("wait", Span::millis(9))]), (Fire("wait"), vec![Send(A, "beat")])];
@@ -251,7 +251,7 @@ fn overlapping_pauses_end_when_the_last_does() {
 }
 
 #[test]
-fn what_reached_a_paused_process_dies_with_it() {
+fn a_crash_drops_the_inbox_of_a_paused_process() {
     let pause = Fault::Pause { node: B, place: at(0), lasting: Span::millis(100) };
     let played = stage(&[vec![(Start, vec![Send(B, "one")])], vec![]])
         .fault(pause)
@@ -294,7 +294,7 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
 }
 
 #[test]
-fn a_place_counts_only_what_the_node_gets_to() {
+fn a_dropped_message_triggers_no_receive_anchor() {
     let script = [vec![(Start, vec![Send(B, "one")])], vec![]];
     let gets = Moment::Receives(first(A, "one", B));
     for place in [Place::Before(gets), Place::After(gets)] {
@@ -307,7 +307,7 @@ fn a_place_counts_only_what_the_node_gets_to() {
 }
 
 #[test]
-fn several_faults_at_one_place_strike_in_the_order_of_the_list() {
+fn faults_at_one_anchor_are_injected_in_list_order() {
     let script = vec![(Start, vec![Write("one"), Send(B, "hello"), Send(B, "bye")])];
     let place = before_send(A, "bye", B);
     let played =
@@ -320,7 +320,7 @@ fn several_faults_at_one_place_strike_in_the_order_of_the_list() {
 }
 
 #[test]
-fn interventions_reach_the_process_and_on_its_disk_also_while_it_is_down() {
+fn interventions_reach_a_running_process_and_the_disk_of_a_crashed_one() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync]), (Intervene, vec![Send(B, "ouch")])];
     let poke = |millis| Fault::Intervention { node: A, place: at(millis), key: "poke", arguments: vec![] };
     let lose = |millis| Fault::Intervention { node: A, place: at(millis), key: "lose-record", arguments: vec![] };

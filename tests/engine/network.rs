@@ -22,17 +22,17 @@ fn idle() -> Script {
 }
 
 #[test]
-fn datagrams_are_lost_doubled_delayed_and_overtaken_as_the_faults_say() {
+fn faults_drop_duplicate_delay_and_reorder_datagrams() {
     let script = || stage(&[vec![(Start, vec![Send(B, "one"), Send(B, "two")])], idle()]);
     let one = first(A, "one", B);
     assert_eq!(script().run().seen(B), ["start", "one from a", "two from a"]);
     let lost = script().fault(Fault::Drop { message: one }).run();
     assert_eq!(lost.seen(B), ["start", "two from a"]);
     assert!(lost.lines().contains(&"1ms b loses a:one.0:b*1 (Dropped)".to_string()));
-    let doubled = script().fault(Fault::Duplicate { message: one, after: Span::millis(3) }).run();
-    assert_eq!(doubled.seen(B), ["start", "one from a", "two from a", "one from a"]);
-    assert_eq!(doubled.trace.messages[0].ends.len(), 2);
-    assert_eq!(doubled.trace.end(), instant(4));
+    let duplicated = script().fault(Fault::Duplicate { message: one, after: Span::millis(3) }).run();
+    assert_eq!(duplicated.seen(B), ["start", "one from a", "two from a", "one from a"]);
+    assert_eq!(duplicated.trace.messages[0].ends.len(), 2);
+    assert_eq!(duplicated.trace.end(), instant(4));
     let overtaken = script().fault(Fault::Delay { message: one, by: Span::millis(2) }).run();
     assert_eq!(overtaken.seen(B), ["start", "two from a", "one from a"]);
     assert_eq!(overtaken.trace.messages[0].due, instant(1), "when it would have been");
@@ -64,7 +64,7 @@ fn a_partition_loses_datagrams_and_holds_connections_until_it_heals() {
 }
 
 #[test]
-fn a_partition_longer_than_the_time_out_breaks_connections_at_both_ends() {
+fn a_partition_longer_than_the_timeout_breaks_connections_at_both_ends() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
     let broken = script().fault(cut(&[&[A], &[B]], 2, Some(200))).run();
     assert_eq!(broken.seen(A), ["start", "fire wait", "lost b"]);
@@ -75,7 +75,7 @@ fn a_partition_longer_than_the_time_out_breaks_connections_at_both_ends() {
 }
 
 #[test]
-fn what_is_on_its_way_when_a_cut_begins_is_lost_and_when_it_has_ended_arrives() {
+fn a_partition_drops_an_in_flight_datagram_unless_it_heals_first() {
     let script = || stage(&[vec![(Start, vec![Send(B, "one")])], idle()]).link(A, B, Span::millis(10));
     assert_eq!(script().fault(cut(&[&[A], &[B]], 5, Some(20))).run().seen(B), ["start"]);
     assert_eq!(script().fault(cut(&[&[A], &[B]], 5, Some(2))).run().seen(B), ["start", "one from a"]);
@@ -99,7 +99,7 @@ fn a_one_way_partition_stops_its_first_group_only() {
 }
 
 #[test]
-fn several_groups_are_cut_from_each_other_and_nodes_in_none_reach_all() {
+fn a_partition_separates_all_groups_but_not_unlisted_nodes() {
     let says = |others: [NodeId; 3]| later(5, others.map(|other| Send(other, "hello")).to_vec());
     let d = NodeId(3);
     let script = [says([B, C, d]), says([A, C, d]), says([A, B, d]), says([A, B, C])];
@@ -110,7 +110,7 @@ fn several_groups_are_cut_from_each_other_and_nodes_in_none_reach_all() {
 }
 
 #[test]
-fn overlapping_cuts_heal_one_by_one() {
+fn overlapping_partitions_heal_independently() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
     let played = script().fault(cut(&[&[A], &[B]], 2, Some(10))).fault(cut(&[&[B], &[A]], 4, Some(30))).run();
     assert!(played.lines().contains(&"35ms b gets a:one.0:b*1".to_string()), "{:#?}", played.lines());
@@ -118,7 +118,7 @@ fn overlapping_cuts_heal_one_by_one() {
 }
 
 #[test]
-fn a_heal_in_one_direction_leaves_the_other_to_its_time_out() {
+fn a_connection_times_out_if_only_one_direction_heals() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), later(8, vec![Tell(A, "two")])]);
     let one_way = |from, to, lasting: Option<u64>| Fault::Partition {
         groups: vec![vec![from], vec![to]],
@@ -133,7 +133,7 @@ fn a_heal_in_one_direction_leaves_the_other_to_its_time_out() {
 }
 
 #[test]
-fn a_heal_takes_nothing_from_a_delay() {
+fn healing_does_not_shorten_a_delay() {
     let script = || stage(&[later(5, vec![Tell(B, "one"), Tell(B, "two")]), idle()]);
     let played = script()
         .fault(cut(&[&[A], &[B]], 2, Some(10)))
@@ -144,7 +144,7 @@ fn a_heal_takes_nothing_from_a_delay() {
 }
 
 #[test]
-fn a_cut_takes_nothing_from_what_has_reached_a_paused_node() {
+fn a_partition_does_not_affect_the_inbox_of_a_paused_node() {
     let script = || stage(&[later(5, vec![Send(B, "datagram"), Tell(B, "one"), Tell(B, "two")]), idle()]);
     let pause = Fault::Pause { node: B, place: at(2), lasting: Span::millis(30) };
     let played = script().fault(pause).fault(cut(&[&[A], &[B]], 10, None)).run();
@@ -154,7 +154,7 @@ fn a_cut_takes_nothing_from_what_has_reached_a_paused_node() {
 }
 
 #[test]
-fn a_pause_that_meets_a_cut_breaks_no_connection_without_cause() {
+fn a_pause_overlapping_a_short_partition_breaks_no_connection() {
     // The partition blocks the first message. The second is sent after it heals, while the receiver is paused.
     let script = || {
         stage(&[
@@ -177,7 +177,7 @@ fn a_pause_that_meets_a_cut_breaks_no_connection_without_cause() {
 }
 
 #[test]
-fn what_the_network_loses_is_lost_whatever_its_receiver_does() {
+fn a_message_is_dropped_even_while_its_receiver_is_paused() {
     let script = || stage(&[later(5, vec![Send(B, "one")]), idle()]);
     let played = script()
         .fault(Fault::Pause { node: B, place: at(2), lasting: Span::millis(30) })
@@ -199,7 +199,7 @@ fn a_crash_breaks_connections_at_both_ends() {
 }
 
 #[test]
-fn a_power_loss_tells_nobody_until_a_time_out_or_the_machine_is_back() {
+fn a_power_loss_is_detected_only_by_timeout_or_restart() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
     let power = Fault::PowerLoss { node: B, place: at(20), kept: 0 };
     assert!(script().fault(power.clone()).run().lines().contains(&"70ms a is told that b is gone".to_string()));
@@ -208,11 +208,11 @@ fn a_power_loss_tells_nobody_until_a_time_out_or_the_machine_is_back() {
 }
 
 #[test]
-fn behind_a_partition_a_crash_is_learned_of_by_time_out_or_when_it_heals() {
+fn a_crash_behind_a_partition_is_detected_by_timeout_or_on_healing() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
     let crash = Fault::Crash { node: B, place: at(20) };
-    let for_ever = script().fault(cut(&[&[A], &[B]], 15, None)).fault(crash.clone()).run();
-    assert!(for_ever.lines().contains(&"70ms a is told that b is gone".to_string()));
+    let permanent = script().fault(cut(&[&[A], &[B]], 15, None)).fault(crash.clone()).run();
+    assert!(permanent.lines().contains(&"70ms a is told that b is gone".to_string()));
     let healed = script().fault(cut(&[&[A], &[B]], 15, Some(20))).fault(crash).run();
     assert!(healed.lines().contains(&"36ms a is told that b is gone".to_string()), "{:#?}", healed.lines());
 }
@@ -239,12 +239,12 @@ fn a_connection_ends_before_the_next_one_begins() {
     assert_eq!(played.seen(B), ["start", "anew from a"]);
     assert!(played.lines().contains(&"22ms b loses a:stale.0:b*1 (ConnectionBroken)".to_string()));
     // The same holds if A is paused throughout.
-    let asleep = crash(script()).fault(Fault::Pause { node: A, place: at(22), lasting: Span::millis(40) }).run();
-    assert_eq!(asleep.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
+    let paused = crash(script()).fault(Fault::Pause { node: A, place: at(22), lasting: Span::millis(40) }).run();
+    assert_eq!(paused.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
 }
 
 #[test]
-fn a_node_hears_nothing_of_the_connections_of_its_last_life() {
+fn a_restarted_node_gets_no_disconnects_from_before_its_crash() {
     let script =
         || stage(&[vec![(Start, vec![Set("wait", Span::millis(5))]), (Fire("wait"), vec![Tell(B, "one")])], idle()]);
     let played = script()
@@ -316,8 +316,8 @@ fn any_fault() -> impl Strategy<Value = Fault> {
             lasting: Span::millis(lasting)
         }),
         (millis.clone(), proptest::option::of(0u64..40), any::<bool>(), any::<bool>()).prop_map(
-            |(from, lasting, one_way, turned)| Fault::Partition {
-                groups: if turned { vec![vec![B], vec![A]] } else { vec![vec![A], vec![B]] },
+            |(from, lasting, one_way, reversed)| Fault::Partition {
+                groups: if reversed { vec![vec![B], vec![A]] } else { vec![vec![A], vec![B]] },
                 one_way,
                 at: instant(from),
                 lasting: lasting.map(Span::millis),
@@ -335,7 +335,7 @@ const WORDS: [&str; 4] = ["w0", "w1", "w2", "w3"];
 proptest! {
     /// Under any faults, each incarnation of a connection delivers messages in order, without gaps or duplicates.
     #[test]
-    fn a_connection_neither_loses_nor_doubles_nor_reorders(faults in proptest::collection::vec(any_fault(), 0..6)) {
+    fn a_connection_is_fifo_without_gaps_or_duplicates(faults in proptest::collection::vec(any_fault(), 0..6)) {
         let talk = |to| {
             vec![
                 (Start, vec![Set("tick", Span::millis(3))]),

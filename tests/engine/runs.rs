@@ -28,7 +28,7 @@ pub fn scenario(protocol: &'static dyn Protocol, parameters: &[(&str, &str)], fa
 }
 
 #[test]
-fn every_entry_of_the_lease_ends_in_its_verdicts() {
+fn every_lease_scenario_has_its_expected_verdicts() {
     for listed in CATALOGUE.entries() {
         let run = Run::of(listed.scenario());
         for expectation in listed.entry.expected.iter() {
@@ -61,7 +61,7 @@ fn a_run_is_a_pure_function_of_its_scenario() {
 }
 
 #[test]
-fn a_run_says_how_it_ended() {
+fn a_run_reports_why_it_ended() {
     let calm = Run::of(scenario(&Lease, &[], &[]));
     assert_eq!(calm.ending, Ending::Quiescent);
     let short = Run::of(Scenario { until: Span::millis(20), ..scenario(&Lease, &[], &[]) });
@@ -80,7 +80,7 @@ fn a_run_says_how_it_ended() {
 }
 
 #[test]
-fn many_events_spread_over_time_meet_no_limit_per_instant() {
+fn the_per_instant_limit_resets_when_time_advances() {
     let mut ticking = stage(&[
         vec![
             (Start, vec![Set("tick", Span::millis(1))]),

@@ -17,9 +17,9 @@ use std::sync::Arc;
 /// A node's state as observed during the run.
 type Seen = (Option<Face>, Status, Vec<Condition>, Clock);
 
-struct Nobody;
+struct NoWatcher;
 
-impl Watcher for Nobody {
+impl Watcher for NoWatcher {
     fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
 }
 
@@ -28,7 +28,7 @@ fn noted(scenario: &Scenario) -> Vec<Vec<Seen>> {
     let topology = scenario.protocol.topology(&scenario.values);
     let until = Instant::START + scenario.until;
     let mut driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, Limits::default());
-    let mut recording = Recording::new(topology.nodes.len(), scenario.faults.len(), Nobody);
+    let mut recording = Recording::new(topology.nodes.len(), scenario.faults.len(), NoWatcher);
     let mut noted: Vec<Vec<Seen>> = Vec::new();
     let mut steps = 0;
     while driver.advance(&mut recording).is_none() {
@@ -81,7 +81,7 @@ fn scenarios() -> Vec<Scenario> {
 }
 
 #[test]
-fn a_scene_is_what_the_run_was_then() {
+fn replayed_scenes_match_the_original_run() {
     let mut events = 0;
     for scenario in scenarios() {
         let noted = noted(&scenario);
@@ -107,7 +107,7 @@ fn a_scene_is_what_the_run_was_then() {
 }
 
 #[test]
-fn every_step_belongs_to_its_event_and_every_message_knows_its_ends() {
+fn steps_events_and_messages_are_cross_referenced() {
     for scenario in scenarios() {
         let trace = Run::of(scenario).trace;
         for (index, step) in trace.steps.iter().enumerate() {
@@ -151,7 +151,7 @@ fn an_effect_follows_an_event_of_its_own_node() {
 }
 
 #[test]
-fn stretches_are_the_conditions_of_the_scenes() {
+fn recorded_intervals_match_node_conditions() {
     for scenario in scenarios() {
         let noted = noted(&scenario);
         let run = Run::of(scenario);
@@ -169,7 +169,7 @@ fn stretches_are_the_conditions_of_the_scenes() {
                 open[stretch.node.index()].retain(|what| *what != stretch.what);
             }
             let step = run.trace.event(event);
-            if matches!(step.kind, StepKind::Lose(..)) || is_of_a_link(&run, step) {
+            if matches!(step.kind, StepKind::Lose(..)) || is_network_fault(&run, step) {
                 continue;
             }
             let (_, status, conditions, _) = &noted[event as usize][step.node.index()];
@@ -189,7 +189,7 @@ fn stretches_are_the_conditions_of_the_scenes() {
 }
 
 /// Whether the step is a network fault, which is recorded at a node without acting on it.
-fn is_of_a_link(run: &Run, step: Step) -> bool {
+fn is_network_fault(run: &Run, step: Step) -> bool {
     match step.kind {
         StepKind::Strike(fault) | StepKind::Heal(fault) => run.scenario.faults[usize::from(fault)].node().is_none(),
         _ => false,

@@ -25,7 +25,7 @@ fn runs() -> impl Iterator<Item = Run> {
 }
 
 #[test]
-fn a_link_of_it_reads_back_as_itself() {
+fn links_round_trip() {
     for listed in KNOWN.entries() {
         let link = Link::of_entry(listed);
         let run = Run::of(listed.scenario());
@@ -40,7 +40,7 @@ fn a_link_of_it_reads_back_as_itself() {
 }
 
 #[test]
-fn its_queue_shows_how_much_of_the_lease_is_left() {
+fn the_queue_panel_shows_the_remaining_lease() {
     let lease = 30_000;
     let mut left = Vec::new();
     for scene in Run::of(scenario(&Lease, &[("lease", "30ms")], &[])).scenes() {
@@ -54,7 +54,7 @@ fn its_queue_shows_how_much_of_the_lease_is_left() {
 }
 
 #[test]
-fn its_pictures_show_every_message_and_every_event() {
+fn diagrams_show_every_message_and_event() {
     for run in runs() {
         for scale in [Scale::Folded, Scale::True] {
             let axis = Axis::of(&run, scale);
@@ -81,7 +81,7 @@ fn its_pictures_show_every_message_and_every_event() {
 }
 
 #[test]
-fn it_comes_back_from_the_worker_as_it_went() {
+fn runs_survive_worker_transfer() {
     for run in runs() {
         let back = WireRun::of(&run).into_run(run.scenario.clone()).expect("it fits its protocol");
         assert_eq!(back.digest, run.digest);
@@ -93,7 +93,7 @@ fn it_comes_back_from_the_worker_as_it_went() {
 }
 
 #[test]
-fn it_compares_with_itself_and_carries_over_to_others() {
+fn runs_can_be_compared_and_carried_to_other_protocols() {
     for run in runs() {
         assert!(first_difference(&run, &run).is_none());
         let again = carry(&run, &Lease);
@@ -110,7 +110,7 @@ fn it_compares_with_itself_and_carries_over_to_others() {
 }
 
 #[test]
-fn faults_carry_over_by_what_a_node_is() {
+fn faults_carry_over_by_node_position() {
     let run = Run::of(scenario(&Lease, &[], &["crash=s@3ms", "pause=c2@4ms+5ms"]));
     for protocol in CATALOGUE {
         let carried = carry(&run, *protocol);
@@ -129,7 +129,7 @@ proptest! {
 
     /// Any scenario round-trips through a link and can be drawn.
     #[test]
-    fn any_scenario_of_it_is_a_link(
+    fn any_scenario_round_trips_through_a_link(
         seed in any::<u64>(),
         parameters in any::<[u32; 16]>(),
         faults in proptest::collection::vec(any_picks(), 0..4),

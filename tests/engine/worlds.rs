@@ -35,7 +35,7 @@ fn fingerprints_at(stage: &Stage, millis: &[u64]) -> Vec<u64> {
 }
 
 #[test]
-fn a_retry_loop_closes() {
+fn a_retry_loop_revisits_its_state() {
     // B writes nothing here, because a growing disk would make every state new.
     let mut scripts = retrying();
     scripts[1] = vec![(Receive("ping"), vec![Send(A, "pong")])];
@@ -49,7 +49,7 @@ fn a_retry_loop_closes() {
 }
 
 #[test]
-fn what_differs_in_its_future_is_another_world() {
+fn states_with_different_futures_have_different_fingerprints() {
     let scripts = retrying();
     let stage = stage(&scripts).with_memory(Memory::Nothing, &scripts);
     let plain = fingerprints_at(&stage, &[5])[0];
@@ -67,7 +67,7 @@ fn what_differs_in_its_future_is_another_world() {
 }
 
 #[test]
-fn the_notice_of_a_broken_connection_is_part_of_the_world() {
+fn a_pending_disconnect_is_part_of_the_state() {
     let script = [vec![(Start, vec![Tell(B, "told")])], vec![]];
     let crash = |from| stage(&script).fault(Fault::Crash { node: B, place: at(from) }).link(B, A, Span::millis(10));
     let [pending, told] = fingerprints_at(&crash(5), &[6, 16])[..] else { panic!("two") };
@@ -75,7 +75,7 @@ fn the_notice_of_a_broken_connection_is_part_of_the_world() {
 }
 
 #[test]
-fn equal_messages_add_up_and_never_cancel() {
+fn datagrams_are_hashed_as_a_multiset() {
     let send = |count: usize, word| {
         let script = [vec![(Start, vec![Send(B, word); count])], vec![]];
         fingerprints_at(&stage(&script).with_memory(Memory::Nothing, &script), &[0])[0]
@@ -99,13 +99,13 @@ fn equal_messages_add_up_and_never_cancel() {
 }
 
 #[test]
-fn a_doubled_message_is_two_messages() {
+fn a_duplicated_message_equals_two_sends() {
     let once = [vec![(Start, vec![Send(B, "x")])], vec![]];
     let twice = [vec![(Start, vec![Send(B, "x"), Send(B, "x")])], vec![]];
-    let doubled = Fault::Duplicate { message: first(A, "x", B), after: Span::ZERO };
-    let doubled = stage(&once).with_memory(Memory::Nothing, &once).fault(doubled);
+    let duplicated = Fault::Duplicate { message: first(A, "x", B), after: Span::ZERO };
+    let duplicated = stage(&once).with_memory(Memory::Nothing, &once).fault(duplicated);
     let sent_twice = stage(&twice).with_memory(Memory::Nothing, &twice);
-    assert_eq!(fingerprints_at(&doubled, &[0]), fingerprints_at(&sent_twice, &[0]));
+    assert_eq!(fingerprints_at(&duplicated, &[0]), fingerprints_at(&sent_twice, &[0]));
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn ends(mut world: World) -> bool {
 }
 
 #[test]
-fn always_the_first_action_leads_to_quiescence_or_round_a_loop() {
+fn taking_the_first_action_reaches_quiescence_or_a_cycle() {
     assert!(ends(starts()[0].clone()), "without faults every client is served");
     // Messages to a node that never resumes accumulate without bound.
     let awake = |world: &World| (0..5).all(|node| world.status(NodeId(node)) != Status::Paused);
@@ -192,7 +192,7 @@ proptest! {
 
     /// In any interleaving, nothing panics, every action has an effect, and equal states enable the same actions.
     #[test]
-    fn random_walks_never_panic_and_equal_worlds_allow_the_same(picks in proptest::collection::vec(any::<u32>(), 2_000)) {
+    fn random_walks_never_panic_and_equal_states_enable_the_same_actions(picks in proptest::collection::vec(any::<u32>(), 2_000)) {
         let starts = starts();
         let mut world = starts[picks[0] as usize % starts.len()].clone();
         let mut known: BTreeMap<u64, Vec<Action>> = BTreeMap::new();
@@ -212,7 +212,7 @@ proptest! {
 }
 
 #[test]
-fn what_cannot_happen_does_nothing() {
+fn a_disabled_action_is_a_no_op() {
     for world in starts() {
         let mut same = world.clone();
         for node in (0..9).map(NodeId) {
@@ -242,7 +242,7 @@ impl faultline::sim::recorder::Recorder for Counter {
 }
 
 #[test]
-fn untimed_a_node_starts_before_anything_reaches_it_and_performs_before_it_hears_more() {
+fn untimed_a_node_starts_and_applies_its_effects_before_receiving() {
     let script = [vec![(Start, vec![Send(B, "one"), Send(B, "two")])], vec![]];
     let mut world = stage(&script).driver().world().clone();
     world.apply(Action::Start(A), &mut Silent);
@@ -267,7 +267,7 @@ fn untimed_messages_on_a_connection_arrive_in_order() {
 }
 
 #[test]
-fn untimed_a_connection_across_a_cut_is_held_and_may_break() {
+fn untimed_a_partitioned_connection_blocks_and_may_break() {
     let script = [vec![(Start, vec![Tell(B, "one"), Tell(B, "two")])], vec![]];
     let cut = Fault::Partition { groups: vec![vec![A], vec![B]], one_way: false, at: instant(0), lasting: None };
     let mut driver = stage(&script).fault(cut).until(Span::ZERO).driver();
@@ -282,7 +282,7 @@ fn untimed_a_connection_across_a_cut_is_held_and_may_break() {
 }
 
 #[test]
-fn the_run_of_a_snapshot_is_the_run() {
+fn a_run_resumed_from_a_snapshot_has_the_same_digest() {
     let Scenario { protocol, values, seed, faults, .. } =
         scenario(&Lease, &[("turns", "4")], &["crash=s@12ms", "restart=s@20ms", "drop=s:extended.1:c3"]);
     let topology = protocol.topology(&values);

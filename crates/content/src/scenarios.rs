@@ -23,13 +23,13 @@ pub fn compile(document: &Document) -> Result<String> {
     let Some((first, others)) = scenarios.split_first() else { return Err(root.error("there is no [scenario.<id>]")) };
     let mut code = format!("pub const FIRST: Entry = {first};\n");
     code += &format!("pub static ENTRIES: &[Entry] = &[FIRST, {}];\n", others.join(",\n"));
-    for (place, (name, node)) in root.entries_of("suggestion")?.into_iter().enumerate() {
+    for (index, (name, node)) in root.entries_of("suggestion")?.into_iter().enumerate() {
         compiler.require_use("suggestion", name, node)?;
-        code += &format!("const SUGGESTION_{place}: Suggestion = {};\n", compiler.suggestion(node)?);
+        code += &format!("const SUGGESTION_{index}: Suggestion = {};\n", compiler.suggestion(node)?);
     }
-    for (place, (name, node)) in root.entries_of("baseline")?.into_iter().enumerate() {
+    for (index, (name, node)) in root.entries_of("baseline")?.into_iter().enumerate() {
         compiler.require_use("baseline", name, node)?;
-        code += &format!("const BASELINE_{place}: &[Expectation] = &[{}];\n", compiler.expectations(node.entries()?)?);
+        code += &format!("const BASELINE_{index}: &[Expectation] = &[{}];\n", compiler.expectations(node.entries()?)?);
     }
     for (condition, message) in &compiler.assertions {
         code += &format!("const _: () = assert!({condition}, \"{{}}\", {message:?});\n");
@@ -115,10 +115,10 @@ impl<'a> Compiler<'a> {
 
     /// The constant that holds a suggestion or a baseline.
     fn constant(&mut self, table: &'a str, name: &'a str, node: Node) -> Result<String> {
-        let place = self.root.entries_of(table)?.iter().position(|(known, _)| *known == name);
-        let place = place.ok_or_else(|| node.error(format!("there is no [{table}.{name}] in this file")))?;
+        let index = self.root.entries_of(table)?.iter().position(|(known, _)| *known == name);
+        let index = index.ok_or_else(|| node.error(format!("there is no [{table}.{name}] in this file")))?;
         self.used.insert((table, name));
-        Ok(format!("{}_{place}", table.to_uppercase()))
+        Ok(format!("{}_{index}", table.to_uppercase()))
     }
 
     fn require_use(&self, table: &str, name: &str, node: Node) -> Result<()> {

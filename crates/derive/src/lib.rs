@@ -13,7 +13,7 @@ use syn::{
 };
 
 /// A parsed naming attribute, such as `#[request("ask", "申请", "…")]`, with its doc paragraph.
-struct Words {
+struct Naming {
     /// The attribute's name.
     form: Ident,
     english: String,
@@ -60,25 +60,25 @@ fn paragraphs(attributes: &[Attribute]) -> Vec<String> {
 }
 
 /// Parses an item's naming attributes, and pairs each with one paragraph of its doc comment.
-fn words(of: &Ident, attributes: &[Attribute], forms: &[&str]) -> Result<Vec<Words>> {
+fn namings(of: &Ident, attributes: &[Attribute], forms: &[&str]) -> Result<Vec<Naming>> {
     let missing = |what: String| Error::new(of.span(), what);
     let mut paragraphs = paragraphs(attributes).into_iter();
-    let is_word = |attribute: &&Attribute| forms.iter().any(|form| attribute.path().is_ident(form));
-    let all = attributes.iter().filter(is_word).map(|attribute| {
+    let is_naming = |attribute: &&Attribute| forms.iter().any(|form| attribute.path().is_ident(form));
+    let all = attributes.iter().filter(is_naming).map(|attribute| {
         let english = paragraphs.next().filter(|english| !english.is_empty());
         let english =
-            english.ok_or_else(|| missing(format!("`{of}` needs a doc comment: it is what the page says of it")))?;
+            english.ok_or_else(|| missing(format!("`{of}` needs a doc comment: it is the English text in the UI")))?;
         let Arguments(key, label, chinese, rest) = attribute.parse_args()?;
-        Ok(Words { form: attribute.path().require_ident()?.clone(), english, key, label, chinese, rest })
+        Ok(Naming { form: attribute.path().require_ident()?.clone(), english, key, label, chinese, rest })
     });
-    let all = all.collect::<Result<Vec<Words>>>()?;
+    let all = all.collect::<Result<Vec<Naming>>>()?;
     if all.is_empty() {
-        return Err(missing(format!("`{of}` needs its words: `#[{}(\"key\", \"中文\", …)]`", forms[0])));
+        return Err(missing(format!("`{of}` needs a naming attribute: `#[{}(\"key\", \"中文\", …)]`", forms[0])));
     }
     Ok(all)
 }
 
-const WORDS: [&str; 5] = ["word", "request", "commit", "abort", "decision"];
+const NAMING_ATTRIBUTES: [&str; 5] = ["word", "request", "commit", "abort", "decision"];
 
 /// Implements `Named` for a message, record or timer type, and lists its glossary entries in `TERMS`.
 ///
@@ -102,7 +102,7 @@ pub fn named(input: TokenStream) -> TokenStream {
                     arms.add(ident, quote!(#name::#ident), &attributes, &variant.fields)?;
                 }
             }
-            Data::Union(_) => return Err(Error::new(name.span(), "a union says nothing")),
+            Data::Union(_) => return Err(Error::new(name.span(), "`Named` cannot be derived for a union")),
         }
         let Arms { kinds, subjects, tones, terms } = arms;
         let (generics, arguments, bounds) = input.generics.split_for_impl();
@@ -135,7 +135,9 @@ impl Arms {
         let named = quote!(::faultline::derived::Named);
         let members: Vec<Member> = fields.members().collect();
         if find("inner").is_some() {
-            let [inner] = &members[..] else { return Err(Error::new(of.span(), "it carries one thing")) };
+            let [inner] = &members[..] else {
+                return Err(Error::new(of.span(), "`#[inner]` requires exactly one field"));
+            };
             self.kinds.extend(quote!(#path { #inner: inner } => #named::kind(inner),));
             self.subjects.extend(quote!(#path { #inner: inner } => #named::subject(inner),));
             self.tones.extend(quote!(#path { #inner: inner } => #named::tone(inner),));
@@ -169,9 +171,9 @@ impl Arms {
             self.tones.extend(quote!(#path { .. } => #reply,));
             return Ok(());
         }
-        let all = words(of, attributes, &WORDS)?;
+        let all = namings(of, attributes, &NAMING_ATTRIBUTES)?;
         let last = all.len() - 1;
-        for (number, Words { form, english, key, label, chinese, rest }) in all.into_iter().enumerate() {
+        for (number, Naming { form, english, key, label, chinese, rest }) in all.into_iter().enumerate() {
             let outcome = quote!(::faultline::derived::Outcome);
             let (when, decided) = match form.to_string().as_str() {
                 "request" => (quote!(_), quote!(Request)),
@@ -183,9 +185,9 @@ impl Arms {
             let tone = tone(decided);
             // The last attribute is the fallback.
             if number < last {
-                let is_meant = quote!(if matches!(::core::option::Option::<#outcome>::from(*outcome), #when));
-                self.kinds.extend(quote!(#path { outcome, .. } #is_meant => #key,));
-                self.tones.extend(quote!(#path { outcome, .. } #is_meant => #tone,));
+                let guard = quote!(if matches!(::core::option::Option::<#outcome>::from(*outcome), #when));
+                self.kinds.extend(quote!(#path { outcome, .. } #guard => #key,));
+                self.tones.extend(quote!(#path { outcome, .. } #guard => #tone,));
             } else {
                 let decides = if form == "decision" { quote!(outcome,) } else { quote!() };
                 self.kinds.extend(quote!(#path { .. } => #key,));
@@ -210,16 +212,18 @@ pub fn choices(input: TokenStream) -> TokenStream {
     derived(input, |input| {
         let name = &input.ident;
         let Data::Enum(data) = &input.data else {
-            return Err(Error::new(name.span(), "choices are an enum's variants"));
+            return Err(Error::new(name.span(), "`Choices` can only be derived for an enum"));
         };
         let (mut all, mut keys, mut of) = (Code::new(), Code::new(), Code::new());
         for variant in &data.variants {
             let ident = &variant.ident;
-            let mut said = words(ident, &variant.attrs, &["word", "mistake"])?;
-            let Words { form, english, key, chinese, rest, .. } = said.remove(0);
+            let mut declared = namings(ident, &variant.attrs, &["word", "mistake"])?;
+            let Naming { form, english, key, chinese, rest, .. } = declared.remove(0);
             let breaks = match (form == "mistake", rest) {
                 (true, Some(property)) => quote!(::core::option::Option::Some(#property.id)),
-                (true, None) => return Err(Error::new(form.span(), "which property does it break?")),
+                (true, None) => {
+                    return Err(Error::new(form.span(), "a mistake must name the property that it violates"));
+                }
                 (false, _) => quote!(::core::option::Option::None),
             };
             all.extend(quote!(::faultline::derived::Choice {

@@ -103,8 +103,8 @@ impl Way {
     /// The link that runs this strategy under a workload.
     pub fn under(&self, load: &Load) -> String {
         let accident = load.accident.and_then(|place| self.accidents.get(place)).copied().unwrap_or_default();
-        let said: Vec<&str> = [self.parameters, load.link, accident].concat();
-        let mark = if said.is_empty() { "" } else { "?" };
-        format!("1/{}{mark}{}", self.protocol, said.join("&"))
+        let query: Vec<&str> = [self.parameters, load.link, accident].concat();
+        let mark = if query.is_empty() { "" } else { "?" };
+        format!("1/{}{mark}{}", self.protocol, query.join("&"))
     }
 }

@@ -252,7 +252,10 @@ pub const fn joined<const COUNT: usize>(groups: &[&[Term]]) -> [Term; COUNT] {
             continue;
         }
         let Term { kind, label, gloss } = &groups[group][at];
-        std::mem::forget(std::mem::replace(&mut all[to], Term { kind, label: same(label), gloss: same(gloss) }));
+        std::mem::forget(std::mem::replace(
+            &mut all[to],
+            Term { kind, label: clone_static(label), gloss: clone_static(gloss) },
+        ));
         (at, to) = (at + 1, to + 1);
     }
     all
@@ -272,14 +275,14 @@ pub const fn chosen_terms<const COUNT: usize>(groups: &[&[Term]], kinds: [&str; 
 const fn find(groups: &[&[Term]], wanted: &str) -> Term {
     let (mut group, mut at) = (0, 0);
     loop {
-        assert!(group < groups.len(), "no such word");
+        assert!(group < groups.len(), "no term of this kind");
         if at == groups[group].len() {
             (group, at) = (group + 1, 0);
             continue;
         }
         let Term { kind, label, gloss } = &groups[group][at];
         if is_same(kind.as_bytes(), wanted.as_bytes()) {
-            return Term { kind, label: same(label), gloss: same(gloss) };
+            return Term { kind, label: clone_static(label), gloss: clone_static(gloss) };
         }
         at += 1;
     }
@@ -294,9 +297,9 @@ pub(crate) const fn is_same(one: &[u8], other: &[u8]) -> bool {
 }
 
 /// Clones a static text in a const context.
-const fn same(text: &Text) -> Text {
+const fn clone_static(text: &Text) -> Text {
     match (&text.en, &text.zh) {
         (Cow::Borrowed(en), Cow::Borrowed(zh)) => Text::new(en, zh),
-        _ => panic!("a term's words are fixed"),
+        _ => panic!("a term's text must be static"),
     }
 }

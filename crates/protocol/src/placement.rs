@@ -105,10 +105,10 @@ impl Placement {
             place.and_then(|place| ring.owners.get(usize::from(place))).is_some_and(is)
         };
         let moved = || self.now.iter().zip(before).filter(|(now, was)| now != was);
-        let had_to = |(now, was): &(&Option<u16>, &Option<u16>)| {
+        let is_unavoidable = |(now, was): &(&Option<u16>, &Option<u16>)| {
             !is(was, |owner| owner.available) || !is(now, |owner| owner.was_available)
         };
-        Some(Moved { keys: moved().count() as u32, ideal: moved().filter(had_to).count() as u32 })
+        Some(Moved { keys: moved().count() as u32, ideal: moved().filter(is_unavoidable).count() as u32 })
     }
 
     /// The skew of ring ownership, which is the expected skew for uniformly random keys.
@@ -122,17 +122,17 @@ impl Placement {
     }
 
     fn evenness(&self, ring: &HashRing, of: fn(&Share) -> u32) -> Option<Evenness> {
-        let there = || ring.owners.iter().zip(&self.shares).filter(|(owner, _)| owner.available);
+        let members = || ring.owners.iter().zip(&self.shares).filter(|(owner, _)| owner.available);
         let has = |(_, share): (_, &Share)| u64::from(of(share));
-        let all: u64 = there().map(has).sum();
-        let weights: u64 = there().map(|(owner, _)| u64::from(owner.weight)).sum();
+        let all: u64 = members().map(has).sum();
+        let weights: u64 = members().map(|(owner, _)| u64::from(owner.weight)).sum();
         // The actual share divided by the weighted fair share.
         let of_fair = |(owner, share): (&Owner, &Share)| {
-            let meant = u128::from(all) * u128::from(owner.weight);
-            let thousandths = (u128::from(of(share)) * u128::from(weights) * 1_000 + meant / 2).checked_div(meant)?;
+            let fair = u128::from(all) * u128::from(owner.weight);
+            let thousandths = (u128::from(of(share)) * u128::from(weights) * 1_000 + fair / 2).checked_div(fair)?;
             u32::try_from(thousandths).ok()
         };
-        let each = || there().filter_map(of_fair);
+        let each = || members().filter_map(of_fair);
         Some(Evenness { most: each().max()?, least: each().min()? })
     }
 
@@ -143,9 +143,9 @@ impl Placement {
         let (before, from) = self.arcs.split_at(first);
         let mut arrived = false;
         from.iter().chain(before).copied().take_while(move |arc| {
-            let goes_on = !arrived;
+            let continues = !arrived;
             arrived |= arc.owner == owner;
-            goes_on
+            continues
         })
     }
 }

@@ -17,10 +17,10 @@ pub struct Setting<T> {
 }
 
 /// The source shown for a default that cites none.
-const OURS: (&str, &str) = ("the laboratory's own", "本实验室自定");
+const DEFAULT_SOURCE: (&str, &str) = ("Faultline's default", "Faultline 自定");
 
 const fn setting<T: Read>(key: &'static str, kind: ParameterKind) -> Setting<T> {
-    Setting { key, kind, name: (key, key), help: (key, key), source: OURS, read: T::read }
+    Setting { key, kind, name: (key, key), help: (key, key), source: DEFAULT_SOURCE, read: T::read }
 }
 
 pub const fn number<T: Number>(key: &'static str, range: RangeInclusive<u32>, default: u32) -> Setting<T> {
@@ -40,8 +40,8 @@ pub const fn choice<T: Choices>(key: &'static str) -> Setting<T> {
 pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake")
         .named("Mistake", "故意的错误")
-        .help("One line of the protocol, written wrongly on purpose.", "故意写错协议中的一行。")
-        .source("each breaks one guarantee, in a scenario of its own", "每个错误破坏一项保证，各有场景演示")
+        .help("A deliberate one-line bug in the protocol.", "在协议中故意引入一行 bug。")
+        .source("each violates one property and has its own scenario", "每个错误违反一条性质，各有对应场景")
 }
 
 /// A two-way choice that is false for the first option, which is the default.
@@ -111,7 +111,7 @@ impl<T> Setting<T> {
 
     pub fn of(&self, values: &Values) -> T {
         let value = values.get(self.key).and_then(|value| (self.read)(value, &self.kind));
-        value.unwrap_or_else(|| panic!("parameter {} is not declared so", self.key))
+        value.unwrap_or_else(|| panic!("parameter {} is not declared with this type", self.key))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Ordinal counters for message, record and timer names. Snapshots share their immutable layers, as in an LSM tree.
 
 use super::fingerprint::{Hasher, mix};
-use super::name::{Purpose, Uncounted};
+use super::name::{CounterKey, Purpose};
 use super::payload::Subject;
 use super::trace::NodeId;
 use crate::sorted::SortedMap;
@@ -41,12 +41,12 @@ impl Counts {
     }
 
     /// The ordinal that the next use of the name will have.
-    pub fn next(&self, name: &Uncounted) -> u32 {
+    pub fn next(&self, name: &CounterKey) -> u32 {
         self.kind(name).and_then(|kind| self.get(key(name, kind))).map_or(1, |count| count + 1)
     }
 
     /// Increments the name's counter and returns the new ordinal.
-    pub fn count(&mut self, name: &Uncounted) -> u32 {
+    pub fn count(&mut self, name: &CounterKey) -> u32 {
         let kind = self.kind_or_new(name);
         let key = key(name, kind);
         if let Some(paged) = &mut self.paged {
@@ -85,21 +85,21 @@ impl Counts {
     }
 
     /// All counters, sorted by name.
-    pub fn all(&self) -> BTreeMap<Uncounted, u32> {
+    pub fn all(&self) -> BTreeMap<CounterKey, u32> {
         let frozen = self.frozen.iter().flat_map(|layer| layer.iter().copied());
         let counts = frozen.chain(self.open.iter().map(|(key, count)| (*key, *count)));
         counts.map(|(key, count)| (self.name(key), count)).collect()
     }
 
-    pub fn set(&mut self, name: &Uncounted, count: u32) {
+    pub fn set(&mut self, name: &CounterKey, count: u32) {
         let kind = self.kind_or_new(name);
         self.open.insert(key(name, kind), count);
     }
 
-    fn name(&self, key: Key) -> Uncounted {
+    fn name(&self, key: Key) -> CounterKey {
         let (subject, kind, ends) = (key as u32, key >> SUBJECT_BITS, key >> (SUBJECT_BITS + KIND_BITS));
         let purposes = [Purpose::Message, Purpose::Record, Purpose::Timer, Purpose::Disconnect];
-        Uncounted {
+        CounterKey {
             purpose: purposes[(ends >> (2 * NODE_BITS)) as usize],
             node: NodeId((ends >> NODE_BITS) as u8),
             peer: NodeId(ends as u8),
@@ -108,14 +108,14 @@ impl Counts {
         }
     }
 
-    fn kind_or_new(&mut self, name: &Uncounted) -> usize {
+    fn kind_or_new(&mut self, name: &CounterKey) -> usize {
         self.kind(name).unwrap_or_else(|| {
             self.kinds.push(name.kind);
             self.kinds.len() - 1
         })
     }
 
-    fn kind(&self, name: &Uncounted) -> Option<usize> {
+    fn kind(&self, name: &CounterKey) -> Option<usize> {
         self.kinds.iter().position(|kind| *kind == name.kind)
     }
 
@@ -130,27 +130,27 @@ impl Counts {
     }
 }
 
-fn key(name: &Uncounted, kind: usize) -> Key {
+fn key(name: &CounterKey, kind: usize) -> Key {
     assert!(kind < 1 << KIND_BITS, "a protocol has fewer than {} kinds of messages", 1 << KIND_BITS);
     let ends = (name.purpose as u64) << (2 * NODE_BITS) | u64::from(name.node.0) << NODE_BITS | u64::from(name.peer.0);
     (ends << KIND_BITS | kind as u64) << SUBJECT_BITS | u64::from(name.subject.0)
 }
 
 /// Merges two layers. The newer one wins on equal keys.
-fn merged(older: &[(Key, u32)], younger: &[(Key, u32)]) -> Vec<(Key, u32)> {
-    let mut both = Vec::with_capacity(older.len() + younger.len());
-    let (mut older, mut younger) = (older.iter().peekable(), younger.iter().peekable());
-    while let (Some(old), Some(young)) = (older.peek(), younger.peek()) {
-        if old.0 == young.0 {
+fn merged(older: &[(Key, u32)], newer: &[(Key, u32)]) -> Vec<(Key, u32)> {
+    let mut both = Vec::with_capacity(older.len() + newer.len());
+    let (mut older, mut newer) = (older.iter().peekable(), newer.iter().peekable());
+    while let (Some(old), Some(new)) = (older.peek(), newer.peek()) {
+        if old.0 == new.0 {
             older.next();
-        } else if old.0 < young.0 {
+        } else if old.0 < new.0 {
             both.extend(older.next());
         } else {
-            both.extend(younger.next());
+            both.extend(newer.next());
         }
     }
     both.extend(older);
-    both.extend(younger);
+    both.extend(newer);
     both
 }
 
@@ -159,9 +159,9 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn name(seed: u32) -> Uncounted {
+    fn name(seed: u32) -> CounterKey {
         let purpose = [Purpose::Message, Purpose::Record, Purpose::Timer, Purpose::Disconnect][seed as usize % 4];
-        Uncounted {
+        CounterKey {
             purpose,
             node: NodeId(seed as u8 % 3),
             peer: NodeId(seed as u8 % 5),
@@ -175,7 +175,7 @@ mod tests {
         #[test]
         fn freezing_changes_no_count(steps in proptest::collection::vec(proptest::option::weighted(0.8, 0u32..200), 0..300)) {
             let mut counts = Counts::default();
-            let mut plain: BTreeMap<Uncounted, u32> = BTreeMap::new();
+            let mut plain: BTreeMap<CounterKey, u32> = BTreeMap::new();
             for step in steps {
                 let Some(seed) = step else {
                     counts.freeze();
@@ -198,7 +198,7 @@ mod tests {
         fn pages_change_no_count(steps in proptest::collection::vec((0u32..40, 0u32..4), 0..2_000)) {
             let (mut paged, mut plain) = (Counts::paged(), Counts::default());
             for (seed, far) in steps {
-                let name = Uncounted { subject: Subject([0, 4_095, 5_000_000, u32::MAX][far as usize]), ..name(seed % 4) };
+                let name = CounterKey { subject: Subject([0, 4_095, 5_000_000, u32::MAX][far as usize]), ..name(seed % 4) };
                 prop_assert_eq!(paged.next(&name), plain.next(&name));
                 prop_assert_eq!(paged.count(&name), plain.count(&name));
             }
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn snapshots_share_what_was_counted_before() {
+    fn snapshots_keep_few_layers() {
         let mut counts = Counts::default();
         for round in 0..64u32 {
             for subject in 0..100 {

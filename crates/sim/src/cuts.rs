@@ -3,7 +3,7 @@
 use super::trace::NodeId;
 
 /// Up to this many nodes, every two-way split is tried. Above it, only single nodes are isolated.
-const EVERY_WAY_NODES_MAX: usize = 6;
+const ALL_SPLITS_NODES_MAX: usize = 6;
 
 /// The sides of a partition.
 pub type Sides = Vec<Vec<NodeId>>;
@@ -12,7 +12,7 @@ fn nodes(count: usize) -> impl Iterator<Item = NodeId> {
     (0..count as u8).map(NodeId)
 }
 
-fn apart(node: NodeId, count: usize) -> [Vec<NodeId>; 2] {
+fn isolate(node: NodeId, count: usize) -> [Vec<NodeId>; 2] {
     [vec![node], nodes(count).filter(|other| *other != node).collect()]
 }
 
@@ -20,11 +20,11 @@ fn apart(node: NodeId, count: usize) -> [Vec<NodeId>; 2] {
 pub fn both_ways(count: usize) -> Vec<Sides> {
     let mut cuts: Vec<Sides> = Vec::new();
     if count >= 2 {
-        cuts = nodes(count).map(|node| apart(node, count).into()).collect();
+        cuts = nodes(count).map(|node| isolate(node, count).into()).collect();
         // With two nodes, isolating either gives the same partition.
         cuts.truncate(if count == 2 { 1 } else { count });
     }
-    if (4..=EVERY_WAY_NODES_MAX).contains(&count) {
+    if (4..=ALL_SPLITS_NODES_MAX).contains(&count) {
         // Leaving out the last node lists each split once. Single-node splits were added above.
         for set in 1u64..1 << (count - 1) {
             let (one, other): (Vec<NodeId>, Vec<NodeId>) = nodes(count).partition(|node| set & (1 << node.0) != 0);
@@ -44,7 +44,7 @@ pub fn one_way(count: usize) -> Vec<Sides> {
     }
     nodes(count)
         .flat_map(|node| {
-            let [one, rest] = apart(node, count);
+            let [one, rest] = isolate(node, count);
             [vec![one.clone(), rest.clone()], vec![rest, one]]
         })
         .collect()

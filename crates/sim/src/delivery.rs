@@ -1,7 +1,7 @@
 //! Message delivery. A partition drops datagrams; connections are FIFO, buffer during a partition and break on a
 //! timeout.
 
-use super::name::{MessageName, Uncounted};
+use super::name::{CounterKey, MessageName};
 use super::network::HalfOpen;
 use super::payload::Subject;
 use super::recorder::{Recorder, Status};
@@ -12,11 +12,11 @@ use crate::sorted::SortedMap;
 
 /// Keys for resampling a latency, distinct from that of the original send.
 const LATENCY_RELEASED: u64 = 2;
-const LATENCY_NOTICE_AGAIN: u64 = 3;
+const LATENCY_RESET_RESENT: u64 = 3;
 
 /// The network's decision for a message that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Passage {
+pub(super) enum Delivery {
     Arrives,
     Lost(Loss),
     /// Blocked on its connection by a partition or by an earlier message.
@@ -25,21 +25,21 @@ pub(super) enum Passage {
 
 impl World {
     /// The outcome for a message that is due now, or `None` if it is no longer in flight.
-    pub(super) fn passage(&self, index: MessageIndex) -> Option<Passage> {
+    pub(super) fn delivery(&self, index: MessageIndex) -> Option<Delivery> {
         let flight = self.flights.get(&index)?;
         let (from, to) = (flight.name.from, flight.name.to);
         // A partition does not affect a message that is already in a paused node's inbox.
         let cut = flight.arrived == 0 && self.network.is_cut(from, to);
-        Some(if let Some(loss) = flight.doom {
-            Passage::Lost(loss)
+        Some(if let Some(loss) = flight.loss {
+            Delivery::Lost(loss)
         } else if flight.connected && (cut || !self.is_first(index, from, to)) {
-            Passage::Held
+            Delivery::Held
         } else if cut {
-            Passage::Lost(Loss::Partitioned)
+            Delivery::Lost(Loss::Partitioned)
         } else if self.status(to) == Status::Down {
-            Passage::Lost(Loss::ReceiverDown)
+            Delivery::Lost(Loss::ReceiverDown)
         } else {
-            Passage::Arrives
+            Delivery::Arrives
         })
     }
 
@@ -61,25 +61,25 @@ impl World {
     }
 
     pub(super) fn arrive(&mut self, due: Due, index: MessageIndex, recorder: &mut dyn Recorder) {
-        let Some(passage) = self.passage(index) else { return };
+        let Some(delivery) = self.delivery(index) else { return };
         let Some(flight) = self.flights.get_mut(&index) else { return };
         let (from, to, connected) = (flight.name.from, flight.name.to, flight.connected);
-        match passage {
-            Passage::Held => self.hold(from, to),
-            Passage::Lost(loss) => {
-                self.land(index);
+        match delivery {
+            Delivery::Held => self.hold(from, to),
+            Delivery::Lost(loss) => {
+                self.remove_copy(index);
                 self.step(to, StepKind::Lose(index, loss), recorder);
                 if connected && loss == Loss::ReceiverDown {
                     self.break_connection(from, to, &[from], recorder);
                 }
             }
-            Passage::Arrives if self.slots[to.index()].status == Status::Paused => {
+            Delivery::Arrives if self.runtimes[to.index()].status == Status::Paused => {
                 flight.arrived += 1;
-                self.slots[to.index()].inbox.push((due, Action::Deliver(index)));
+                self.runtimes[to.index()].inbox.push((due, Action::Deliver(index)));
             }
-            Passage::Arrives => {
+            Delivery::Arrives => {
                 let payload = flight.payload.clone();
-                self.land(index);
+                self.remove_copy(index);
                 self.handle(to, |process, now, effects| process.receive(now, from, &*payload, effects));
                 self.step(to, StepKind::Deliver(index), recorder);
             }
@@ -87,11 +87,12 @@ impl World {
     }
 
     /// Removes one copy of a message from the network.
-    fn land(&mut self, index: MessageIndex) {
+    fn remove_copy(&mut self, index: MessageIndex) {
         let Some(flight) = self.flights.get_mut(&index) else { return };
         flight.copies -= 1;
         flight.arrived = flight.arrived.saturating_sub(1);
-        let (direction, connected, gone) = ((flight.name.from, flight.name.to), flight.connected, flight.copies == 0);
+        let (direction, connected, is_last) =
+            ((flight.name.from, flight.name.to), flight.connected, flight.copies == 0);
         // A queue is in sending order, which is the order of message indices.
         if connected
             && let Some(channel) = self.network.channels.get_mut(&direction)
@@ -99,19 +100,19 @@ impl World {
         {
             channel.queue.remove(place);
         }
-        if gone {
+        if is_last {
             self.flights.remove(&index);
         }
     }
 
     /// Drops the datagrams in the inbox of a paused process that crashes.
     pub(super) fn lose_inbox(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        for (_, action) in std::mem::take(&mut self.slots[node.index()].inbox) {
+        for (_, action) in std::mem::take(&mut self.runtimes[node.index()].inbox) {
             if let Action::Deliver(index) = action
                 && let Some(flight) = self.flights.get(&index)
                 && !flight.connected
             {
-                self.land(index);
+                self.remove_copy(index);
                 self.step(node, StepKind::Lose(index, Loss::ReceiverDown), recorder);
             }
         }
@@ -130,7 +131,7 @@ impl World {
             return (due, Some(Loss::ConnectionBroken));
         }
         // The receiver must see the old connection close before the new one opens.
-        let earliest = self.network.half_open.get(&(to, from)).map_or(Instant::START, |half| half.learns);
+        let earliest = self.network.half_open.get(&(to, from)).map_or(Instant::START, |half| half.detected_at);
         let channel = self.network.channels.entry((from, to)).or_default();
         let due = due.max(channel.last_due.max(earliest) + Span::micros(1));
         channel.last_due = due;
@@ -151,11 +152,11 @@ impl World {
     /// Schedules the connection to break when either direction has been blocked for the connection timeout.
     fn schedule_breaks(&mut self, from: NodeId, to: NodeId) {
         let (one, other) = (from.min(to), from.max(to));
-        self.agenda.retain(|_, action| *action != Action::Break { one, other });
+        self.event_queue.retain(|_, action| *action != Action::Break { one, other });
         let held = |direction| self.network.channels.get(&direction).and_then(|channel| channel.held_since);
         if let Some(since) = [held((one, other)), held((other, one))].into_iter().flatten().min() {
             let due = Due::plain(since + self.network.connection_timeout, CLASS_BREAK, one, other, 0);
-            self.agenda.insert(due, Action::Break { one, other });
+            self.event_queue.insert(due, Action::Break { one, other });
         }
     }
 
@@ -165,8 +166,8 @@ impl World {
         let free = |(from, to): (NodeId, NodeId)| !network.is_cut(from, to);
         let held = network.channels.iter().filter(|(ends, channel)| channel.held_since.is_some() && free(**ends));
         let released: Vec<(NodeId, NodeId)> = held.map(|(ends, _)| *ends).collect();
-        let on_agenda: SortedMap<MessageIndex, Due> = self
-            .agenda
+        let queued: SortedMap<MessageIndex, Due> = self
+            .event_queue
             .iter()
             .filter_map(|(due, action)| if let Action::Deliver(index) = action { Some((*index, *due)) } else { None })
             .collect();
@@ -178,12 +179,12 @@ impl World {
             for index in queue.into_iter().filter(|index| self.flights[index].arrived == 0) {
                 let name = self.flights[&index].name;
                 let again = || self.now + self.network.latency(self.seed, &name, LATENCY_RELEASED);
-                let wanted = on_agenda.get(&index).map_or_else(again, |due| due.at);
+                let wanted = queued.get(&index).map_or_else(again, |due| due.at);
                 last = wanted.max(last + Span::micros(1));
-                if let Some(due) = on_agenda.get(&index) {
-                    self.agenda.remove(due);
+                if let Some(due) = queued.get(&index) {
+                    self.event_queue.remove(due);
                 }
-                self.agenda.insert(Due::message(last, &name, 0), Action::Deliver(index));
+                self.event_queue.insert(Due::message(last, &name, 0), Action::Deliver(index));
             }
             if let Some(channel) = self.network.channels.get_mut(&(from, to)) {
                 channel.last_due = channel.last_due.max(last);
@@ -197,14 +198,14 @@ impl World {
         &mut self,
         one: NodeId,
         other: NodeId,
-        told: &[NodeId],
+        notified: &[NodeId],
         recorder: &mut dyn Recorder,
     ) {
         self.close(one, other, recorder);
-        for &node in told {
+        for &node in notified {
             let peer = if node == one { other } else { one };
             if self.status(node) != Status::Down {
-                self.agenda.insert(Due::disconnect(self.now, node, peer), Action::Disconnect { node, peer });
+                self.event_queue.insert(Due::disconnect(self.now, node, peer), Action::Disconnect { node, peer });
             }
         }
     }
@@ -225,54 +226,56 @@ impl World {
 
     /// Closes a crashed node's connections. After a process crash the OS sends a reset. After a power loss, or across a
     /// partition, the peer finds out only by timeout.
-    pub(super) fn break_on_crash(&mut self, node: NodeId, powerless: bool, recorder: &mut dyn Recorder) {
-        self.network.half_open.retain(|(left, _), _| *left != node);
+    pub(super) fn break_on_crash(&mut self, node: NodeId, is_powered_off: bool, recorder: &mut dyn Recorder) {
+        self.network.half_open.retain(|(survivor, _), _| *survivor != node);
         for peer in self.network.peers(node) {
             self.close(node, peer, recorder);
             if peer == node || self.status(peer) == Status::Down {
                 continue;
             }
-            let ordinal = self.counts.count(&Uncounted::disconnect(node, peer));
-            let takes = if powerless || self.network.is_cut(node, peer) {
+            let ordinal = self.counts.count(&CounterKey::disconnect(node, peer));
+            let takes = if is_powered_off || self.network.is_cut(node, peer) {
                 self.network.connection_timeout
             } else {
-                self.network.latency(self.seed, &notice(node, peer, ordinal), 0)
+                self.network.latency(self.seed, &reset_name(node, peer, ordinal), 0)
             };
-            self.notify(node, peer, self.now + takes, powerless);
+            self.notify(node, peer, self.now + takes, is_powered_off);
         }
     }
 
     /// Sends the resets that half-open connections are waiting for, after a restart or a healed partition.
-    pub(super) fn notify_again(&mut self, restarted: Option<NodeId>) {
+    pub(super) fn resend_resets(&mut self, restarted: Option<NodeId>) {
         let half_open = &mut self.network.half_open;
-        for ((_, gone), half) in half_open.iter_mut() {
-            half.powerless &= restarted != Some(*gone);
+        for ((_, crashed), half) in half_open.iter_mut() {
+            half.is_powered_off &= restarted != Some(*crashed);
         }
         let waiting: Vec<(NodeId, NodeId, Instant)> = half_open
             .iter()
-            .filter(|(_, half)| !half.powerless)
-            .map(|((left, gone), half)| (*left, *gone, half.learns))
+            .filter(|(_, half)| !half.is_powered_off)
+            .map(|((survivor, crashed), half)| (*survivor, *crashed, half.detected_at))
             .collect();
-        for (left, gone, learns) in waiting {
-            let ordinal = self.counts.next(&Uncounted::disconnect(gone, left)) - 1;
-            let latency = self.network.latency(self.seed, &notice(gone, left, ordinal), LATENCY_NOTICE_AGAIN);
-            if !self.network.is_cut(gone, left) && self.now + latency < learns {
-                self.notify(gone, left, self.now + latency, false);
+        for (survivor, crashed, detected_at) in waiting {
+            let ordinal = self.counts.next(&CounterKey::disconnect(crashed, survivor)) - 1;
+            let latency =
+                self.network.latency(self.seed, &reset_name(crashed, survivor, ordinal), LATENCY_RESET_RESENT);
+            if !self.network.is_cut(crashed, survivor) && self.now + latency < detected_at {
+                self.notify(crashed, survivor, self.now + latency, false);
             }
         }
     }
 
     /// Schedules the disconnect at the surviving end of a connection.
-    fn notify(&mut self, gone: NodeId, left: NodeId, at: Instant, powerless: bool) {
-        let action = Action::Disconnect { node: left, peer: gone };
-        self.agenda.retain(|_, other| *other != action);
-        let at = self.network.half_open.get(&(left, gone)).map_or(at, |half| half.learns.min(at).max(self.now));
-        self.network.half_open.insert((left, gone), HalfOpen { learns: at, powerless });
-        self.agenda.insert(Due::disconnect(at, left, gone), action);
+    fn notify(&mut self, crashed: NodeId, survivor: NodeId, at: Instant, is_powered_off: bool) {
+        let action = Action::Disconnect { node: survivor, peer: crashed };
+        self.event_queue.retain(|_, other| *other != action);
+        let at =
+            self.network.half_open.get(&(survivor, crashed)).map_or(at, |half| half.detected_at.min(at).max(self.now));
+        self.network.half_open.insert((survivor, crashed), HalfOpen { detected_at: at, is_powered_off });
+        self.event_queue.insert(Due::disconnect(at, survivor, crashed), action);
     }
 }
 
 /// The name that keys the latency of a connection reset.
-fn notice(gone: NodeId, left: NodeId, ordinal: u32) -> MessageName {
-    MessageName { to: left, kind: "reset", subject: Subject::NONE, from: gone, ordinal }
+fn reset_name(crashed: NodeId, survivor: NodeId, ordinal: u32) -> MessageName {
+    MessageName { to: survivor, kind: "reset", subject: Subject::NONE, from: crashed, ordinal }
 }

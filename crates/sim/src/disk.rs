@@ -12,27 +12,27 @@ pub const STALL: &str = "stall-disk";
 pub const RESUME: &str = "resume-disk";
 
 impl World {
-    /// Takes the node's fsyncs off the agenda. Returns false if the disk is already stalled.
+    /// Removes the node's fsyncs from the event queue. Returns false if the disk is already stalled.
     pub(super) fn stall_disk(&mut self, node: NodeId) -> bool {
-        let slot = &mut self.slots[node.index()];
-        for sync in &slot.syncs {
-            self.agenda.remove(&sync.due);
+        let runtime = &mut self.runtimes[node.index()];
+        for sync in &runtime.syncs {
+            self.event_queue.remove(&sync.due);
         }
-        slot.inbox.retain(|(_, action)| !matches!(action, Action::Sync(_)));
-        !std::mem::replace(&mut slot.is_disk_stalled, true)
+        runtime.inbox.retain(|(_, action)| !matches!(action, Action::Sync(_)));
+        !std::mem::replace(&mut runtime.is_disk_stalled, true)
     }
 
     /// Schedules the pending fsyncs again, in order and none earlier than it was due. Returns false if there is no stall.
     pub(super) fn resume_disk(&mut self, node: NodeId) -> bool {
-        let slot = &mut self.slots[node.index()];
-        if !std::mem::take(&mut slot.is_disk_stalled) {
+        let runtime = &mut self.runtimes[node.index()];
+        if !std::mem::take(&mut runtime.is_disk_stalled) {
             return false;
         }
         let mut earliest = self.now;
-        for sync in &mut slot.syncs {
+        for sync in &mut runtime.syncs {
             sync.due = Due::sync(sync.due.at.max(earliest), &sync.last.1);
             earliest = sync.due.at + Span::micros(1);
-            self.agenda.insert(sync.due, Action::Sync(node));
+            self.event_queue.insert(sync.due, Action::Sync(node));
         }
         true
     }

@@ -10,11 +10,11 @@ pub use steering::{Act, Next};
 use super::clock::Clock;
 use super::fault::{Fault, Place};
 use super::fingerprint::{Hasher, hash_into};
-use super::happen::MessageFate;
+use super::happen::MessageFaults;
 use super::name::{MessageName, Moment};
 use super::node::Node;
 use super::recorder::{Recorder, Silent, Status};
-use super::schedule::{Following, Schedule, Upcoming};
+use super::schedule::{Schedule, ScheduleCursor, Upcoming};
 use super::show::Condition;
 use super::time::Instant;
 use super::topology::Topology;
@@ -46,7 +46,7 @@ enum Phase {
 
 /// The scenario's pending faults.
 #[derive(Clone, Default)]
-struct Plan {
+struct PendingFaults {
     /// Starts and ends, ordered by time and then by fault index.
     timed: SortedSet<(Instant, FaultIndex, Phase)>,
     /// Node faults that wait for their anchor.
@@ -55,7 +55,7 @@ struct Plan {
     ready: VecDeque<FaultIndex>,
     /// Active [`Fault::First`] scheduling choices.
     first: Vec<FaultIndex>,
-    messages: Arc<SortedMap<MessageName, MessageFate>>,
+    messages: Arc<SortedMap<MessageName, MessageFaults>>,
 }
 
 /// A discrete-event simulation in progress: a [`World`], its pending faults and the digest so far.
@@ -63,11 +63,11 @@ struct Plan {
 pub struct Driver {
     world: World,
     faults: Arc<Vec<Fault>>,
-    plan: Plan,
+    plan: PendingFaults,
     until: Instant,
     limits: Limits,
     /// Set if the run replays a schedule instead of following virtual time.
-    following: Option<Following>,
+    following: Option<ScheduleCursor>,
     steps: u32,
     events: u32,
     events_now: u32,
@@ -77,14 +77,14 @@ pub struct Driver {
 impl Driver {
     /// Creates the initial state of a run that ends at `until` at the latest.
     pub fn new(topology: &Topology, seed: u64, faults: &[Fault], until: Instant, limits: Limits) -> Driver {
-        let mut plan = Plan::default();
-        let mut messages: SortedMap<MessageName, MessageFate> = SortedMap::new();
+        let mut plan = PendingFaults::default();
+        let mut messages: SortedMap<MessageName, MessageFaults> = SortedMap::new();
         for (index, fault) in faults.iter().enumerate() {
             let index = index as FaultIndex;
             match fault {
                 Fault::Drop { message } => messages.entry(*message).or_default().dropped = Some(index),
                 Fault::Duplicate { message, after } => {
-                    messages.entry(*message).or_default().doubled = Some((index, *after));
+                    messages.entry(*message).or_default().duplicated = Some((index, *after));
                 }
                 Fault::Delay { message, by } => messages.entry(*message).or_default().delayed.push((index, *by)),
                 other => match other.place() {
@@ -111,7 +111,7 @@ impl Driver {
 
     /// Makes the run replay `schedule`, if there is one, after the schedule's timed prefix.
     pub fn following(self, schedule: Option<Schedule>, topology: &Topology) -> Driver {
-        Driver { following: schedule.map(|schedule| Following::new(schedule, topology)), ..self }
+        Driver { following: schedule.map(|schedule| ScheduleCursor::new(schedule, topology)), ..self }
     }
 
     /// Switches to compact name counters. The run must not have started, and must not be snapshotted.
@@ -158,14 +158,14 @@ impl Driver {
         if self.events_now >= self.limits.events_per_instant_max {
             return Some(Ending::TooManyAtOneInstant);
         }
-        let mut watch =
-            Watch { inner: recorder, digest: &mut self.digest, first_event: self.events, steps: 0, events: 0 };
+        let mut recorder =
+            DigestRecorder { inner: recorder, digest: &mut self.digest, first_event: self.events, steps: 0, events: 0 };
         let (world, plan) = (&mut self.world, &mut self.plan);
         let events_now = self.events_now;
         if let Some(index) = plan.ready.pop_front() {
-            strike(world, plan, &self.faults, index, &mut watch);
+            inject(world, plan, &self.faults, index, &mut recorder);
         } else if let Some(node) = world.next_to_perform() {
-            perform(world, plan, node, &mut watch);
+            perform(world, plan, node, &mut recorder);
         } else {
             let fault = plan.timed.first().copied();
             let upcoming = match &self.following {
@@ -190,20 +190,20 @@ impl Driver {
                 (Some((begins, index, phase)), _) if begins == at => {
                     plan.timed.remove(&(begins, index, phase));
                     match phase {
-                        Phase::Begin => strike(world, plan, &self.faults, index, &mut watch),
-                        Phase::End => end(world, &self.faults, index, &mut watch),
+                        Phase::Begin => inject(world, plan, &self.faults, index, &mut recorder),
+                        Phase::End => end(world, &self.faults, index, &mut recorder),
                     }
                 }
-                (_, Upcoming::Act(_, due, action)) => drop(occur(world, plan, due, action, &mut watch)),
+                (_, Upcoming::Act(_, due, action)) => drop(dispatch(world, plan, due, action, &mut recorder)),
                 (_, Upcoming::First(_, due, action, index)) => {
-                    let has_occurred = occur(world, plan, due, action, &mut watch);
-                    if has_occurred {
+                    let is_dispatched = dispatch(world, plan, due, action, &mut recorder);
+                    if is_dispatched {
                         plan.first.retain(|other| *other != index);
-                        watch.struck(index);
+                        recorder.struck(index);
                     }
                 }
                 (_, Upcoming::Turn(_, action)) => {
-                    let over = action.is_none_or(|(due, action)| occur(world, plan, due, action, &mut watch));
+                    let over = action.is_none_or(|(due, action)| dispatch(world, plan, due, action, &mut recorder));
                     if let Some(following) = self.following.as_mut().filter(|_| over) {
                         following.done += 1;
                     }
@@ -211,9 +211,9 @@ impl Driver {
                 _ => {}
             }
         }
-        self.steps += watch.steps;
-        self.events += watch.events;
-        self.events_now += watch.events;
+        self.steps += recorder.steps;
+        self.events += recorder.events;
+        self.events_now += recorder.events;
         None
     }
 
@@ -224,41 +224,53 @@ impl Driver {
 }
 
 /// Dispatches an action that is due. Returns false if a fault anchored before it must be injected first.
-fn occur(world: &mut World, plan: &mut Plan, due: Due, action: Action, recorder: &mut dyn Recorder) -> bool {
+fn dispatch(
+    world: &mut World,
+    plan: &mut PendingFaults,
+    due: Due,
+    action: Action,
+    recorder: &mut dyn Recorder,
+) -> bool {
     // A paused node does not reach the anchor until it resumes.
     let moments = if plan.anchored.is_empty() { Vec::new() } else { world.moments(action) };
-    if plan.come_to(&moments, Place::Before) {
+    if plan.trigger(&moments, Place::Before) {
         return false;
     }
     world.take(&due);
-    world.occur(due, action, recorder);
+    world.dispatch(due, action, recorder);
     settled(world, due.node(), recorder);
-    plan.come_to(&moments, Place::After);
+    plan.trigger(&moments, Place::After);
     true
 }
 
-fn perform(world: &mut World, plan: &mut Plan, node: NodeId, recorder: &mut dyn Recorder) {
+fn perform(world: &mut World, plan: &mut PendingFaults, node: NodeId, recorder: &mut dyn Recorder) {
     let wanted = !plan.anchored.is_empty() || !plan.messages.is_empty();
     let moments = if wanted { world.moments(Action::Perform(node)) } else { Vec::new() };
-    if plan.come_to(&moments, Place::Before) {
+    if plan.trigger(&moments, Place::Before) {
         return;
     }
-    let none = MessageFate::default();
-    let fate = match moments.first() {
+    let none = MessageFaults::default();
+    let message_faults = match moments.first() {
         Some(Moment::Sends(name)) => plan.messages.get(name).unwrap_or(&none),
         _ => &none,
     };
-    world.perform(node, fate, recorder);
-    plan.come_to(&moments, Place::After);
+    world.perform(node, message_faults, recorder);
+    plan.trigger(&moments, Place::After);
 }
 
-fn strike(world: &mut World, plan: &mut Plan, faults: &[Fault], index: FaultIndex, recorder: &mut dyn Recorder) {
+fn inject(
+    world: &mut World,
+    plan: &mut PendingFaults,
+    faults: &[Fault],
+    index: FaultIndex,
+    recorder: &mut dyn Recorder,
+) {
     let fault = &faults[usize::from(index)];
     if matches!(fault, Fault::First { .. }) {
         plan.first.push(index);
         return;
     }
-    let applied = world.strike(index, fault, recorder);
+    let applied = world.inject(index, fault, recorder);
     let lasting = match fault {
         Fault::Pause { lasting, .. } => Some(*lasting),
         Fault::Partition { lasting, .. } | Fault::SlowLink { lasting, .. } => *lasting,
@@ -286,9 +298,9 @@ fn settled(world: &World, node: NodeId, recorder: &mut dyn Recorder) {
     recorder.settled(0, node, world.status(node), &|| world.nodes()[node.index()].conditions(local));
 }
 
-impl Plan {
+impl PendingFaults {
     /// Triggers the faults anchored on this side of these moments, each only once. Returns whether there were any.
-    fn come_to(&mut self, moments: &[Moment], side: fn(Moment) -> Place) -> bool {
+    fn trigger(&mut self, moments: &[Moment], side: fn(Moment) -> Place) -> bool {
         let before = self.anchored.len();
         let ready = &mut self.ready;
         self.anchored.retain(|(anchor, index)| {
@@ -303,7 +315,7 @@ impl Plan {
 }
 
 /// A recorder adapter that counts steps and adds them to the digest.
-struct Watch<'a> {
+struct DigestRecorder<'a> {
     inner: &'a mut dyn Recorder,
     digest: &'a mut Hasher,
     /// The index of the current action's first event.
@@ -312,7 +324,7 @@ struct Watch<'a> {
     events: u32,
 }
 
-impl Recorder for Watch<'_> {
+impl Recorder for DigestRecorder<'_> {
     fn message(&mut self, index: MessageIndex, message: Message) {
         hash_into(&(message.name, message.connected), self.digest);
         message.payload.hash_into(self.digest);

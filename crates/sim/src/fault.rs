@@ -55,18 +55,18 @@ pub enum Fault {
 impl Fault {
     /// The target of a node fault.
     pub fn node(&self) -> Option<NodeId> {
-        self.strikes().map(|(node, _)| node)
+        self.target().map(|(node, _)| node)
     }
 
     /// The injection point. A message fault has none: it applies when its message is sent.
     pub fn place(&self) -> Option<Place> {
         match self {
             Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => Some(Place::At(*at)),
-            _ => self.strikes().map(|(_, place)| place),
+            _ => self.target().map(|(_, place)| place),
         }
     }
 
-    fn strikes(&self) -> Option<(NodeId, Place)> {
+    fn target(&self) -> Option<(NodeId, Place)> {
         match self {
             Fault::Crash { node, place }
             | Fault::PowerLoss { node, place, .. }

@@ -10,7 +10,7 @@ use std::hash::Hasher as _;
 #[derive(Clone)]
 pub struct Hasher {
     hash: SipHasher13,
-    keeps: bool,
+    captures: bool,
 }
 
 /// An initial capacity that fits most encodings.
@@ -18,30 +18,30 @@ const ENCODED_BYTES: usize = 256;
 
 thread_local! {
     /// The bytes captured for [`encoded`].
-    static KEPT: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+    static CAPTURED: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Returns the bytes that `feed` writes, for exact comparison where a hash is not enough.
 pub fn encoded(feed: impl FnOnce(&mut Hasher)) -> Vec<u8> {
-    let outer = KEPT.replace(Vec::with_capacity(ENCODED_BYTES));
-    feed(&mut Hasher { keeps: true, ..Hasher::keyed(0) });
-    KEPT.replace(outer)
+    let outer = CAPTURED.replace(Vec::with_capacity(ENCODED_BYTES));
+    feed(&mut Hasher { captures: true, ..Hasher::keyed(0) });
+    CAPTURED.replace(outer)
 }
 
 #[cold]
-fn keep(bytes: &[u8]) {
-    KEPT.with_borrow_mut(|kept| kept.extend_from_slice(bytes));
+fn capture(bytes: &[u8]) {
+    CAPTURED.with_borrow_mut(|kept| kept.extend_from_slice(bytes));
 }
 
 impl Hasher {
     /// A hasher whose results depend on `key`: a run's seed, or 0.
     pub fn keyed(key: u64) -> Hasher {
-        Hasher { hash: SipHasher13::new_with_keys(key, 0x6661_756c_746c_696e), keeps: false }
+        Hasher { hash: SipHasher13::new_with_keys(key, 0x6661_756c_746c_696e), captures: false }
     }
 
     pub fn bytes(&mut self, bytes: &[u8]) -> &mut Hasher {
-        if self.keeps {
-            keep(bytes);
+        if self.captures {
+            capture(bytes);
         } else {
             self.hash.write(bytes);
         }
@@ -62,18 +62,18 @@ impl Hasher {
     pub fn multiset<T>(
         &mut self,
         key: u64,
-        things: impl Iterator<Item = T>,
+        items: impl Iterator<Item = T>,
         feed: impl Fn(T, &mut Hasher),
     ) -> &mut Hasher {
-        if self.keeps {
-            let mut all: Vec<Vec<u8>> = things.map(|thing| encoded(|hasher| feed(thing, hasher))).collect();
+        if self.captures {
+            let mut all: Vec<Vec<u8>> = items.map(|item| encoded(|hasher| feed(item, hasher))).collect();
             all.sort_unstable();
             self.number(all.len() as u64);
             return all.iter().fold(self, |hasher, one| hasher.number(one.len() as u64).bytes(one));
         }
-        let hashed = things.map(|thing| {
+        let hashed = items.map(|item| {
             let mut hasher = Hasher::keyed(key);
-            feed(thing, &mut hasher);
+            feed(item, &mut hasher);
             mix(hasher.finish())
         });
         self.number(hashed.fold(0, u64::wrapping_add))
@@ -85,17 +85,17 @@ impl Hasher {
 }
 
 /// Postcard writes a byte or two at a time, which costs as much to hash as eight, so writes are buffered.
-const GATHERED_BYTES: usize = 64;
+const BUFFER_BYTES: usize = 64;
 
 struct Feed<'a> {
     hasher: &'a mut Hasher,
-    gathered: [u8; GATHERED_BYTES],
+    buffer: [u8; BUFFER_BYTES],
     count: usize,
 }
 
 impl Feed<'_> {
-    fn pass_on(&mut self) {
-        self.hasher.bytes(&self.gathered[..self.count]);
+    fn flush(&mut self) {
+        self.hasher.bytes(&self.buffer[..self.count]);
         self.count = 0;
     }
 }
@@ -103,27 +103,27 @@ impl Feed<'_> {
 impl Flavor for Feed<'_> {
     type Output = ();
     fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        if self.count == GATHERED_BYTES {
-            self.pass_on();
+        if self.count == BUFFER_BYTES {
+            self.flush();
         }
-        self.gathered[self.count] = byte;
+        self.buffer[self.count] = byte;
         self.count += 1;
         Ok(())
     }
     fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
-        if self.count + bytes.len() > GATHERED_BYTES {
-            self.pass_on();
+        if self.count + bytes.len() > BUFFER_BYTES {
+            self.flush();
         }
-        if bytes.len() > GATHERED_BYTES {
+        if bytes.len() > BUFFER_BYTES {
             self.hasher.bytes(bytes);
         } else {
-            self.gathered[self.count..self.count + bytes.len()].copy_from_slice(bytes);
+            self.buffer[self.count..self.count + bytes.len()].copy_from_slice(bytes);
             self.count += bytes.len();
         }
         Ok(())
     }
     fn finalize(mut self) -> postcard::Result<()> {
-        self.pass_on();
+        self.flush();
         Ok(())
     }
 }
@@ -133,7 +133,7 @@ impl Flavor for Feed<'_> {
 /// # Panics
 /// If the value cannot be encoded, such as a map of unknown length. That is a bug in the protocol.
 pub fn hash_into<T: Serialize + ?Sized>(value: &T, hasher: &mut Hasher) {
-    let feed = Feed { hasher, gathered: [0; GATHERED_BYTES], count: 0 };
+    let feed = Feed { hasher, buffer: [0; BUFFER_BYTES], count: 0 };
     postcard::serialize_with_flavor(value, feed).expect("states and messages are plain data");
 }
 

@@ -1,7 +1,7 @@
 //! State transitions: dispatching events to handlers, and applying their effects one at a time.
 
 use super::fingerprint::Hasher;
-use super::name::{LocalName, MessageName, Purpose, Uncounted};
+use super::name::{CounterKey, LocalName, MessageName, Purpose};
 use super::payload::Payload;
 use super::recorder::{Recorder, Status};
 use super::role::{Effect, Now};
@@ -12,16 +12,16 @@ use std::sync::Arc;
 
 /// The faults that target one message.
 #[derive(Clone, Debug, Default)]
-pub(super) struct MessageFate {
+pub(super) struct MessageFaults {
     pub dropped: Option<FaultIndex>,
     pub delayed: Vec<(FaultIndex, Span)>,
-    pub doubled: Option<(FaultIndex, Span)>,
+    pub duplicated: Option<(FaultIndex, Span)>,
 }
 
 impl World {
     /// The context passed to a node's handler.
     fn context(&self, node: NodeId) -> Now {
-        let clock = &self.slots[node.index()].clock;
+        let clock = &self.runtimes[node.index()].clock;
         Now { me: node, monotonic: clock.monotonic(self.now), wall: clock.wall(self.now), seed: self.seed }
     }
 
@@ -39,7 +39,7 @@ impl World {
         let now = self.context(node);
         let mut effects = Vec::new();
         event(self.node_mut(node), now, &mut effects);
-        self.slots[node.index()].pending.extend(effects);
+        self.runtimes[node.index()].pending.extend(effects);
     }
 
     /// Copy-on-write access to a node that a snapshot may share.
@@ -52,13 +52,13 @@ impl World {
     }
 
     /// Dispatches an action from the event queue. A paused node's actions go to its inbox.
-    pub(super) fn occur(&mut self, due: Due, action: Action, recorder: &mut dyn Recorder) {
+    pub(super) fn dispatch(&mut self, due: Due, action: Action, recorder: &mut dyn Recorder) {
         let paused = self.status(due.node()) == Status::Paused;
         match action {
             Action::Perform(_) => {}
             Action::Deliver(message) => self.arrive(due, message, recorder),
             Action::Break { one, other } => self.break_connection(one, other, &[one, other], recorder),
-            _ if paused => self.slots[due.node().index()].inbox.push((due, action)),
+            _ if paused => self.runtimes[due.node().index()].inbox.push((due, action)),
             Action::Start(node) => self.start(node, recorder),
             Action::Sync(node) => self.complete_fsync(node, recorder),
             Action::Disconnect { node, peer } => {
@@ -67,7 +67,7 @@ impl World {
                 self.step(node, StepKind::Disconnected(peer), recorder);
             }
             Action::Fire { node, kind, subject } => {
-                if let Some(timer) = self.slots[node.index()].timers.remove(&(kind, subject)) {
+                if let Some(timer) = self.runtimes[node.index()].timers.remove(&(kind, subject)) {
                     self.handle(node, |process, now, effects| process.fire(now, &*timer.payload, effects));
                     self.step(node, StepKind::Fire(timer.index), recorder);
                 }
@@ -81,38 +81,40 @@ impl World {
     }
 
     fn complete_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let Some(sync) = self.slots[node.index()].syncs.pop_front() else { return };
+        let Some(sync) = self.runtimes[node.index()].syncs.pop_front() else { return };
         let (last, _) = sync.last;
-        self.slots[node.index()].pending.extend(sync.rest);
+        self.runtimes[node.index()].pending.extend(sync.rest);
         self.handle(node, |process, now, effects| process.synced(now, sync.covered.len(), effects));
         self.step(node, StepKind::Durable(last), recorder);
     }
 
     /// Applies the node's next pending effect.
-    pub(super) fn perform(&mut self, node: NodeId, fate: &MessageFate, recorder: &mut dyn Recorder) {
-        let Some(effect) = self.slots[node.index()].pending.pop_front() else { return };
+    pub(super) fn perform(&mut self, node: NodeId, message_faults: &MessageFaults, recorder: &mut dyn Recorder) {
+        let Some(effect) = self.runtimes[node.index()].pending.pop_front() else { return };
         match effect {
-            Effect::Send { to, payload, connected } => self.send(node, to, payload, connected, fate, recorder),
+            Effect::Send { to, payload, connected } => {
+                self.send(node, to, payload, connected, message_faults, recorder)
+            }
             Effect::Write { record } => {
                 let (index, name) = self.name_local(Purpose::Record, node, &record, self.now, recorder);
                 self.node_mut(node).write(&*record);
-                let slot = &mut self.slots[node.index()];
-                slot.uncovered.push(name);
-                slot.last_record = Some((index, name));
+                let runtime = &mut self.runtimes[node.index()];
+                runtime.uncovered.push(name);
+                runtime.last_record = Some((index, name));
                 self.step(node, StepKind::Write(index), recorder);
             }
             Effect::Fsync => self.begin_fsync(node, recorder),
             Effect::Set { timer, after } => {
                 self.unset(node, &*timer);
-                let slot = &self.slots[node.index()];
-                let local_due = slot.clock.monotonic(self.now).after(after);
-                let at = slot.clock.instant_of(local_due);
+                let runtime = &self.runtimes[node.index()];
+                let local_due = runtime.clock.monotonic(self.now).after(after);
+                let at = runtime.clock.instant_of(local_due);
                 let (index, name) = self.name_local(Purpose::Timer, node, &timer, at, recorder);
                 let key = (timer.kind(), timer.subject());
                 let due = Due::timer(at, &name);
-                self.agenda.insert(due, Action::Fire { node, kind: key.0, subject: key.1 });
+                self.event_queue.insert(due, Action::Fire { node, kind: key.0, subject: key.1 });
                 let set = Timer { index, name, payload: timer, local_due, due };
-                self.slots[node.index()].timers.insert(key, set);
+                self.runtimes[node.index()].timers.insert(key, set);
                 self.step(node, StepKind::Set(index), recorder);
             }
             Effect::Cancel { timer } => {
@@ -125,18 +127,18 @@ impl World {
 
     fn begin_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let now = self.now;
-        let slot = &mut self.slots[node.index()];
+        let runtime = &mut self.runtimes[node.index()];
         // Nothing was ever written, so the fsync is a no-op.
-        let Some(last) = slot.last_record else { return };
+        let Some(last) = runtime.last_record else { return };
         let mut hasher = Hasher::keyed(self.seed);
         hasher.text("fsync").text(last.1.kind).number(u64::from(last.1.subject.0) << 32 | u64::from(last.1.ordinal));
         let draw = hasher.number(u64::from(node.0)).finish();
-        let earliest = slot.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
-        let due = Due::sync((now + slot.fsync.sample(draw)).max(earliest), &last.1);
-        let rest = slot.pending.drain(..).collect();
-        slot.syncs.push_back(Sync { due, covered: std::mem::take(&mut slot.uncovered), last, rest });
-        if !slot.is_disk_stalled {
-            self.agenda.insert(due, Action::Sync(node));
+        let earliest = runtime.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
+        let due = Due::sync((now + runtime.fsync.sample(draw)).max(earliest), &last.1);
+        let rest = runtime.pending.drain(..).collect();
+        runtime.syncs.push_back(Sync { due, covered: std::mem::take(&mut runtime.uncovered), last, rest });
+        if !runtime.is_disk_stalled {
+            self.event_queue.insert(due, Action::Sync(node));
         }
         self.step(node, StepKind::Fsync, recorder);
     }
@@ -149,7 +151,7 @@ impl World {
         due: Instant,
         recorder: &mut dyn Recorder,
     ) -> (LocalIndex, LocalName) {
-        let ordinal = self.counts.count(&Uncounted::local(purpose, node, &**payload));
+        let ordinal = self.counts.count(&CounterKey::local(purpose, node, &**payload));
         let name = LocalName { node, kind: payload.kind(), subject: payload.subject(), ordinal };
         let index = self.next_local;
         self.next_local += 1;
@@ -158,10 +160,10 @@ impl World {
     }
 
     fn unset(&mut self, node: NodeId, timer: &dyn Payload) -> Option<LocalIndex> {
-        let slot = &mut self.slots[node.index()];
+        let runtime = &mut self.runtimes[node.index()];
         let (kind, subject) = (timer.kind(), timer.subject());
-        let set = slot.timers.remove(&(kind, subject))?;
-        self.agenda.remove(&set.due);
+        let set = runtime.timers.remove(&(kind, subject))?;
+        self.event_queue.remove(&set.due);
         Some(set.index)
     }
 
@@ -171,39 +173,39 @@ impl World {
         to: NodeId,
         payload: Arc<dyn Payload>,
         connected: bool,
-        fate: &MessageFate,
+        message_faults: &MessageFaults,
         recorder: &mut dyn Recorder,
     ) {
-        let ordinal = self.counts.count(&Uncounted::message(from, to, &*payload));
+        let ordinal = self.counts.count(&CounterKey::message(from, to, &*payload));
         let name = MessageName { to, kind: payload.kind(), subject: payload.subject(), from, ordinal };
         let index = self.next_message;
         self.next_message += 1;
         let plain = self.now + self.network.latency(self.seed, &name, 0);
-        let mut due = fate.delayed.iter().fold(plain, |due, (_, by)| due + *by);
-        let mut doom = None;
+        let mut due = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
+        let mut loss = None;
         if connected {
-            (due, doom) = self.enqueue(from, to, index, due);
-        } else if fate.dropped.is_some() {
-            doom = Some(Loss::Dropped);
+            (due, loss) = self.enqueue(from, to, index, due);
+        } else if message_faults.dropped.is_some() {
+            loss = Some(Loss::Dropped);
         } else if self.network.is_cut(from, to) {
-            doom = Some(Loss::Partitioned);
+            loss = Some(Loss::Partitioned);
         }
-        let double = if connected { None } else { fate.doubled };
+        let duplicate = if connected { None } else { message_faults.duplicated };
         let message =
             Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::with_capacity(1) };
         recorder.message(index, message);
-        let copies = 1 + u8::from(double.is_some());
-        self.flights.insert(index, Flight { name, payload, connected, doom, copies, arrived: 0 });
-        self.agenda.insert(Due::message(due, &name, 0), Action::Deliver(index));
+        let copies = 1 + u8::from(duplicate.is_some());
+        self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0 });
+        self.event_queue.insert(Due::message(due, &name, 0), Action::Deliver(index));
         self.step(from, StepKind::Send(index), recorder);
-        if let Some((fault, after)) = double {
-            self.agenda.insert(Due::message(due + after, &name, 1), Action::Deliver(index));
+        if let Some((fault, after)) = duplicate {
+            self.event_queue.insert(Due::message(due + after, &name, 1), Action::Deliver(index));
             recorder.struck(fault);
         }
-        for (fault, _) in &fate.delayed {
+        for (fault, _) in &message_faults.delayed {
             recorder.struck(*fault);
         }
-        if let Some(fault) = fate.dropped.filter(|_| !connected) {
+        if let Some(fault) = message_faults.dropped.filter(|_| !connected) {
             recorder.struck(fault);
         }
     }

@@ -5,7 +5,7 @@ use super::fingerprint::Hasher;
 use super::node::Node;
 use super::role::Effect;
 use super::trace::NodeId;
-use super::world::{Action, Flight, Slot, World};
+use super::world::{Action, Flight, NodeRuntime, World};
 
 impl World {
     /// The state hash, for detecting visited states.
@@ -21,7 +21,7 @@ impl World {
         self.hash_nodes(hasher);
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
-        let datagrams = self.flights.values().filter(|flight| !flight.connected && flight.doom.is_none());
+        let datagrams = self.flights.values().filter(|flight| !flight.connected && flight.loss.is_none());
         let copies = datagrams.flat_map(|flight| (0..flight.copies).map(move |copy| (flight, copy < flight.arrived)));
         hasher.multiset(1, copies, |(flight, in_inbox), hasher| {
             self.hash_message(flight, hasher);
@@ -31,9 +31,9 @@ impl World {
 
     /// Hashes each node with its disk, timers and pending effects. Times are relative to the node's own clocks.
     pub(super) fn hash_nodes(&self, hasher: &mut Hasher) {
-        for (slot, node) in self.slots.iter().zip(&self.nodes) {
-            let (monotonic, wall) = (slot.clock.monotonic(self.now), slot.clock.wall(self.now));
-            relative_to(monotonic, wall, || self.hash_node(slot, &**node, hasher));
+        for (runtime, node) in self.runtimes.iter().zip(&self.nodes) {
+            let (monotonic, wall) = (runtime.clock.monotonic(self.now), runtime.clock.wall(self.now));
+            relative_to(monotonic, wall, || self.hash_node(runtime, &**node, hasher));
         }
     }
 
@@ -42,25 +42,27 @@ impl World {
         if let Action::Deliver(index) = action
             && let Some(flight) = self.flights.get(&index).filter(|flight| !flight.connected)
         {
-            let doom = flight.doom.map_or(0, |loss| 1 + loss as u64);
+            let loss = flight.loss.map_or(0, |loss| 1 + loss as u64);
             self.hash_message(flight, hasher);
-            hasher.number(doom << 8 | u64::from(flight.copies));
+            hasher.number(loss << 8 | u64::from(flight.copies));
         }
     }
 
-    fn hash_node(&self, slot: &Slot, node: &dyn Node, hasher: &mut Hasher) {
-        let now = slot.clock.monotonic(self.now);
+    fn hash_node(&self, runtime: &NodeRuntime, node: &dyn Node, hasher: &mut Hasher) {
+        let now = runtime.clock.monotonic(self.now);
         node.hash_into(hasher);
-        hasher.number(u64::from(slot.is_disk_stalled) << 8 | slot.status as u64).number(slot.pauses.len() as u64);
-        hasher.number(slot.clock.wall_error_micros(self.now) as u64).number(slot.clock.rate_error_ppm() as u64);
-        hash_effects(slot.pending.iter(), slot.pending.len(), hasher);
-        hasher.number(slot.syncs.len() as u64);
-        for sync in &slot.syncs {
+        hasher
+            .number(u64::from(runtime.is_disk_stalled) << 8 | runtime.status as u64)
+            .number(runtime.pauses.len() as u64);
+        hasher.number(runtime.clock.wall_error_micros(self.now) as u64).number(runtime.clock.rate_error_ppm() as u64);
+        hash_effects(runtime.pending.iter(), runtime.pending.len(), hasher);
+        hasher.number(runtime.syncs.len() as u64);
+        for sync in &runtime.syncs {
             hasher.number(sync.covered.len() as u64);
             hash_effects(sync.rest.iter(), sync.rest.len(), hasher);
         }
-        hasher.number(slot.timers.len() as u64);
-        for timer in slot.timers.values() {
+        hasher.number(runtime.timers.len() as u64);
+        for timer in runtime.timers.values() {
             hasher.text(timer.name.kind).number(timer.local_due.since(now).as_micros());
             timer.payload.hash_into(hasher);
         }
@@ -78,8 +80,8 @@ impl World {
                 hasher.number(u64::from(flight.arrived));
             }
         }
-        let inboxes = self.slots.iter().flat_map(|slot| slot.inbox.iter().map(|(_, action)| action));
-        let notices = self.agenda.values().chain(inboxes).filter_map(|action| match action {
+        let inboxes = self.runtimes.iter().flat_map(|runtime| runtime.inbox.iter().map(|(_, action)| action));
+        let notices = self.event_queue.values().chain(inboxes).filter_map(|action| match action {
             Action::Disconnect { node, peer } => Some(ends(*node, *peer)),
             _ => None,
         });

@@ -25,7 +25,7 @@ pub struct LocalName {
 
 /// A name without its ordinal: the key of a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Uncounted {
+pub(super) struct CounterKey {
     pub purpose: Purpose,
     pub node: NodeId,
     pub peer: NodeId,
@@ -42,28 +42,28 @@ pub(super) enum Purpose {
     Disconnect,
 }
 
-impl Uncounted {
-    pub fn message(from: NodeId, to: NodeId, payload: &dyn Payload) -> Uncounted {
-        Uncounted { purpose: Purpose::Message, node: from, peer: to, kind: payload.kind(), subject: payload.subject() }
+impl CounterKey {
+    pub fn message(from: NodeId, to: NodeId, payload: &dyn Payload) -> CounterKey {
+        CounterKey { purpose: Purpose::Message, node: from, peer: to, kind: payload.kind(), subject: payload.subject() }
     }
 
-    pub fn named(name: &MessageName) -> Uncounted {
+    pub fn named(name: &MessageName) -> CounterKey {
         let MessageName { from, to, kind, subject, .. } = *name;
-        Uncounted { purpose: Purpose::Message, node: from, peer: to, kind, subject }
+        CounterKey { purpose: Purpose::Message, node: from, peer: to, kind, subject }
     }
 
-    pub fn of_local(purpose: Purpose, name: &LocalName) -> Uncounted {
+    pub fn of_local(purpose: Purpose, name: &LocalName) -> CounterKey {
         let LocalName { node, kind, subject, .. } = *name;
-        Uncounted { purpose, node, peer: node, kind, subject }
+        CounterKey { purpose, node, peer: node, kind, subject }
     }
 
     /// The key that counts how often `peer` was notified that `node` crashed.
-    pub fn disconnect(node: NodeId, peer: NodeId) -> Uncounted {
-        Uncounted { purpose: Purpose::Disconnect, node, peer, kind: "reset", subject: Subject::NONE }
+    pub fn disconnect(node: NodeId, peer: NodeId) -> CounterKey {
+        CounterKey { purpose: Purpose::Disconnect, node, peer, kind: "reset", subject: Subject::NONE }
     }
 
-    pub fn local(purpose: Purpose, node: NodeId, payload: &dyn Payload) -> Uncounted {
-        Uncounted { purpose, node, peer: node, kind: payload.kind(), subject: payload.subject() }
+    pub fn local(purpose: Purpose, node: NodeId, payload: &dyn Payload) -> CounterKey {
+        CounterKey { purpose, node, peer: node, kind: payload.kind(), subject: payload.subject() }
     }
 }
 

@@ -22,13 +22,13 @@ pub(super) fn set_of(nodes: &[NodeId]) -> NodeSet {
 
 /// An active partition.
 #[derive(Clone, Debug, Serialize)]
-struct Cut {
+struct Partition {
     fault: FaultIndex,
     groups: Vec<NodeSet>,
     one_way: bool,
 }
 
-impl Cut {
+impl Partition {
     fn separates(&self, from: NodeId, to: NodeId) -> bool {
         let group = |node: NodeId| self.groups.iter().position(|set| set & (1 << node.0) != 0);
         match (group(from), group(to)) {
@@ -55,7 +55,7 @@ pub struct Network {
     latency: Distribution,
     links: SortedMap<(NodeId, NodeId), Distribution>,
     pub(super) connection_timeout: Span,
-    cuts: Vec<Cut>,
+    cuts: Vec<Partition>,
     slow: Vec<(FaultIndex, NodeId, NodeId, Span)>,
     /// Open connections, a channel for each direction.
     pub(super) channels: SortedMap<(NodeId, NodeId), Channel>,
@@ -67,9 +67,9 @@ pub struct Network {
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct HalfOpen {
     /// When the surviving end notices.
-    pub learns: Instant,
+    pub detected_at: Instant,
     /// The other machine has no power, so it sends no reset.
-    pub powerless: bool,
+    pub is_powered_off: bool,
 }
 
 impl Network {
@@ -108,7 +108,7 @@ impl Network {
     }
 
     pub(super) fn cut(&mut self, fault: FaultIndex, groups: &[Vec<NodeId>], one_way: bool) {
-        self.cuts.push(Cut { fault, groups: groups.iter().map(|group| set_of(group)).collect(), one_way });
+        self.cuts.push(Partition { fault, groups: groups.iter().map(|group| set_of(group)).collect(), one_way });
     }
 
     /// The fault indices of the active partitions.
@@ -142,7 +142,7 @@ impl Network {
     }
 
     /// Hashes all mutable state exactly, with absolute times.
-    pub(super) fn hash_as_it_is(&self, hasher: &mut Hasher) {
+    pub(super) fn hash_exact(&self, hasher: &mut Hasher) {
         hash_into(&(&self.cuts, &self.slow, &self.channels, &self.half_open), hasher);
     }
 
@@ -158,9 +158,9 @@ impl Network {
             let held_for = channel.held_since.map_or(0, |since| 1 + now.since(since).as_micros());
             hasher.number(ahead(channel.last_due)).number(held_for);
         }
-        for ((left, gone), half) in &self.half_open {
-            let ends = u64::from(left.0) << 16 | u64::from(gone.0) << 8 | u64::from(half.powerless);
-            hasher.number(ends).number(ahead(half.learns));
+        for ((survivor, crashed), half) in &self.half_open {
+            let ends = u64::from(survivor.0) << 16 | u64::from(crashed.0) << 8 | u64::from(half.is_powered_off);
+            hasher.number(ends).number(ahead(half.detected_at));
         }
     }
 

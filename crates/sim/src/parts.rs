@@ -4,17 +4,17 @@
 use super::counts::Counts;
 use super::fingerprint::{Hasher, encoded, hash_into};
 use super::identity::hash_effects;
-use super::name::Uncounted;
+use super::name::CounterKey;
 use super::network::Network;
 use super::node::Node;
 use super::time::Instant;
 use super::trace::{Local, LocalIndex, Message, MessageIndex, NodeId, Trace};
-use super::world::{Action, Due, Flight, Slot, World};
+use super::world::{Action, Due, Flight, NodeRuntime, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The number of words at the start of a row that hold the current time.
-const NOW_NUMBERS: usize = 2;
+const TIME_WORDS: usize = 2;
 /// The estimated size of a component beyond its encoding, in bytes.
 const PART_BYTES: usize = 512;
 
@@ -31,8 +31,8 @@ enum Kind {
 /// A node with its runtime state, its name counters, and the records and timers that it still refers to.
 struct NodePart {
     node: Arc<dyn Node>,
-    slot: Slot,
-    counts: Vec<(Uncounted, u32)>,
+    runtime: NodeRuntime,
+    counts: Vec<(CounterKey, u32)>,
     locals: Vec<Local>,
 }
 
@@ -47,11 +47,13 @@ impl Part {
 
     /// Whether a node is unchanged since it was restored from this component. Pointer equality covers everything except
     /// pauses, disk stalls, the inbox and pending effects.
-    fn is_still(&self, process: &Arc<dyn Node>, slot: &Slot) -> bool {
+    fn is_unchanged(&self, process: &Arc<dyn Node>, runtime: &NodeRuntime) -> bool {
         let Kind::Node(part) = &self.0 else { return false };
-        let is_idle = |slot: &Slot| slot.pending.is_empty() && slot.inbox.is_empty() && slot.pauses.is_empty();
-        let has_same_faults = (part.slot.status, part.slot.is_disk_stalled) == (slot.status, slot.is_disk_stalled);
-        Arc::ptr_eq(&part.node, process) && has_same_faults && is_idle(&part.slot) && is_idle(slot)
+        let is_idle =
+            |runtime: &NodeRuntime| runtime.pending.is_empty() && runtime.inbox.is_empty() && runtime.pauses.is_empty();
+        let has_same_faults =
+            (part.runtime.status, part.runtime.is_disk_stalled) == (runtime.status, runtime.is_disk_stalled);
+        Arc::ptr_eq(&part.node, process) && has_same_faults && is_idle(&part.runtime) && is_idle(runtime)
     }
 }
 
@@ -65,48 +67,48 @@ impl World {
         let order: Vec<MessageIndex> = self.flights.keys().copied().collect();
         let place = |index: MessageIndex| order.binary_search(&index).map_or(MessageIndex::MAX, |place| place as u32);
         let mut counted = None;
-        for (node, slot) in (0..).map(NodeId).zip(&self.slots) {
+        for (node, runtime) in (0..).map(NodeId).zip(&self.runtimes) {
             let process = &self.nodes[node.index()];
             if let Some((number, part)) = before.get(node.index())
-                && part.is_still(process, slot)
+                && part.is_unchanged(process, runtime)
             {
                 row.push(*number);
                 continue;
             }
-            let (mut slot, mut locals) = (slot.clone(), Vec::new());
-            each_local(&mut slot, |index| {
+            let (mut runtime, mut locals) = (runtime.clone(), Vec::new());
+            each_local(&mut runtime, |index| {
                 locals.push(trace.local(*index).clone());
                 *index = locals.len() as LocalIndex - 1;
             });
-            each_message(slot.inbox.iter_mut().map(|(_, action)| action), place);
+            each_message(runtime.inbox.iter_mut().map(|(_, action)| action), place);
             let counted = counted.get_or_insert_with(|| self.counts.all());
             let of_node = counted.iter().filter(|(name, _)| name.node == node);
-            let counts: Vec<(Uncounted, u32)> = of_node.map(|(name, count)| (*name, *count)).collect();
+            let counts: Vec<(CounterKey, u32)> = of_node.map(|(name, count)| (*name, *count)).collect();
             let encoding = encoded(|hasher| {
                 process.hash_into(hasher.number(1).number(u64::from(node.0)));
-                hash_slot(&slot, hasher);
+                hash_runtime(&runtime, hasher);
                 hasher.number(counts.len() as u64);
-                for (Uncounted { purpose, peer, kind, subject, .. }, count) in &counts {
+                for (CounterKey { purpose, peer, kind, subject, .. }, count) in &counts {
                     hash_into(&(*purpose as u8, peer, kind, subject, count), hasher);
                 }
                 locals.iter().for_each(|local| local.payload.hash_into(hasher));
             });
             row.push(number(&encoding, &mut || {
-                let (slot, counts, locals) = (slot.clone(), counts.clone(), locals.clone());
-                Part(Kind::Node(Box::new(NodePart { node: process.clone(), slot, counts, locals })))
+                let (runtime, counts, locals) = (runtime.clone(), counts.clone(), locals.clone());
+                Part(Kind::Node(Box::new(NodePart { node: process.clone(), runtime, counts, locals })))
             }));
         }
         let mut network = self.network.clone();
         let queues = network.channels.iter_mut().flat_map(|(_, channel)| &mut channel.queue);
         queues.for_each(|index| *index = place(*index));
-        let encoding = encoded(|hasher| network.hash_as_it_is(hasher.number(2)));
+        let encoding = encoded(|hasher| network.hash_exact(hasher.number(2)));
         row.push(number(&encoding, &mut || Part(Kind::Network(Box::new(network.clone())))));
         row.push(self.flights.len() as u32);
         for flight in self.flights.values() {
             let encoding = encoded(|hasher| hash_flight(flight, hasher.number(3)));
             row.push(number(&encoding, &mut || Part(Kind::Flight(flight.clone()))));
         }
-        for (due, action) in &self.agenda {
+        for (due, action) in &self.event_queue {
             let mut action = *action;
             each_message([&mut action], place);
             let encoding = encoded(|hasher| {
@@ -126,18 +128,18 @@ impl World {
         let (mut row, mut trace) = (row.iter().copied(), Trace::default());
         let mut next = || row.next().expect("a world's row");
         let now = Instant::from_micros(u64::from(next()) | u64::from(next()) << 32);
-        let (mut nodes, mut slots, mut counts) = (Vec::new(), Vec::new(), Counts::default());
-        for _ in &self.slots {
+        let (mut nodes, mut runtimes, mut counts) = (Vec::new(), Vec::new(), Counts::default());
+        for _ in &self.runtimes {
             let Kind::Node(node) = &part(next()).0 else { panic!("a node's part") };
-            let (first, mut slot) = (trace.locals.len() as LocalIndex, node.slot.clone());
-            each_local(&mut slot, |index| *index += first);
+            let (first, mut runtime) = (trace.locals.len() as LocalIndex, node.runtime.clone());
+            each_local(&mut runtime, |index| *index += first);
             trace.locals.extend_from_slice(&node.locals);
             node.counts.iter().for_each(|(name, count)| counts.set(name, *count));
             nodes.push(node.node.clone());
-            slots.push(slot);
+            runtimes.push(runtime);
         }
         let Kind::Network(network) = &part(next()).0 else { panic!("the network's part") };
-        let (mut flights, mut agenda) = (BTreeMap::new(), BTreeMap::new());
+        let (mut flights, mut event_queue) = (BTreeMap::new(), BTreeMap::new());
         for index in 0..next() {
             let Kind::Flight(flight) = &part(next()).0 else { panic!("a message's part") };
             let Flight { name, payload, connected, .. } = flight;
@@ -147,24 +149,24 @@ impl World {
         }
         for number in row {
             let Kind::Due(due, action) = &part(number).0 else { panic!("the part of something due") };
-            agenda.insert(*due, *action);
+            event_queue.insert(*due, *action);
         }
         let (next_message, next_local) = (trace.messages.len() as u32, trace.locals.len() as u32);
         let (seed, network) = (self.seed, Network::clone(network));
-        (World { now, seed, nodes, slots, network, flights, agenda, counts, next_message, next_local }, trace)
+        (World { now, seed, nodes, runtimes, network, flights, event_queue, counts, next_message, next_local }, trace)
     }
 }
 
 /// The IDs of the node components in a row.
 pub fn nodes_of(row: &[u32], nodes: usize) -> &[u32] {
-    &row[NOW_NUMBERS..][..nodes]
+    &row[TIME_WORDS..][..nodes]
 }
 
 /// Visits every record and timer index in a node's runtime state, in a fixed order.
-fn each_local(slot: &mut Slot, mut change: impl FnMut(&mut LocalIndex)) {
-    slot.last_record.iter_mut().for_each(|(index, _)| change(index));
-    slot.syncs.iter_mut().for_each(|sync| change(&mut sync.last.0));
-    slot.timers.iter_mut().for_each(|(_, timer)| change(&mut timer.index));
+fn each_local(runtime: &mut NodeRuntime, mut change: impl FnMut(&mut LocalIndex)) {
+    runtime.last_record.iter_mut().for_each(|(index, _)| change(index));
+    runtime.syncs.iter_mut().for_each(|sync| change(&mut sync.last.0));
+    runtime.timers.iter_mut().for_each(|(_, timer)| change(&mut timer.index));
 }
 
 fn each_message<'a>(actions: impl IntoIterator<Item = &'a mut Action>, place: impl Fn(MessageIndex) -> MessageIndex) {
@@ -175,8 +177,8 @@ fn each_message<'a>(actions: impl IntoIterator<Item = &'a mut Action>, place: im
     }
 }
 
-fn hash_slot(slot: &Slot, hasher: &mut Hasher) {
-    let Slot {
+fn hash_runtime(runtime: &NodeRuntime, hasher: &mut Hasher) {
+    let NodeRuntime {
         status,
         clock,
         fsync: _,
@@ -188,7 +190,7 @@ fn hash_slot(slot: &Slot, hasher: &mut Hasher) {
         inbox,
         uncovered,
         last_record,
-    } = slot;
+    } = runtime;
     hash_into(&(status, clock, is_disk_stalled, pauses, uncovered, last_record), hasher);
     hash_effects(pending.iter(), pending.len(), hasher);
     hasher.number(syncs.len() as u64);
@@ -211,8 +213,8 @@ fn hash_slot(slot: &Slot, hasher: &mut Hasher) {
 }
 
 fn hash_flight(flight: &Flight, hasher: &mut Hasher) {
-    let Flight { name, payload, connected, doom, copies, arrived } = flight;
-    hash_into(&(name, connected, doom.map(|loss| loss as u8), copies, arrived), hasher);
+    let Flight { name, payload, connected, loss, copies, arrived } = flight;
+    hash_into(&(name, connected, loss.map(|loss| loss as u8), copies, arrived), hasher);
     payload.hash_into(hasher);
 }
 

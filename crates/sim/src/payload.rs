@@ -16,8 +16,8 @@ impl Subject {
 
 /// A value that can be a payload's [`Subject`]. `#[derive(Named)]` uses the first field.
 #[diagnostic::on_unimplemented(
-    message = "a message is about its first field, and `{Self}` is no subject",
-    note = "put the transaction, key or number that it is about first"
+    message = "a payload's subject is its first field, and `{Self}` cannot be a subject",
+    note = "put the transaction, key or number first, or use `#[about(field)]`"
 )]
 pub trait About {
     fn subject(&self) -> Subject;

@@ -82,11 +82,11 @@ impl<W: Watcher> Recording<W> {
             stretch.node == node && matches!(&stretch.what, StretchKind::Condition(lasts) if lasts == condition)
         };
         self.witnessed.retain(|place| {
-            let goes_on = now.iter().any(|(node, condition)| is(&stretches[*place], *node, condition));
-            if !goes_on {
+            let continued = now.iter().any(|(node, condition)| is(&stretches[*place], *node, condition));
+            if !continued {
                 stretches[*place].to = Some(event);
             }
-            goes_on
+            continued
         });
         for (node, condition) in now {
             if !self.witnessed.iter().any(|place| is(&stretches[*place], *node, condition)) {
@@ -149,7 +149,7 @@ impl<W: Watcher> Recorder for Recording<W> {
                 stretches[ended].to = Some(event);
             }
             match before.next_if(|(already, _)| *already == what) {
-                Some(goes_on) => open.push(goes_on),
+                Some(continued) => open.push(continued),
                 None => {
                     open.push((what.clone(), stretches.len()));
                     stretches.push(Stretch { node, what, from: event, to: None });

@@ -1,6 +1,6 @@
 //! Schedules: explicit orders of actions. They replay model-checker counterexamples that no timed faults reproduce.
 
-use super::delivery::Passage;
+use super::delivery::Delivery;
 use super::name::MessageName;
 use super::payload::Subject;
 use super::recorder::Status;
@@ -58,7 +58,7 @@ pub fn pace(topology: &Topology) -> Span {
 
 /// A run's position in its schedule.
 #[derive(Clone)]
-pub(super) struct Following {
+pub(super) struct ScheduleCursor {
     schedule: Schedule,
     pace: Span,
     /// The number of actions executed or skipped.
@@ -84,9 +84,9 @@ impl Upcoming {
     }
 }
 
-impl Following {
-    pub fn new(schedule: Schedule, topology: &Topology) -> Following {
-        Following { schedule, pace: pace(topology), done: 0 }
+impl ScheduleCursor {
+    pub fn new(schedule: Schedule, topology: &Topology) -> ScheduleCursor {
+        ScheduleCursor { schedule, pace: pace(topology), done: 0 }
     }
 
     /// The next action of a scheduled run.
@@ -96,7 +96,7 @@ impl Following {
             return Upcoming::Act(due.at, due, action);
         }
         let at = self.schedule.instant(self.done, self.pace);
-        if let Some((due, action)) = world.start_or_fall() {
+        if let Some((due, action)) = world.implicit_action() {
             let starts = matches!(action, Action::Start(_));
             return Upcoming::Act(if starts { world.now } else { at }, due, action);
         }
@@ -110,13 +110,13 @@ impl Following {
 
 impl World {
     /// An action that schedules leave implicit: a node start, or the loss of a message that is already marked as lost.
-    fn start_or_fall(&self) -> Option<(Due, Action)> {
+    fn implicit_action(&self) -> Option<(Due, Action)> {
         let now = |(_, action): &(&Due, &Action)| match action {
             Action::Start(node) => self.status(*node) == Status::Running,
-            Action::Deliver(index) => self.flights.get(index).is_none_or(|flight| flight.doom.is_some()),
+            Action::Deliver(index) => self.flights.get(index).is_none_or(|flight| flight.loss.is_some()),
             _ => false,
         };
-        self.agenda.iter().find(now).map(|(due, action)| (*due, *action))
+        self.event_queue.iter().find(now).map(|(due, action)| (*due, *action))
     }
 
     /// Resolves a name to an enabled action.
@@ -138,17 +138,17 @@ impl World {
 
     /// Resolves a name to an enabled action that records an event.
     pub(super) fn seen(&self, wanted: &Scheduled) -> Option<(Due, Action)> {
-        self.scheduled(wanted).filter(|(_, action)| self.is_seen(*action))
+        self.scheduled(wanted).filter(|(_, action)| self.is_observable(*action))
     }
 
     /// Whether an enabled action records an event. Blocking a message on a connection does not.
-    fn is_seen(&self, action: Action) -> bool {
-        !matches!(action, Action::Deliver(index) if self.passage(index) == Some(Passage::Held))
+    fn is_observable(&self, action: Action) -> bool {
+        !matches!(action, Action::Deliver(index) if self.delivery(index) == Some(Delivery::Held))
     }
 
     /// The enabled actions that have names, with their due times, in time order.
-    pub(super) fn awaited(&self) -> impl Iterator<Item = (Instant, Scheduled)> {
-        let seen = self.enabled_due().filter(move |(due, action)| self.is_seen(*action) && !due.is_second_copy());
+    pub(super) fn pending_actions(&self) -> impl Iterator<Item = (Instant, Scheduled)> {
+        let seen = self.enabled_due().filter(move |(due, action)| self.is_observable(*action) && !due.is_second_copy());
         seen.filter_map(move |(due, action)| Some((due.at.max(self.now), self.name_in_order(action)?)))
     }
 

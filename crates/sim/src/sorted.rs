@@ -160,7 +160,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_sort_is_the_standard_librarys(items: Vec<(u8, u32)>) {
+        fn sort_matches_the_standard_library(items: Vec<(u8, u32)>) {
             let (mut ours, mut theirs) = (items.clone(), items);
             sort_by_key(&mut ours, |item| item.0);
             theirs.sort_by_key(|item| item.0);

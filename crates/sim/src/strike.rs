@@ -8,26 +8,26 @@ use super::world::{Action, CLASS_START, Due, World};
 
 impl World {
     /// Injects a fault and returns whether it applied. Message faults are applied at send time instead.
-    pub(super) fn strike(&mut self, index: FaultIndex, fault: &Fault, recorder: &mut dyn Recorder) -> bool {
+    pub(super) fn inject(&mut self, index: FaultIndex, fault: &Fault, recorder: &mut dyn Recorder) -> bool {
         match fault {
             Fault::Crash { node, .. } => self.crash(index, *node, None, false, recorder),
             Fault::PowerLoss { node, kept, .. } => self.crash(index, *node, Some(*kept as usize), true, recorder),
             Fault::Restart { node, .. } => {
                 let down = self.status(*node) == Status::Down;
                 if down {
-                    self.slots[node.index()].status = Status::Running;
+                    self.runtimes[node.index()].status = Status::Running;
                     self.step(*node, StepKind::Strike(index), recorder);
-                    self.agenda.insert(Due::plain(self.now, CLASS_START, *node, *node, 0), Action::Start(*node));
-                    self.notify_again(Some(*node));
+                    self.event_queue.insert(Due::plain(self.now, CLASS_START, *node, *node, 0), Action::Start(*node));
+                    self.resend_resets(Some(*node));
                 }
                 down
             }
             Fault::Pause { node, .. } => {
                 let up = self.status(*node) != Status::Down;
                 if up {
-                    let slot = &mut self.slots[node.index()];
-                    slot.status = Status::Paused;
-                    slot.pauses.push(index);
+                    let runtime = &mut self.runtimes[node.index()];
+                    runtime.status = Status::Paused;
+                    runtime.pauses.push(index);
                     self.step(*node, StepKind::Strike(index), recorder);
                 }
                 up
@@ -44,12 +44,12 @@ impl World {
                 true
             }
             Fault::ClockJump { node, by_micros, .. } => {
-                self.slots[node.index()].clock.jump(*by_micros);
+                self.runtimes[node.index()].clock.jump(*by_micros);
                 self.clock_changed(index, *node, recorder)
             }
             Fault::ClockRate { node, error_ppm, .. } => {
                 let now = self.now;
-                self.slots[node.index()].clock.set_rate(now, *error_ppm);
+                self.runtimes[node.index()].clock.set_rate(now, *error_ppm);
                 self.reschedule_timers(*node);
                 self.clock_changed(index, *node, recorder)
             }
@@ -82,7 +82,7 @@ impl World {
                 }
                 let first = groups.first().and_then(|group| group.first()).copied().unwrap_or(NodeId(0));
                 self.release_held();
-                self.notify_again(None);
+                self.resend_resets(None);
                 self.step(first, StepKind::Heal(index), recorder);
                 true
             }
@@ -100,28 +100,30 @@ impl World {
     /// Ends one pause. After the last one the node resumes and handles what became due, messages before timers.
     fn wake(&mut self, index: FaultIndex, node: NodeId, recorder: &mut dyn Recorder) -> bool {
         let now = self.now;
-        let slot = &mut self.slots[node.index()];
-        let before = slot.pauses.len();
-        slot.pauses.retain(|pause| *pause != index);
-        if slot.pauses.len() == before {
+        let runtime = &mut self.runtimes[node.index()];
+        let before = runtime.pauses.len();
+        runtime.pauses.retain(|pause| *pause != index);
+        if runtime.pauses.len() == before {
             return false;
         }
-        if slot.pauses.is_empty() {
-            slot.status = Status::Running;
-            for (due, action) in std::mem::take(&mut slot.inbox) {
-                let put_off = due.put_off(now);
+        if runtime.pauses.is_empty() {
+            runtime.status = Status::Running;
+            for (due, action) in std::mem::take(&mut runtime.inbox) {
+                let postponed = due.postponed(now);
                 // Timers and fsyncs store their event-queue key, which must be kept up to date.
                 let stored = match action {
                     Action::Fire { kind, subject, .. } => {
-                        slot.timers.get_mut(&(kind, subject)).map(|timer| &mut timer.due)
+                        runtime.timers.get_mut(&(kind, subject)).map(|timer| &mut timer.due)
                     }
-                    Action::Sync(_) => slot.syncs.iter_mut().map(|sync| &mut sync.due).find(|stored| **stored == due),
+                    Action::Sync(_) => {
+                        runtime.syncs.iter_mut().map(|sync| &mut sync.due).find(|stored| **stored == due)
+                    }
                     _ => None,
                 };
                 if let Some(stored) = stored.filter(|stored| **stored == due) {
-                    *stored = put_off;
+                    *stored = postponed;
                 }
-                self.agenda.insert(put_off, action);
+                self.event_queue.insert(postponed, action);
             }
         }
         self.step(node, StepKind::Heal(index), recorder);
@@ -134,7 +136,7 @@ impl World {
         index: FaultIndex,
         node: NodeId,
         kept: Option<usize>,
-        powerless: bool,
+        is_powered_off: bool,
         recorder: &mut dyn Recorder,
     ) -> bool {
         if self.status(node) == Status::Down {
@@ -142,34 +144,34 @@ impl World {
         }
         let unsynced = self.nodes[node.index()].unsynced();
         self.with_node(node, |process| process.crash(kept.unwrap_or(unsynced)));
-        let slot = &mut self.slots[node.index()];
-        slot.status = Status::Down;
-        slot.pending.clear();
-        slot.pauses.clear();
-        slot.uncovered.clear();
-        slot.syncs.clear();
-        slot.timers.clear();
-        self.agenda
+        let runtime = &mut self.runtimes[node.index()];
+        runtime.status = Status::Down;
+        runtime.pending.clear();
+        runtime.pauses.clear();
+        runtime.uncovered.clear();
+        runtime.syncs.clear();
+        runtime.timers.clear();
+        self.event_queue
             .retain(|due, action| due.node() != node || matches!(action, Action::Deliver(_) | Action::Break { .. }));
         self.step(node, StepKind::Strike(index), recorder);
         self.lose_inbox(node, recorder);
-        self.break_on_crash(node, powerless, recorder);
+        self.break_on_crash(node, is_powered_off, recorder);
         true
     }
 
     fn clock_changed(&mut self, index: FaultIndex, node: NodeId, recorder: &mut dyn Recorder) -> bool {
-        recorder.clock(self.now, node, &self.slots[node.index()].clock);
+        recorder.clock(self.now, node, &self.runtimes[node.index()].clock);
         self.step(node, StepKind::Strike(index), recorder);
         true
     }
 
     /// Timers follow the monotonic clock, so a change of rate moves their due times.
     fn reschedule_timers(&mut self, node: NodeId) {
-        let slot = &mut self.slots[node.index()];
-        for ((kind, subject), timer) in &mut slot.timers {
-            if self.agenda.remove(&timer.due).is_some() {
-                timer.due = Due::timer(slot.clock.instant_of(timer.local_due).max(self.now), &timer.name);
-                self.agenda.insert(timer.due, Action::Fire { node, kind, subject: *subject });
+        let runtime = &mut self.runtimes[node.index()];
+        for ((kind, subject), timer) in &mut runtime.timers {
+            if self.event_queue.remove(&timer.due).is_some() {
+                timer.due = Due::timer(runtime.clock.instant_of(timer.local_due).max(self.now), &timer.name);
+                self.event_queue.insert(timer.due, Action::Fire { node, kind, subject: *subject });
             }
         }
     }

@@ -52,8 +52,8 @@ impl Span {
             1..1_000 => (1, "µs"),
             1_000..999_500 => (1_000, "ms"),
             999_500..59_950_000 => (1_000_000, "s"),
-            59_950_000..3_599_500_000 => return in_two(divided(1_000_000), "min", "s"),
-            _ => return in_two(divided(60_000_000), "h", "min"),
+            59_950_000..3_599_500_000 => return in_two_units(divided(1_000_000), "min", "s"),
+            _ => return in_two_units(divided(60_000_000), "h", "min"),
         };
         let decimals = match self.0 / size {
             _ if size == 1 => 0,
@@ -113,7 +113,7 @@ impl Sub for Span {
 }
 
 /// Formats a count of the smaller unit in two units, where 60 of the smaller make one of the larger.
-fn in_two(number: u64, larger: &str, smaller: &str) -> String {
+fn in_two_units(number: u64, larger: &str, smaller: &str) -> String {
     match number % 60 {
         0 => format!("{} {larger}", number / 60),
         rest => format!("{} {larger} {rest} {smaller}", number / 60),
@@ -190,7 +190,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_written_in_one_unit_and_read_back() {
+    fn times_round_trip_in_one_unit() {
         for (micros, text) in [
             (0, "0ms"),
             (250, "250us"),
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_measured_is_read_in_three_digits() {
+    fn measurements_have_three_significant_digits() {
         for (micros, said) in [
             (0, "0"),
             (250, "250 µs"),
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_time_is_refused() {
+    fn invalid_times_are_rejected() {
         for text in ["", "12", "ms", "1.ms", ".5s", "1.23us", "99999999999999s", "300h", "-1ms", "1e3ms", "1 ms"] {
             assert_eq!(text.parse::<Span>(), Err(NoTime), "{text}");
         }

@@ -5,10 +5,10 @@
 //! can be injected after any number of effects.
 
 use super::cuts::Sides;
-use super::delivery::Passage;
+use super::delivery::Delivery;
 use super::fault::{Fault, Place};
 use super::fingerprint::Hasher;
-use super::happen::MessageFate;
+use super::happen::MessageFaults;
 use super::name::{LocalName, MessageName, Moment};
 use super::recorder::{Recorder, Silent, Status};
 use super::role::Effect;
@@ -28,7 +28,7 @@ pub enum TimerRule {
 }
 
 /// The earliest time after the initial starts. It is nonzero so that a node can tell a restart from its first start.
-const UNDER_WAY: Instant = Instant::from_micros(1);
+const AFTER_START: Instant = Instant::from_micros(1);
 
 /// A placeholder index: the model checker has no fault list.
 const NO_FAULT: FaultIndex = 0;
@@ -57,7 +57,7 @@ impl World {
     /// [`TimerRule::Patient`] advances time.
     pub fn choose(&mut self, action: Action, rule: TimerRule, effects_max: u32, recorder: &mut dyn Recorder) -> u32 {
         if !matches!(action, Action::Start(_)) {
-            self.now = self.now.max(UNDER_WAY);
+            self.now = self.now.max(AFTER_START);
         }
         if rule == TimerRule::Patient
             && let Some(due) = self.fires_at(action)
@@ -69,7 +69,7 @@ impl World {
         while effects < effects_max
             && let Some(node) = self.next_to_perform()
         {
-            self.perform(node, &MessageFate::default(), recorder);
+            self.perform(node, &MessageFaults::default(), recorder);
             effects += 1;
         }
         effects
@@ -89,12 +89,12 @@ impl World {
 
     /// Whether that node runs and waits for an fsync.
     pub fn is_syncing(&self, node: NodeId) -> bool {
-        self.status(node) == Status::Running && !self.slots[node.index()].syncs.is_empty()
+        self.status(node) == Status::Running && !self.runtimes[node.index()].syncs.is_empty()
     }
 
     /// Whether the node has ever written to its disk.
     pub fn has_written(&self, node: NodeId) -> bool {
-        self.slots[node.index()].last_record.is_some()
+        self.runtimes[node.index()].last_record.is_some()
     }
 
     /// The number of effects that the action would have.
@@ -120,7 +120,7 @@ impl World {
         let mut hasher = Hasher::keyed(0);
         hasher.number(u64::from(node.0));
         match action {
-            Action::Deliver(index) if self.passage(index) == Some(Passage::Arrives) => {
+            Action::Deliver(index) if self.delivery(index) == Some(Delivery::Arrives) => {
                 self.hash_message(self.flights.get(&index)?, hasher.text("deliver"));
             }
             Action::Sync(_) => drop(hasher.text("sync")),
@@ -140,19 +140,19 @@ impl World {
             None => Fault::Crash { node, place },
             Some(kept) => Fault::PowerLoss { node, place, kept },
         };
-        self.strike(NO_FAULT, &fault, recorder);
+        self.inject(NO_FAULT, &fault, recorder);
     }
 
     /// Schedules the restart of a node that is down.
     pub fn restart_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        self.now = self.now.max(UNDER_WAY);
-        self.strike(NO_FAULT, &Fault::Restart { node, place: Place::At(self.now) }, recorder);
+        self.now = self.now.max(AFTER_START);
+        self.inject(NO_FAULT, &Fault::Restart { node, place: Place::At(self.now) }, recorder);
     }
 
     /// Pauses the node. Its pending effects wait until it resumes.
     pub fn pause_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let pause = Fault::Pause { node, place: Place::At(self.now), lasting: Span::ZERO };
-        self.strike(NO_FAULT, &pause, recorder);
+        self.inject(NO_FAULT, &pause, recorder);
     }
 
     /// Resumes a paused node and applies its pending effects.
@@ -165,7 +165,7 @@ impl World {
     /// Starts a partition, identified by `number`.
     pub fn cut_now(&mut self, number: FaultIndex, sides: &Sides, one_way: bool, recorder: &mut dyn Recorder) {
         let cut = Fault::Partition { groups: sides.clone(), one_way, at: self.now, lasting: None };
-        self.strike(number, &cut, recorder);
+        self.inject(number, &cut, recorder);
     }
 
     /// Heals the partition identified by `number`.
@@ -184,20 +184,20 @@ impl World {
     ) -> bool {
         let place = Place::At(self.now);
         let fault = Fault::Intervention { node, place, key, arguments: arguments.to_vec() };
-        let applied = self.strike(NO_FAULT, &fault, recorder);
+        let applied = self.inject(NO_FAULT, &fault, recorder);
         self.perform_all(recorder);
         applied
     }
 
     fn perform_all(&mut self, recorder: &mut dyn Recorder) {
         while let Some(node) = self.next_to_perform() {
-            self.perform(node, &MessageFate::default(), recorder);
+            self.perform(node, &MessageFaults::default(), recorder);
         }
     }
 
     /// The in-flight datagrams that are not marked as lost, each with its number of copies.
     pub fn datagrams(&self) -> Vec<(MessageIndex, u8)> {
-        let free = self.flights.iter().filter(|(_, flight)| !flight.connected && flight.doom.is_none());
+        let free = self.flights.iter().filter(|(_, flight)| !flight.connected && flight.loss.is_none());
         free.map(|(index, flight)| (*index, flight.copies)).collect()
     }
 
@@ -214,7 +214,7 @@ impl World {
         let now = self.now;
         if let Some(flight) = self.flights.get_mut(&index).filter(|flight| flight.copies == 1) {
             flight.copies = 2;
-            self.agenda.insert(Due::message(now, &flight.name, 1), Action::Deliver(index));
+            self.event_queue.insert(Due::message(now, &flight.name, 1), Action::Deliver(index));
         }
     }
 
@@ -222,12 +222,14 @@ impl World {
     pub fn bytes(&self) -> usize {
         // A B-tree leaf holds up to eleven entries and is at least half full.
         let map = |entries: usize, entry: usize| entries.div_ceil(6) * 11 * entry;
-        let slots = self.slots.iter().map(|slot| {
-            size_of_val(slot) + slot.timers.len() * (size_of::<Timer>() + 24) + slot.pending.len() * size_of::<Effect>()
+        let runtimes = self.runtimes.iter().map(|runtime| {
+            size_of_val(runtime)
+                + runtime.timers.len() * (size_of::<Timer>() + 24)
+                + runtime.pending.len() * size_of::<Effect>()
         });
         let flights = map(self.flights.len(), size_of::<Flight>());
-        let agenda = map(self.agenda.len(), size_of::<Due>() + size_of::<Action>());
-        size_of_val(self) + slots.sum::<usize>() + flights + agenda
+        let event_queue = map(self.event_queue.len(), size_of::<Due>() + size_of::<Action>());
+        size_of_val(self) + runtimes.sum::<usize>() + flights + event_queue
     }
 
     /// The name of an in-flight message.
@@ -241,10 +243,10 @@ impl World {
         match action {
             Action::Deliver(index) => {
                 let Some(message) = self.message_under_way(index) else { return "nothing".to_owned() };
-                let verb = match self.passage(index) {
-                    Some(Passage::Lost(Loss::ReceiverDown)) => "is down and misses",
-                    Some(Passage::Lost(_)) => "is cut off and misses",
-                    Some(Passage::Held) => "is cut off and waits for",
+                let verb = match self.delivery(index) {
+                    Some(Delivery::Lost(Loss::ReceiverDown)) => "is down and misses",
+                    Some(Delivery::Lost(_)) => "is partitioned and misses",
+                    Some(Delivery::Held) => "is partitioned and waits for",
                     _ => "receives",
                 };
                 format!(
@@ -262,11 +264,11 @@ impl World {
                 _ => format!("{}'s fsync is complete", name(node)),
             },
             Action::Start(node) => format!("{} starts", name(node)),
-            Action::Perform(node) => format!("{} goes on", name(node)),
+            Action::Perform(node) => format!("{} continues", name(node)),
             Action::Disconnect { node, peer } => {
-                format!("{} learns that its connection to {} is gone", name(node), name(peer))
+                format!("{} learns that its connection to {} is closed", name(node), name(peer))
             }
-            Action::Break { one, other } => format!("the connection of {} and {} breaks", name(one), name(other)),
+            Action::Break { one, other } => format!("the connection between {} and {} breaks", name(one), name(other)),
         }
     }
 
@@ -288,7 +290,7 @@ impl World {
             if world.next_to_perform() != Some(node) {
                 break;
             }
-            world.perform(node, &MessageFate::default(), &mut Silent);
+            world.perform(node, &MessageFaults::default(), &mut Silent);
         }
         last.map(Place::After)
     }
@@ -297,9 +299,9 @@ impl World {
     pub fn fires_at(&self, action: Action) -> Option<Instant> {
         match action {
             Action::Fire { node, kind, subject } => {
-                self.slots[node.index()].timers.get(&(kind, subject)).map(|timer| timer.due.at)
+                self.runtimes[node.index()].timers.get(&(kind, subject)).map(|timer| timer.due.at)
             }
-            Action::Break { .. } => self.agenda.iter().find(|(_, other)| **other == action).map(|(due, _)| due.at),
+            Action::Break { .. } => self.event_queue.iter().find(|(_, other)| **other == action).map(|(due, _)| due.at),
             _ => None,
         }
     }

@@ -3,10 +3,10 @@
 
 use super::clock::{Clock, LocalTime};
 use super::counts::Counts;
-use super::delivery::Passage;
+use super::delivery::Delivery;
 use super::fingerprint::Hasher;
-use super::happen::MessageFate;
-use super::name::{LocalName, MessageName, Moment, Purpose, Uncounted};
+use super::happen::MessageFaults;
+use super::name::{CounterKey, LocalName, MessageName, Moment, Purpose};
 use super::network::{NODES_MAX, Network, NodeSet};
 use super::node::Node;
 use super::payload::{Payload, Subject};
@@ -66,7 +66,7 @@ pub(super) struct Flight {
     pub payload: Arc<dyn Payload>,
     pub connected: bool,
     /// Why it will not arrive, if that is known already.
-    pub doom: Option<Loss>,
+    pub loss: Option<Loss>,
     /// The number of copies in flight. `arrived` of them are in a paused node's inbox.
     pub copies: u8,
     pub arrived: u8,
@@ -96,7 +96,7 @@ pub(super) struct Timer {
 
 /// A node's runtime state: everything that the simulator owns rather than the protocol.
 #[derive(Clone)]
-pub(super) struct Slot {
+pub(super) struct NodeRuntime {
     pub status: Status,
     pub clock: Clock,
     pub fsync: Distribution,
@@ -122,11 +122,11 @@ pub struct World {
     pub(super) now: Instant,
     pub(super) seed: u64,
     pub(super) nodes: Vec<Arc<dyn Node>>,
-    pub(super) slots: Vec<Slot>,
+    pub(super) runtimes: Vec<NodeRuntime>,
     pub(super) network: Network,
     pub(super) flights: BTreeMap<MessageIndex, Flight>,
     /// The event queue.
-    pub(super) agenda: BTreeMap<Due, Action>,
+    pub(super) event_queue: BTreeMap<Due, Action>,
     // Bookkeeping, excluded from state identity.
     pub(super) counts: Counts,
     pub(super) next_message: MessageIndex,
@@ -203,7 +203,7 @@ impl Due {
         }
     }
 
-    pub fn put_off(self, at: Instant) -> Due {
+    pub fn postponed(self, at: Instant) -> Due {
         Due { at, ..self }
     }
 }
@@ -215,19 +215,19 @@ impl World {
     /// If the topology has more than [`NODES_MAX`] nodes.
     pub fn new(topology: &Topology, seed: u64) -> World {
         assert!(topology.nodes.len() <= NODES_MAX, "a run has at most {NODES_MAX} nodes");
-        let mut agenda = BTreeMap::new();
+        let mut event_queue = BTreeMap::new();
         for index in 0..topology.nodes.len() {
             let node = NodeId(index as u8);
-            agenda.insert(Due::plain(Instant::START, CLASS_START, node, node, 0), Action::Start(node));
+            event_queue.insert(Due::plain(Instant::START, CLASS_START, node, node, 0), Action::Start(node));
         }
         World {
             now: Instant::START,
             seed,
             nodes: topology.nodes.iter().map(|spec| spec.node.clone()).collect(),
-            slots: topology
+            runtimes: topology
                 .nodes
                 .iter()
-                .map(|spec| Slot {
+                .map(|spec| NodeRuntime {
                     status: Status::Running,
                     clock: Clock::default(),
                     fsync: spec.fsync,
@@ -243,7 +243,7 @@ impl World {
                 .collect(),
             network: Network::new(topology),
             flights: BTreeMap::new(),
-            agenda,
+            event_queue,
             counts: Counts::default(),
             next_message: 0,
             next_local: 0,
@@ -260,11 +260,11 @@ impl World {
     }
 
     pub fn status(&self, node: NodeId) -> Status {
-        self.slots[node.index()].status
+        self.runtimes[node.index()].status
     }
 
     pub fn clock(&self, node: NodeId) -> &Clock {
-        &self.slots[node.index()].clock
+        &self.runtimes[node.index()].clock
     }
 
     /// What the node's monotonic clock reads now.
@@ -283,42 +283,44 @@ impl World {
 
     /// The enabled actions, in the order in which a timed run would execute them.
     pub fn enabled(&self) -> Vec<Action> {
-        let performs = (0..self.slots.len() as u8).map(NodeId).filter(|node| self.can_perform(*node));
+        let performs = (0..self.runtimes.len() as u8).map(NodeId).filter(|node| self.can_perform(*node));
         performs.map(Action::Perform).chain(self.enabled_due().map(|(_, action)| action)).collect()
     }
 
     /// The enabled actions in the event queue.
     pub(super) fn enabled_due(&self) -> impl Iterator<Item = (Due, Action)> {
         let starting = self.starting();
-        let others = self.agenda.iter().map(|(due, action)| (*due, *action));
-        others.filter(move |(due, action)| self.can_occur(due, *action, starting))
+        let others = self.event_queue.iter().map(|(due, action)| (*due, *action));
+        others.filter(move |(due, action)| self.is_enabled(due, *action, starting))
     }
 
     /// The nodes that are about to start.
     fn starting(&self) -> NodeSet {
         let started = |action: &Action| if let Action::Start(node) = action { 1 << node.0 } else { 0 };
-        self.agenda.values().map(started).fold(0, |set, node| set | node)
+        self.event_queue.values().map(started).fold(0, |set, node| set | node)
     }
 
     /// Whether a queued action is enabled, ignoring its due time. A node must start, and then apply its pending
     /// effects, before it handles another event.
-    fn can_occur(&self, due: &Due, action: Action, starting: NodeSet) -> bool {
+    fn is_enabled(&self, due: &Due, action: Action, starting: NodeSet) -> bool {
         let node = due.node;
-        let ready = self.slots[node.index()].pending.is_empty();
+        let ready = self.runtimes[node.index()].pending.is_empty();
         let runs = ready && self.status(node) == Status::Running;
         let started = starting & (1 << node.0) == 0;
         match action {
             Action::Perform(_) => false,
             Action::Break { .. } => true,
             Action::Start(_) => runs,
-            Action::Deliver(index) => match self.passage(index) {
-                Some(Passage::Arrives) => runs && started,
+            Action::Deliver(index) => match self.delivery(index) {
+                Some(Delivery::Arrives) => runs && started,
                 // A message marked as lost is excluded from state identity, so it must not be a choice.
-                Some(Passage::Lost(_)) => ready && self.flights[&index].doom.is_none(),
-                Some(Passage::Held) => self.can_be_held(index),
+                Some(Delivery::Lost(_)) => ready && self.flights[&index].loss.is_none(),
+                Some(Delivery::Held) => self.can_be_held(index),
                 None => false,
             },
-            Action::Sync(node) => runs && self.slots[node.index()].syncs.front().is_some_and(|sync| sync.due == *due),
+            Action::Sync(node) => {
+                runs && self.runtimes[node.index()].syncs.front().is_some_and(|sync| sync.due == *due)
+            }
             Action::Disconnect { .. } | Action::Fire { .. } => runs && started,
         }
     }
@@ -328,33 +330,33 @@ impl World {
         if let Action::Perform(node) = action {
             let can_perform = self.can_perform(node);
             if can_perform {
-                self.perform(node, &MessageFate::default(), recorder);
+                self.perform(node, &MessageFaults::default(), recorder);
             }
             return can_perform;
         }
         let starting = self.starting();
-        let possible = |(due, other): &(&Due, &Action)| **other == action && self.can_occur(due, action, starting);
-        let found = self.agenda.iter().find(possible).map(|(due, _)| *due);
+        let possible = |(due, other): &(&Due, &Action)| **other == action && self.is_enabled(due, action, starting);
+        let found = self.event_queue.iter().find(possible).map(|(due, _)| *due);
         if let Some(due) = found {
-            self.agenda.remove(&due);
-            self.occur(due, action, recorder);
+            self.event_queue.remove(&due);
+            self.dispatch(due, action, recorder);
         }
         found.is_some()
     }
 
     /// The next action by time, if there is one.
     pub(super) fn next_due(&self) -> Option<(Due, Action)> {
-        self.agenda.first_key_value().map(|(due, action)| (*due, *action))
+        self.event_queue.first_key_value().map(|(due, action)| (*due, *action))
     }
 
     /// Removes an action from the event queue.
     pub(super) fn take(&mut self, due: &Due) {
-        self.agenda.remove(due);
+        self.event_queue.remove(due);
     }
 
     /// The first running node with pending effects.
     pub(super) fn next_to_perform(&self) -> Option<NodeId> {
-        (0..self.slots.len() as u8).map(NodeId).find(|node| self.can_perform(*node))
+        (0..self.runtimes.len() as u8).map(NodeId).find(|node| self.can_perform(*node))
     }
 
     /// The anchors that an action passes: one, or several for an fsync that covers several records. Empty if the node
@@ -362,7 +364,7 @@ impl World {
     pub(super) fn moments(&self, action: Action) -> Vec<Moment> {
         match action {
             Action::Sync(node) if self.status(node) == Status::Running => {
-                let covered = self.slots[node.index()].syncs.front().map_or(&[][..], |sync| &sync.covered);
+                let covered = self.runtimes[node.index()].syncs.front().map_or(&[][..], |sync| &sync.covered);
                 covered.iter().map(|name| Moment::Durable(*name)).collect()
             }
             _ => self.moment(action).into_iter().collect(),
@@ -373,18 +375,18 @@ impl World {
     pub(super) fn moment(&self, action: Action) -> Option<Moment> {
         match action {
             Action::Deliver(index) => self.flights.get(&index).and_then(|flight| {
-                let arrives = self.passage(index) == Some(Passage::Arrives);
+                let arrives = self.delivery(index) == Some(Delivery::Arrives);
                 (arrives && self.status(flight.name.to) == Status::Running).then_some(Moment::Receives(flight.name))
             }),
             Action::Fire { node, kind, subject } => {
-                let timer = self.slots[node.index()].timers.get(&(kind, subject));
+                let timer = self.runtimes[node.index()].timers.get(&(kind, subject));
                 timer.filter(|_| self.status(node) == Status::Running).map(|timer| Moment::Fires(timer.name))
             }
             Action::Sync(node) if self.status(node) == Status::Running => {
-                let sync = self.slots[node.index()].syncs.front()?;
+                let sync = self.runtimes[node.index()].syncs.front()?;
                 sync.covered.first().map(|name| Moment::Durable(*name))
             }
-            Action::Perform(node) => match self.slots[node.index()].pending.front() {
+            Action::Perform(node) => match self.runtimes[node.index()].pending.front() {
                 Some(Effect::Send { to, payload, .. }) => Some(Moment::Sends(self.message_name(node, *to, &**payload))),
                 Some(Effect::Write { record }) => {
                     Some(Moment::Writes(self.local_name(Purpose::Record, node, &**record)))
@@ -397,12 +399,12 @@ impl World {
 
     /// The name that the next message of this kind will have.
     pub(super) fn message_name(&self, from: NodeId, to: NodeId, payload: &dyn Payload) -> MessageName {
-        let ordinal = self.counts.next(&Uncounted::message(from, to, payload));
+        let ordinal = self.counts.next(&CounterKey::message(from, to, payload));
         MessageName { to, kind: payload.kind(), subject: payload.subject(), from, ordinal }
     }
 
     pub(super) fn local_name(&self, purpose: Purpose, node: NodeId, payload: &dyn Payload) -> LocalName {
-        let ordinal = self.counts.next(&Uncounted::local(purpose, node, payload));
+        let ordinal = self.counts.next(&CounterKey::local(purpose, node, payload));
         LocalName { node, kind: payload.kind(), subject: payload.subject(), ordinal }
     }
 }
@@ -422,15 +424,15 @@ impl World {
     /// inboxes.
     pub(super) fn forget_lost_messages(&mut self) {
         let is_lost = |action: &Action| matches!(action, Action::Deliver(index) if !self.flights.contains_key(index));
-        self.agenda.retain(|_, action| !is_lost(action));
-        for slot in &mut self.slots {
-            slot.inbox.retain(|(_, action)| !is_lost(action));
+        self.event_queue.retain(|_, action| !is_lost(action));
+        for runtime in &mut self.runtimes {
+            runtime.inbox.retain(|(_, action)| !is_lost(action));
         }
     }
 
     /// Whether the node is running and has pending effects.
     fn can_perform(&self, node: NodeId) -> bool {
-        self.status(node) == Status::Running && !self.slots[node.index()].pending.is_empty()
+        self.status(node) == Status::Running && !self.runtimes[node.index()].pending.is_empty()
     }
 
     pub(super) fn with_node(&mut self, node: NodeId, change: impl FnOnce(&mut dyn Node)) {

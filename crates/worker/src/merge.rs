@@ -112,7 +112,7 @@ mod full {
         Question { properties, faults: faults.to_owned(), at_most: Some(at_most), aim, ..Question::of(&link) }
     }
 
-    fn finds_the_same(task: &Task, name: &str) {
+    fn assert_same_results(task: &Task, name: &str) {
         let Answer::Explored(alone) = answer(task, 1) else { panic!("a search") };
         for workers in [2, 5] {
             let Answer::Explored(together) = answer(task, workers) else { panic!("a search") };
@@ -122,12 +122,12 @@ mod full {
     }
 
     #[test]
-    fn any_number_of_workers_finds_the_same() {
+    fn search_results_do_not_depend_on_the_worker_count() {
         let raft = *CATALOGUE.iter().find(|protocol| protocol.id() == "raft").expect("Raft");
         let parameter = raft.parameters().iter().find(|parameter| parameter.key == "mistake").expect("its mistakes");
         for mistake in parameter.mistakes().filter(|mistake| ["votes-twice", "length-only"].contains(&mistake.key)) {
             let (_, question) = Question::of_mistake(KNOWN, raft, parameter, mistake);
-            finds_the_same(&Task::SearchFaults(question), mistake.key);
+            assert_same_results(&Task::SearchFaults(question), mistake.key);
         }
         for (link, property, faults, at_most, aim) in [
             ("1/2pc?until=1s&participants=2", "", "crash", 2, Aim::First),
@@ -136,12 +136,12 @@ mod full {
             ("1/paxos?until=300ms", "", "crash,drop", 1, Aim::First),
         ] {
             let task = Task::SearchFaults(question(link, property, faults, at_most, aim));
-            finds_the_same(&task, link);
+            assert_same_results(&task, link);
         }
     }
 
     #[test]
-    fn any_number_of_workers_compares_the_same() {
+    fn comparisons_do_not_depend_on_the_worker_count() {
         let task = Task::FillTable("consensus".to_owned(), 2);
         assert_eq!(answer(&task, 3), answer(&task, 1));
         let asked = question("1/2pc?until=3s", "", "crash", 1, Aim::First);

@@ -1,7 +1,7 @@
 //! Interactive scheduling. The chosen action happens at its own due time, and everything due earlier is delayed until
 //! after it. Every choice is therefore a valid run: no clock or timer ever runs early.
 
-use super::{Driver, Plan};
+use super::{Driver, PendingFaults};
 use crate::fault::Fault;
 use crate::recorder::Silent;
 use crate::schedule::{Scheduled, Upcoming};
@@ -52,16 +52,17 @@ impl Driver {
         let at = next.at.max(world.now);
         let after = if at > world.now { 0 } else { self.events_now };
         let is_choice = |fault: FaultIndex| matches!(self.faults[usize::from(fault)], Fault::First { .. });
-        let strikes = self.plan.timed.iter().find(|(_, fault, _)| !is_choice(*fault)).map(|(at, ..)| *at);
-        let awaited = world.awaited().filter(|(due, _)| strikes.is_none_or(|strikes| *due < strikes));
-        awaited.map(|(due, action)| Choice { action, due, at, after }).collect()
+        let next_fault = self.plan.timed.iter().find(|(_, fault, _)| !is_choice(*fault)).map(|(at, ..)| *at);
+        let pending_actions =
+            world.pending_actions().filter(|(due, _)| next_fault.is_none_or(|next_fault| *due < next_fault));
+        pending_actions.map(|(due, action)| Choice { action, due, at, after }).collect()
     }
 }
 
 /// The next action of a timed run, ignoring the starts and ends of faults.
-pub(super) fn upcoming(world: &World, plan: &Plan, faults: &[Fault], events_now: u32) -> Upcoming {
-    let by_itself = Upcoming::in_time(world);
-    let is_here = |from: u32| match by_itself {
+pub(super) fn upcoming(world: &World, plan: &PendingFaults, faults: &[Fault], events_now: u32) -> Upcoming {
+    let natural = Upcoming::in_time(world);
+    let is_here = |from: u32| match natural {
         Upcoming::Act(at, ..) if at == world.now => events_now >= from,
         _ => true,
     };
@@ -71,6 +72,6 @@ pub(super) fn upcoming(world: &World, plan: &Plan, faults: &[Fault], events_now:
     });
     match first {
         Some((index, (due, action))) => Upcoming::First(due.at.max(world.now), due, action, index),
-        None => by_itself,
+        None => natural,
     }
 }

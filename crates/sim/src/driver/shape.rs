@@ -3,7 +3,7 @@
 use super::{Driver, Phase};
 use crate::fault::{Fault, Place};
 use crate::fingerprint::{Hasher, hash_into, mix};
-use crate::name::{Moment, Purpose, Uncounted};
+use crate::name::{CounterKey, Moment, Purpose};
 use crate::world::World;
 
 impl Driver {
@@ -26,7 +26,7 @@ impl Driver {
             hasher.number(at.as_micros().wrapping_sub(now));
             match phase {
                 Phase::Begin => hash_into(&self.faults[usize::from(*index)], &mut hasher),
-                Phase::End => hash_what_ends(&self.faults[usize::from(*index)], &mut hasher),
+                Phase::End => hash_fault_end(&self.faults[usize::from(*index)], &mut hasher),
             }
         }
         for (place, index) in &self.plan.anchored {
@@ -36,11 +36,12 @@ impl Driver {
         for index in self.plan.ready.iter().chain(&self.plan.first) {
             hash_into(&self.faults[usize::from(*index)], &mut hasher);
         }
-        for (name, fate) in self.plan.messages.iter() {
-            let next = self.world.counts.next(&Uncounted::named(name));
+        for (name, message_faults) in self.plan.messages.iter() {
+            let next = self.world.counts.next(&CounterKey::named(name));
             if next <= name.ordinal {
-                let faults = fate.dropped.iter().chain(fate.doubled.iter().map(|(fault, _)| fault));
-                for index in faults.chain(fate.delayed.iter().map(|(fault, _)| fault)) {
+                let faults =
+                    message_faults.dropped.iter().chain(message_faults.duplicated.iter().map(|(fault, _)| fault));
+                for index in faults.chain(message_faults.delayed.iter().map(|(fault, _)| fault)) {
                     hash_into(&(next, &self.faults[usize::from(*index)]), &mut hasher);
                 }
             }
@@ -50,7 +51,7 @@ impl Driver {
 
     /// Whether any fault has yet to start or end.
     pub fn is_awaiting_faults(&self) -> bool {
-        let sent = |name| self.world.counts.next(&Uncounted::named(name)) > name.ordinal;
+        let sent = |name| self.world.counts.next(&CounterKey::named(name)) > name.ordinal;
         !self.plan.timed.is_empty()
             || !self.plan.anchored.is_empty()
             || !self.plan.ready.is_empty()
@@ -67,16 +68,16 @@ impl Driver {
     fn counted(&self, place: &Place) -> u64 {
         let (Place::Before(moment) | Place::After(moment)) = place else { return 0 };
         let name = match moment {
-            Moment::Sends(name) | Moment::Receives(name) => Uncounted::named(name),
-            Moment::Writes(name) | Moment::Durable(name) => Uncounted::of_local(Purpose::Record, name),
-            Moment::Fires(name) => Uncounted::of_local(Purpose::Timer, name),
+            Moment::Sends(name) | Moment::Receives(name) => CounterKey::named(name),
+            Moment::Writes(name) | Moment::Durable(name) => CounterKey::of_local(Purpose::Record, name),
+            Moment::Fires(name) => CounterKey::of_local(Purpose::Timer, name),
         };
         u64::from(self.world.counts.next(&name))
     }
 }
 
 /// Hashes a fault without its start, which does not affect how it ends.
-fn hash_what_ends(fault: &Fault, hasher: &mut Hasher) {
+fn hash_fault_end(fault: &Fault, hasher: &mut Hasher) {
     match fault {
         Fault::Pause { node, .. } => hash_into(&(1, node), hasher),
         Fault::Partition { groups, one_way, .. } => hash_into(&(2, groups, one_way), hasher),
@@ -87,7 +88,7 @@ fn hash_what_ends(fault: &Fault, hasher: &mut Hasher) {
 
 impl World {
     fn draws(&self) -> bool {
-        self.network.draws() || !self.slots.iter().all(|slot| slot.fsync.is_fixed())
+        self.network.draws() || !self.runtimes.iter().all(|runtime| runtime.fsync.is_fixed())
     }
 
     /// Hashes node states, connections and the event queue with its order and times.
@@ -97,14 +98,14 @@ impl World {
         self.hash_connections(hasher);
         self.network.hash_into(hasher);
         self.network.hash_timing(self.now, hasher);
-        for slot in &self.slots {
-            hasher.number((slot.uncovered.len() as u64) << 1 | u64::from(slot.last_record.is_some()));
-            for (due, action) in &slot.inbox {
+        for runtime in &self.runtimes {
+            hasher.number((runtime.uncovered.len() as u64) << 1 | u64::from(runtime.last_record.is_some()));
+            for (due, action) in &runtime.inbox {
                 due.hash_into(self.now, ordinals, hasher);
                 self.hash_flight(*action, hasher);
             }
         }
-        for (due, action) in &self.agenda {
+        for (due, action) in &self.event_queue {
             due.hash_into(self.now, ordinals, hasher);
             self.hash_flight(*action, hasher);
         }

@@ -90,9 +90,9 @@ impl Driver {
     pub fn add(&mut self, fault: Fault) -> FaultIndex {
         let index = self.faults.len() as FaultIndex;
         match &fault {
-            Fault::Drop { message } => self.fate(*message).dropped = Some(index),
-            Fault::Duplicate { message, after } => self.fate(*message).doubled = Some((index, *after)),
-            Fault::Delay { message, by } => self.fate(*message).delayed.push((index, *by)),
+            Fault::Drop { message } => self.message_faults(*message).dropped = Some(index),
+            Fault::Duplicate { message, after } => self.message_faults(*message).duplicated = Some((index, *after)),
+            Fault::Delay { message, by } => self.message_faults(*message).delayed.push((index, *by)),
             other => match other.place() {
                 Some(Place::At(at)) => drop(self.plan.timed.insert((at, index, Phase::Begin))),
                 _ => self.plan.ready.push_back(index),
@@ -111,12 +111,12 @@ impl Driver {
         match fault {
             Fault::Pause { lasting, .. } => {
                 let Some((end, ..)) = ends else { return false };
-                let struck = Instant::START
+                let started = Instant::START
                     + Span::micros(end.since(Instant::START).as_micros().saturating_sub(lasting.as_micros()));
-                *lasting = at.since(struck);
+                *lasting = at.since(started);
             }
-            Fault::Partition { lasting, at: struck, .. } | Fault::SlowLink { lasting, at: struck, .. } => {
-                *lasting = Some(at.since(*struck));
+            Fault::Partition { lasting, at: started, .. } | Fault::SlowLink { lasting, at: started, .. } => {
+                *lasting = Some(at.since(*started));
             }
             Fault::Delay { message, by } => {
                 let Some(due) = world.reschedule(message, 0, at) else { return false };
@@ -137,14 +137,14 @@ impl Driver {
         true
     }
 
-    fn fate(&mut self, message: MessageName) -> &mut super::MessageFate {
+    fn message_faults(&mut self, message: MessageName) -> &mut super::MessageFaults {
         Arc::make_mut(&mut self.plan.messages).entry(message).or_default()
     }
 }
 
 impl World {
     fn act_of(&self, at: Instant, node: NodeId) -> Act {
-        let effect = self.slots[node.index()].pending.front();
+        let effect = self.runtimes[node.index()].pending.front();
         let counts = matches!(effect, Some(Effect::Send { .. } | Effect::Write { .. } | Effect::Fsync));
         let connected = matches!(effect, Some(Effect::Send { connected: true, .. }));
         Act { at, node, moment: self.moment(Action::Perform(node)), counts, connected }
@@ -166,9 +166,9 @@ impl World {
         let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
         let wanted = Action::Deliver(*index);
         let due =
-            *self.agenda.iter().find(|(due, action)| **action == wanted && due.is_second_copy() == (copy == 1))?.0;
-        self.agenda.remove(&due);
-        self.agenda.insert(Due::message(at, name, copy), wanted);
+            *self.event_queue.iter().find(|(due, action)| **action == wanted && due.is_second_copy() == (copy == 1))?.0;
+        self.event_queue.remove(&due);
+        self.event_queue.insert(Due::message(at, name, copy), wanted);
         Some(due.at)
     }
 
@@ -184,7 +184,7 @@ impl World {
 
     /// The due times in the event queue.
     pub fn dues(&self) -> impl Iterator<Item = Instant> + '_ {
-        self.agenda.keys().map(|due| due.at)
+        self.event_queue.keys().map(|due| due.at)
     }
 
     /// Whether an in-flight message is on a connection, where it cannot be dropped individually.
@@ -196,6 +196,6 @@ impl World {
     pub fn due_of(&self, name: &MessageName) -> Option<Instant> {
         let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
         let wanted = Action::Deliver(*index);
-        self.agenda.iter().find(|(_, action)| **action == wanted).map(|(due, _)| due.at)
+        self.event_queue.iter().find(|(_, action)| **action == wanted).map(|(due, _)| due.at)
     }
 }

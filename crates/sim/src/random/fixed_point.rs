@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn powers_end_at_both_ends_of_the_range() {
+    fn powers_saturate_at_both_ends() {
         let one = ONE as i64;
         assert_eq!(
             [-1, 0, 1, 22, 23, 24].map(|whole| times_power_of_two(1 << 40, whole * one) >> 32),
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_decreases_where_table_entries_meet() {
+    fn functions_are_monotonic_at_table_boundaries() {
         for step in 0..1u64 << 12 {
             let seam = step << (FRACTION_BITS - 12);
             assert!(power_of_two(seam.saturating_sub(1)) <= power_of_two(seam));

@@ -158,8 +158,8 @@ mod tests {
             let (less, above) = if span.as_micros() == TIME_MAX_MICROS { (1.0, 0.0) } else { split(micros + 0.5) };
             assert!(below - 1e-4 <= wanted && wanted <= less + 1e-4, "{distribution:?} at {draw}: {span}");
             // The relative error in the tail is bounded too.
-            let left = probability(!draw);
-            let tail_is_good = above * 0.999 <= left && left <= more * 1.001;
+            let tail = probability(!draw);
+            let tail_is_good = above * 0.999 <= tail && tail <= more * 1.001;
             assert!(!draw < 10_000 || tail_is_good, "{distribution:?} at {draw}: {span}");
         }
     }
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn senseless_parameters_neither_panic_nor_leave_the_range() {
+    fn extreme_parameters_stay_in_range() {
         for span in [Span::ZERO, Span::micros(1), Span::micros(u64::MAX)] {
             for thousandths in [0, 1, u32::MAX] {
                 for draw in draws() {

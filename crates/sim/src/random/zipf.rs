@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_follow_each_other() {
+    fn table_entries_are_strictly_increasing() {
         assert!((0..3_400).all(|entry| first_rank(entry) < first_rank(entry + 1)));
         assert_eq!([0, 255, 256, 511, 512, 513, 768].map(first_rank), [0, 255, 256, 511, 512, 514, 1_024]);
         assert!(Zipf::new(Zipf::RANKS_MAX, 1_000).weights_before.len() < 3_400);

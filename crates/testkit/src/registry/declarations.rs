@@ -40,7 +40,7 @@ pub fn a_scenario_is_named_after_its_protocol(catalogue: Catalogue) {
     }
 }
 
-pub fn words_stand_in_both_languages(catalogue: Catalogue) {
+pub fn all_text_is_bilingual(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         let id = protocol.id();
         named(id, &protocol.name());
@@ -82,7 +82,7 @@ pub fn words_stand_in_both_languages(catalogue: Catalogue) {
     }
 }
 
-pub fn nodes_have_short_names_that_no_kind_has(catalogue: Catalogue) {
+pub fn node_ids_are_short_and_differ_from_kinds(catalogue: Catalogue) {
     for Listed { protocol, entry } in catalogue.entries() {
         let scenario = Listed { protocol, entry }.scenario();
         let topology = protocol.topology(&scenario.values);
@@ -94,7 +94,7 @@ pub fn nodes_have_short_names_that_no_kind_has(catalogue: Catalogue) {
     }
 }
 
-pub fn links_of_every_entry_read_back(catalogue: Catalogue) {
+pub fn scenario_links_round_trip(catalogue: Catalogue) {
     for listed in catalogue.entries() {
         let id = listed.entry.id;
         let short = Link::of_entry(listed);
@@ -109,7 +109,7 @@ pub fn links_of_every_entry_read_back(catalogue: Catalogue) {
     }
 }
 
-pub fn faults_are_written_as_links_write_them_and_have_words(catalogue: Catalogue) {
+pub fn faults_use_canonical_syntax_and_have_descriptions(catalogue: Catalogue) {
     for listed in catalogue.entries() {
         let scenario = listed.scenario();
         let topology = listed.protocol.topology(&scenario.values);
@@ -122,7 +122,7 @@ pub fn faults_are_written_as_links_write_them_and_have_words(catalogue: Catalogu
     }
 }
 
-pub fn suggestions_lead_somewhere(catalogue: Catalogue) {
+pub fn suggestions_are_valid(catalogue: Catalogue) {
     for listed in catalogue.entries() {
         let scenario = listed.scenario();
         let id = listed.entry.id;

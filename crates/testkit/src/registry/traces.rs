@@ -28,7 +28,7 @@ fn kinds_in(trace: &Trace) -> BTreeSet<&'static str> {
     messages.chain(trace.locals.iter().map(|local| local.name.kind)).collect()
 }
 
-pub fn every_kind_that_occurs_has_a_word(catalogue: Catalogue) {
+pub fn every_kind_in_a_trace_has_a_term(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         let terms: BTreeSet<&str> = listed.protocol.terms().iter().map(|term| term.kind).collect();
         for kind in kinds_in(&run.trace) {
@@ -38,7 +38,7 @@ pub fn every_kind_that_occurs_has_a_word(catalogue: Catalogue) {
     }
 }
 
-pub fn the_same_scenario_gives_the_same_run(catalogue: Catalogue) {
+pub fn runs_are_deterministic(catalogue: Catalogue) {
     // A golden trace has its run's digest, so only the runs without one need to be repeated.
     for (listed, once) in runs(catalogue).iter().filter(|(_, run)| !has_golden_trace(run)) {
         let twice = Run::of(listed.scenario());
@@ -48,7 +48,7 @@ pub fn the_same_scenario_gives_the_same_run(catalogue: Catalogue) {
 }
 
 /// Payloads are not transferred from the worker, so measures and charts must be computed there.
-pub fn a_run_that_was_made_elsewhere_costs_the_same_and_has_the_same_charts(catalogue: Catalogue) {
+pub fn measures_and_charts_survive_worker_transfer(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         let run = Run::of(Link::read(&format!("1/{}", protocol.id()), catalogue).unwrap().scenario);
         let arrived = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
@@ -58,7 +58,7 @@ pub fn a_run_that_was_made_elsewhere_costs_the_same_and_has_the_same_charts(cata
     }
 }
 
-pub fn every_event_is_told_in_both_languages(catalogue: Catalogue) {
+pub fn every_event_is_narrated_in_both_languages(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         if !has_golden_trace(run) {
             continue;

@@ -8,7 +8,7 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
 use std::collections::BTreeSet;
 
-pub fn every_entry_ends_in_its_expected_verdicts_and_leaves_no_property_out(catalogue: Catalogue) {
+pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
     let mut wrong = Vec::new();
     for (listed, run) in runs(catalogue) {
         let (id, scenario) = (listed.entry.id, &run.scenario);
@@ -21,7 +21,7 @@ pub fn every_entry_ends_in_its_expected_verdicts_and_leaves_no_property_out(cata
         for judged in &run.verdicts {
             let (property, verdict) = (judged.property.id, judged.verdict.word());
             match listed.expected(property) {
-                None => wrong.push(format!("{id} says nothing of {property}; it is {verdict}")),
+                None => wrong.push(format!("{id} has no expectation for {property}; it is {verdict}")),
                 Some(expected) if expected.word() != verdict => {
                     wrong.push(format!("{id}: {property} should be {}, and is {verdict}", expected.word()));
                 }
@@ -35,7 +35,7 @@ pub fn every_entry_ends_in_its_expected_verdicts_and_leaves_no_property_out(cata
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-pub fn every_scenario_is_judged_by_what_its_question_is_about(catalogue: Catalogue) {
+pub fn every_scenario_checks_its_main_property(catalogue: Catalogue) {
     for listed in catalogue.entries() {
         let (id, about) = (listed.entry.id, listed.entry.about);
         if let Err(why) = listed.scenario().property(about) {
@@ -45,25 +45,25 @@ pub fn every_scenario_is_judged_by_what_its_question_is_about(catalogue: Catalog
 }
 
 /// The maximum length of a headline, which must fit on a phone.
-const SAID_LATIN_MAX: usize = 40;
-const SAID_HAN_MAX: usize = 16;
+const HEADLINE_LATIN_MAX: usize = 40;
+const HEADLINE_HAN_MAX: usize = 16;
 
-pub fn what_runs_say_of_themselves_is_short(catalogue: Catalogue) {
+pub fn headlines_are_short(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         for property in protocol.properties() {
             let Says { so_far, broken, held } = &property.says;
             for said in [so_far, broken, held] {
                 in_both_languages(property.id, said);
-                assert!(said.en.chars().count() <= SAID_LATIN_MAX, "{}: {}", property.id, said.en);
+                assert!(said.en.chars().count() <= HEADLINE_LATIN_MAX, "{}: {}", property.id, said.en);
                 let han = said.zh.chars().filter(|character| has_han(&character.to_string())).count();
-                assert!(han <= SAID_HAN_MAX, "{}: {}", property.id, said.zh);
+                assert!(han <= HEADLINE_HAN_MAX, "{}: {}", property.id, said.zh);
             }
-            assert!(broken != held, "{}: good and bad read alike", property.id);
+            assert!(broken != held, "{}: the headlines for held and violated are equal", property.id);
         }
     }
 }
 
-pub fn what_a_run_says_goes_with_its_verdicts(catalogue: Catalogue) {
+pub fn headlines_match_verdicts(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         for judged in &run.verdicts {
             let Says { so_far, broken, held } = &judged.property.says;
@@ -81,7 +81,7 @@ pub fn what_a_run_says_goes_with_its_verdicts(catalogue: Catalogue) {
     }
 }
 
-pub fn every_fault_of_every_entry_meets_something(catalogue: Catalogue) {
+pub fn every_scenario_fault_applies(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         for (index, fault) in listed.entry.faults.iter().enumerate() {
             assert!(run.trace.applied(index as u16), "{}: {fault} did not apply", listed.entry.id);
@@ -89,7 +89,7 @@ pub fn every_fault_of_every_entry_meets_something(catalogue: Catalogue) {
     }
 }
 
-pub fn every_safety_property_is_broken_somewhere(catalogue: Catalogue) {
+pub fn every_safety_property_has_a_counterexample(catalogue: Catalogue) {
     let mut unbroken = Vec::new();
     for protocol in catalogue.protocols() {
         let mut broken = BTreeSet::new();
@@ -105,7 +105,7 @@ pub fn every_safety_property_is_broken_somewhere(catalogue: Catalogue) {
     assert!(unbroken.is_empty(), "{}", unbroken.join("\n"));
 }
 
-pub fn a_mistake_breaks_its_property_and_nothing_does_without_it(catalogue: Catalogue) {
+pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         for parameter in protocol.parameters() {
             let ParameterKind::Choice(choices) = parameter.kind else { continue };
@@ -118,13 +118,13 @@ pub fn a_mistake_breaks_its_property_and_nothing_does_without_it(catalogue: Cata
                 assert!(protocol.properties().iter().any(|known| known.id == property), "{what}: no such property");
                 let showing = runs(catalogue).iter().find(|(listed, run)| {
                     let set = listed.entry.parameters.contains(&(parameter.key, choice.key));
-                    listed.protocol.id() == protocol.id() && set && is_broken(run, property)
+                    listed.protocol.id() == protocol.id() && set && is_violated(run, property)
                 });
                 let Some((listed, _)) = showing else { panic!("{what}: no scenario shows it breaking {property}") };
-                let mut mended = listed.scenario();
-                mended.values.set(parameter.key, Value::Choice(choices[0].key));
+                let mut fixed = listed.scenario();
+                fixed.values.set(parameter.key, Value::Choice(choices[0].key));
                 assert!(
-                    !is_broken(&Run::of(mended), property),
+                    !is_violated(&Run::of(fixed), property),
                     "{what}: {} breaks {property} without the mistake too",
                     listed.entry.id
                 );
@@ -134,7 +134,7 @@ pub fn a_mistake_breaks_its_property_and_nothing_does_without_it(catalogue: Cata
 }
 
 /// A liveness property that is still unmet at the end of the run counts as violated.
-fn is_broken(run: &Run, property: &str) -> bool {
+fn is_violated(run: &Run, property: &str) -> bool {
     let mut judged = run.verdicts.iter().filter(|judged| judged.property.id == property);
     judged.any(|judged| matches!(judged.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
 }
