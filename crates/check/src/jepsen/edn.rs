@@ -1,11 +1,10 @@
-//! EDN, Clojure's notation for data, as a stream of values. It is lenient: nobody needs to understand what the nemesis or an
-//! exception says. The crates for EDN refuse what Clojure itself writes (`\f` in a text, `##Inf`) or do not tell where a
-//! value stands.
+//! A streaming EDN parser. It is lenient, because nemesis output and exceptions only need to be skipped. Existing EDN
+//! crates reject some of Clojure's own output (`\f` in a string, `##Inf`) or don't report positions.
 
 use faultline_text::Text;
 use faultline_text::say;
 
-/// How deep vectors, lists and maps may stand in each other.
+/// The maximum nesting depth.
 const DEPTH_MAX: u32 = 256;
 
 /// A value.
@@ -14,11 +13,11 @@ pub enum Edn {
     Nil,
     /// A number, a keyword with its colon, a symbol, a character.
     Word(String),
-    /// What stands between the quotes.
+    /// A string.
     Quoted(String),
     /// A vector or a list.
-    Several(Vec<Edn>),
-    /// In an order of its own: sets that are equal are written alike.
+    Sequence(Vec<Edn>),
+    /// Sorted, so that equal sets print identically.
     Set(Vec<Edn>),
     /// Ordered by keys, as sets are.
     Map(Vec<(Edn, Edn)>),
@@ -32,7 +31,7 @@ impl Edn {
         match self {
             Edn::Nil => None,
             Edn::Word(text) | Edn::Quoted(text) => Some(text.clone()),
-            Edn::Several(members) => Some(format!("[{}]", list(members))),
+            Edn::Sequence(members) => Some(format!("[{}]", list(members))),
             Edn::Set(members) => Some(format!("#{{{}}}", list(members))),
             Edn::Map(pairs) => {
                 let pairs: Vec<String> =
@@ -48,16 +47,16 @@ impl Edn {
         self.text().unwrap_or_else(|| "nil".to_owned())
     }
 
-    /// What a map has for a keyword.
+    /// Looks up a keyword in a map.
     pub fn get(&self, keyword: &str) -> Option<&Edn> {
         let Edn::Map(pairs) = self else { return None };
         pairs.iter().find(|(key, _)| matches!(key, Edn::Word(word) if word == keyword)).map(|(_, value)| value)
     }
 
-    /// The members of a vector or list of two.
+    /// The elements of a two-element vector or list.
     pub fn two(&self) -> Option<(&Edn, &Edn)> {
         match self {
-            Edn::Several(members) => match &members[..] {
+            Edn::Sequence(members) => match &members[..] {
                 [one, other] => Some((one, other)),
                 _ => None,
             },
@@ -66,7 +65,7 @@ impl Edn {
     }
 }
 
-/// Reads values one after the other.
+/// A parser over a sequence of values.
 pub struct Reader<'a> {
     rest: &'a str,
 }
@@ -80,17 +79,17 @@ impl<'a> Reader<'a> {
         Reader { rest: text }
     }
 
-    /// What was not read yet.
+    /// The unread input.
     pub fn rest(&self) -> &'a str {
         self.rest
     }
 
-    /// The next value; none at the end. An error says what is wrong.
+    /// The next value; none at the end of the input.
     pub fn next(&mut self) -> Result<Option<Edn>, Text> {
         self.value(0)
     }
 
-    /// Goes on to the next value or bracket: past white space, commas, comments and what `#_` leaves out.
+    /// Skips whitespace, commas, comments and `#_` discards.
     pub fn skip(&mut self) -> Result<(), Text> {
         self.pass(0)
     }
@@ -111,29 +110,29 @@ impl<'a> Reader<'a> {
 
     fn value(&mut self, depth: u32) -> Result<Option<Edn>, Text> {
         if depth > DEPTH_MAX {
-            return Err(say!("more than {DEPTH_MAX} brackets stand in each other", "括号嵌套超过 {DEPTH_MAX} 层"));
+            return Err(say!("nesting is deeper than {DEPTH_MAX} levels", "括号嵌套超过 {DEPTH_MAX} 层"));
         }
         self.pass(depth)?;
         let mut characters = self.rest.chars();
         let Some(first) = characters.next() else { return Ok(None) };
         Ok(Some(match first {
-            '[' => Edn::Several(self.members(1, ']', depth)?),
-            '(' => Edn::Several(self.members(1, ')', depth)?),
+            '[' => Edn::Sequence(self.members(1, ']', depth)?),
+            '(' => Edn::Sequence(self.members(1, ')', depth)?),
             '{' => self.map(depth)?,
             '"' => self.quoted()?,
-            ']' | ')' | '}' => return Err(say!("“{first}” closes nothing", "“{first}”没有对应的左括号")),
+            ']' | ')' | '}' => return Err(say!("“{first}” has no opening bracket", "“{first}”没有对应的左括号")),
             '#' => match characters.next() {
                 Some('{') => {
                     let mut members = self.members(2, '}', depth)?;
                     members.sort();
                     Edn::Set(members)
                 }
-                // A pattern.
+                // A regex literal.
                 Some('"') => {
                     self.rest = &self.rest[1..];
                     self.quoted()?
                 }
-                // What has no notation, as old versions of Clojure write it: `#<Object …>`.
+                // An unreadable object, as old Clojure versions print it: `#<Object …>`.
                 Some('<') => self.word(self.rest.find('>').map_or(self.rest.len(), |end| end + 1)),
                 Some('#') => self.word(2 + self.rest[2..].find(ends_word).unwrap_or(self.rest.len() - 2)),
                 _ => {
@@ -160,7 +159,7 @@ impl<'a> Reader<'a> {
     fn word(&mut self, length: usize) -> Edn {
         let (word, rest) = self.rest.split_at(length);
         self.rest = rest;
-        // `3N` is the number 3, only kept in another way.
+        // `3N` is 3 as a BigInt.
         let whole = word.strip_suffix('N').filter(|digits| digits.trim_start_matches('-').parse::<u64>().is_ok());
         Edn::Word(whole.unwrap_or(word).to_owned())
     }
@@ -178,7 +177,7 @@ impl<'a> Reader<'a> {
         Ok(Edn::Map(pairs))
     }
 
-    /// What stands between brackets, the first of which takes so many bytes.
+    /// The elements of a collection whose opening delimiter is `open` bytes long.
     fn members(&mut self, open: usize, close: char, depth: u32) -> Result<Vec<Edn>, Text> {
         self.rest = &self.rest[open..];
         let mut members = Vec::new();
@@ -216,7 +215,7 @@ impl<'a> Reader<'a> {
                 other => text.push(other),
             }
         }
-        Err(Text::new("a text has no closing quote", "字符串缺少结束的引号"))
+        Err(Text::new("a string has no closing quote", "字符串缺少结束的引号"))
     }
 }
 
@@ -245,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn all_that_clojure_writes_is_read() {
+    fn all_clojure_syntax_is_parsed() {
         for (text, values) in [
             ("#{3 1 2} #{2 3 1}", &["#{1 2 3}", "#{1 2 3}"][..]),
             ("{:b 1 :a 2}", &["{:a 2, :b 1}"]),
@@ -268,17 +267,17 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_value_is_refused() {
+    fn malformed_input_is_rejected() {
         for (text, named) in [
             ("[1 2", "“]” is missing"),
-            ("1 ]", "“]” closes nothing"),
+            ("1 ]", "“]” has no opening bracket"),
             ("{:a}", "without a value"),
             ("#inst", "“#inst” has no value"),
             ("\"open", "no closing quote"),
             ("\"open\\", "no closing quote"),
-            (&"[".repeat(100_000), "stand in each other"),
-            (&"#_".repeat(100_000), "stand in each other"),
-            (&"#a ".repeat(100_000), "stand in each other"),
+            (&"[".repeat(100_000), "nesting is deeper"),
+            (&"#_".repeat(100_000), "nesting is deeper"),
+            (&"#a ".repeat(100_000), "nesting is deeper"),
         ] {
             assert!(read(text).unwrap_err().en.contains(named), "{text:.20}");
         }

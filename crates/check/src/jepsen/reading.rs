@@ -1,26 +1,26 @@
-//! How a recorded history is to be understood: what its operations are, and what only whoever recorded it can know.
+//! Options for interpreting a recorded history.
 
 use super::{Recorded, read};
 use crate::linearizable::{Effort, Keys, Linearizability, verdict};
 use serde::{Deserialize, Serialize};
 
-/// What the operations are.
+/// The data model of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Specification {
-    /// Of one register: `:read nil`, `:write 1`, `:cas [1 2]`.
+    /// One register: `:read nil`, `:write 1`, `:cas [1 2]`.
     Register,
-    /// Of keys, with values of `[key value]` or a `:key` of their own: `:read [x nil]` (or `:get`), `:write [x 1]` (or `:put`),
-    /// `:append [x 1]`, `:cas [x [1 2]]`.
+    /// A key-value store, with `[key value]` pairs or a separate `:key`: `:read [x nil]` (or `:get`), `:write [x 1]`
+    /// (or `:put`), `:append [x 1]`, `:cas [x [1 2]]`.
     KeyValue,
-    /// Of keys with versions, as the tests of etcd write them: `:read [x [nil nil]]`, `:write [x [nil 1]]`,
-    /// `:cas [x [nil [1 2]]]`, answered with the version in the place of the first nil. A history of one key may leave it out.
+    /// Versioned keys, as in the etcd tests: `:read [x [nil nil]]`, `:write [x [nil 1]]`, `:cas [x [nil [1 2]]]`. The
+    /// response has the version in place of the first nil. A single-key history may omit the key.
     Versioned,
 }
 
 impl Specification {
     pub const ALL: [Specification; 3] = [Specification::Register, Specification::KeyValue, Specification::Versioned];
 
-    /// As `--spec` and links call it.
+    /// The keyword used by `--spec` and links.
     pub fn word(self) -> &'static str {
         match self {
             Specification::Register => "register",
@@ -29,12 +29,12 @@ impl Specification {
         }
     }
 
-    /// The one that is called so.
+    /// Parses a keyword.
     pub fn of(word: &str) -> Option<Specification> {
         Specification::ALL.into_iter().find(|specification| specification.word() == word)
     }
 
-    /// The simplest by which all of a text can be read; otherwise the one by which most of it can.
+    /// The simplest specification that parses the whole input, or else the one that gets furthest.
     pub fn fitting(text: &str) -> Specification {
         let mut best = (0, Specification::Register);
         for specification in Specification::ALL {
@@ -48,33 +48,33 @@ impl Specification {
     }
 }
 
-/// What a read says that was answered with nil.
+/// The meaning of a read that returns nil.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Nil {
-    /// That nothing was there.
+    /// The register was empty.
     Nothing,
-    /// Nothing at all: what it found is not known, as Knossos takes it.
+    /// The result is unknown, as in Knossos.
     Unknown,
 }
 
-/// How a history is to be understood.
+/// The interpretation of a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
     pub specification: Specification,
-    /// What a register, or every key, holds at first. Keys with versions hold nothing.
+    /// The initial value of the register or of every key. Versioned keys start empty.
     pub initial: Option<String>,
     pub nil: Nil,
 }
 
 impl Reading {
-    /// What the history is held against.
+    /// The sequential specification to check against.
     pub fn keys(&self) -> Keys {
         let versioned = self.specification == Specification::Versioned;
         Keys { initial: self.initial.clone().filter(|_| !versioned), versioned }
     }
 
-    /// Another first value or meaning of nil with which the text is linearizable, when with these the operation at `wrong`
-    /// cannot be placed.
+    /// Another initial value or meaning of nil that makes the history linearizable, given that the operation at `wrong`
+    /// cannot be linearized under this interpretation.
     pub fn otherwise(&self, text: &str, recorded: &Recorded, wrong: usize, effort: &mut Effort) -> Option<Reading> {
         let found = recorded.places[wrong].found.clone().filter(|_| self.specification != Specification::Versioned);
         let initial = self.initial.clone().or(found);

@@ -1,7 +1,7 @@
 use super::*;
 use crate::linearizable::{Linearizability, judge};
 
-fn judged_as(text: &str, nil: Nil, initial: Option<&str>) -> Linearizability {
+fn check_as(text: &str, nil: Nil, initial: Option<&str>) -> Linearizability {
     let recorded =
         read(text, Specification::Register, nil).unwrap_or_else(|bad| panic!("line {}: {}", bad.number, bad.why));
     assert_eq!(recorded.places.len(), recorded.history.calls().len());
@@ -9,11 +9,11 @@ fn judged_as(text: &str, nil: Nil, initial: Option<&str>) -> Linearizability {
 }
 
 fn holds(text: &str) -> bool {
-    matches!(judged_as(text, Nil::Nothing, None), Linearizability::Linearizable(_))
+    matches!(check_as(text, Nil::Nothing, None), Linearizability::Linearizable(_))
 }
 
-fn why_not(read: Result<usize, BadLine>) -> (usize, String) {
-    let Err(BadLine { number, why }) = read else { panic!("it is read") };
+fn parse_error(read: Result<usize, BadLine>) -> (usize, String) {
+    let Err(BadLine { number, why }) = read else { panic!("expected a parse error") };
     (number, why.to_string())
 }
 
@@ -34,7 +34,7 @@ fn lines_are_read_with_and_without_what_a_logger_writes() {
     assert!(holds(text));
 }
 
-/// The same stale read in every form in which the tools write it: each must be found, in the line where it stands.
+/// The same invalid read in every supported format: each must be found, at the right line.
 #[test]
 fn whole_files_are_read_as_their_tools_write_them() {
     let operations = [
@@ -81,14 +81,14 @@ fn whole_files_are_read_as_their_tools_write_them() {
     ] {
         let recorded = read(&text, Specification::Register, Nil::Nothing)
             .unwrap_or_else(|bad| panic!("{text}\n{}: {}", bad.number, bad.why));
-        assert_eq!(judged_as(&text, Nil::Nothing, None), Linearizability::Not { operation: 1 }, "{text}");
+        assert_eq!(check_as(&text, Nil::Nothing, None), Linearizability::Not { operation: 1 }, "{text}");
         assert_eq!(recorded.places[1].answered.as_ref().unwrap().number, line, "{text}");
         assert_eq!(recorded.history.calls().len(), 2);
     }
 }
 
 #[test]
-fn no_word_in_a_line_makes_it_another_line() {
+fn log_levels_inside_values_are_not_log_prefixes() {
     let failed = "1 :invoke :write 2\n1 :fail :write 2 \"WARN: disk\"\n3 :invoke :read nil\n3 :ok :read 2\n";
     assert!(!holds(failed));
     assert!(holds(&failed.replace(":fail", ":info")));
@@ -98,7 +98,7 @@ fn no_word_in_a_line_makes_it_another_line() {
 }
 
 #[test]
-fn what_failed_did_not_happen_and_what_is_unknown_may_have() {
+fn failed_operations_have_no_effect_and_indeterminate_ones_may() {
     assert!(holds(
         "0 :invoke :cas [nil 1]\n1 :invoke :write 2\n0 :fail :cas [nil 1]\n1 :info :write :timed-out\n\
         2 :invoke :read nil\n2 :ok :read nil\n2 :invoke :read nil\n2 :ok :read 2\n"
@@ -107,10 +107,10 @@ fn what_failed_did_not_happen_and_what_is_unknown_may_have() {
 }
 
 #[test]
-fn a_read_of_nil_found_nothing_or_says_nothing() {
+fn a_nil_read_means_empty_or_unknown() {
     let text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :read nil\n0 :ok :read 1\n";
-    assert_eq!(judged_as(text, Nil::Nothing, None), Linearizability::Not { operation: 1 });
-    assert!(matches!(judged_as(text, Nil::Unknown, None), Linearizability::Linearizable(_)));
+    assert_eq!(check_as(text, Nil::Nothing, None), Linearizability::Not { operation: 1 });
+    assert!(matches!(check_as(text, Nil::Unknown, None), Linearizability::Linearizable(_)));
     assert_eq!(read(text, Specification::Register, Nil::Unknown).map(|recorded| recorded.nil_reads).ok(), Some(1));
 }
 
@@ -124,17 +124,18 @@ fn a_register_may_hold_a_pair_and_keys_are_not_taken_for_one() {
         ("0 :invoke :read [7 [nil nil]]", "has a version: use --spec versioned"),
         ("0 :invoke :read [nil nil]", "has a version: use --spec versioned"),
         ("0 :invoke :cas [7 [nil [1 2]]]", "has a version: use --spec versioned"),
-        ("0 :invoke :get 7\n0 :ok :get 1", "line 1 asked for the key “7”: use --spec key-value"),
+        ("0 :invoke :get 7\n0 :ok :get 1", "line 1 reads key “7”: use --spec key-value"),
     ] {
-        let (number, why) = why_not(read(text, Specification::Register, Nil::Nothing).map(|recorded| recorded.events));
+        let (number, why) =
+            parse_error(read(text, Specification::Register, Nil::Nothing).map(|recorded| recorded.events));
         assert_eq!((number, why.contains(says)), (text.lines().count(), true), "{text}: {why}");
     }
-    // Knossos writes what a read found into its call too.
+    // Knossos also puts a read's result in its invocation.
     assert!(holds("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read 1\n1 :ok :read 1\n"));
 }
 
 #[test]
-fn keys_stand_before_values_or_by_themselves() {
+fn keys_are_read_from_pairs_or_a_key_field() {
     let text = "0 :invoke :write [x 1]\n0 :ok :write [x 1]\n0 :invoke :append [y \"a\"]\n0 :ok :append [y \"a\"]\n\
         0 :invoke :cas [x [1 2]]\n0 :ok :cas [x [1 2]]\n\
         1 :invoke :read [x nil]\n1 :ok :read [x 2]\n1 :invoke :get y\n1 :ok :get a\n\
@@ -146,9 +147,9 @@ fn keys_stand_before_values_or_by_themselves() {
     assert!(matches!(judged.verdict, Linearizability::Linearizable(_)));
 }
 
-/// As jepsen.etcd writes them, and its `VersionedRegister` judges them.
+/// The format of jepsen.etcd, and the semantics of its `VersionedRegister`.
 #[test]
-fn versions_are_judged_beside_values() {
+fn versions_are_checked_with_values() {
     let text = "0 :invoke :write [7 [nil 1]]\n0 :ok :write [7 [1 1]]\n0 :invoke :cas [7 [nil [1 3]]]\n\
         0 :ok :cas [7 [2 [1 3]]]\n1 :invoke :read [7 [nil nil]]\n1 :ok :read [7 [2 3]]\n\
         1 :invoke :read [8 [nil nil]]\n1 :ok :read [8 [nil nil]]\n";
@@ -159,13 +160,14 @@ fn versions_are_judged_beside_values() {
     assert!(matches!(verdict(text), Linearizability::Linearizable(_)));
     assert_eq!(verdict(&text.replace("[2 3]]", "[1 3]]")), Linearizability::Not { operation: 2 });
     assert_eq!(verdict(&text.replace("[2 3]]", "[2 1]]")), Linearizability::Not { operation: 2 });
-    // As Jepsen writes them into a file for each key.
+    // Jepsen's per-key files omit the key.
     let of_one = "0 :invoke :write [nil 1]\n0 :ok :write [1 1]\n0 :invoke :cas [nil [1 3]]\n0 :ok :cas [2 [1 3]]\n\
         1 :invoke :read [nil nil]\n1 :ok :read [2 3]\n";
     assert!(matches!(verdict(of_one), Linearizability::Linearizable(_)));
     assert_eq!(verdict(&of_one.replace(":read [2 3]", ":read [1 3]")), Linearizability::Not { operation: 2 });
     for text in [text, of_one] {
-        let (number, why) = why_not(read(text, Specification::KeyValue, Nil::Nothing).map(|recorded| recorded.events));
+        let (number, why) =
+            parse_error(read(text, Specification::KeyValue, Nil::Nothing).map(|recorded| recorded.events));
         assert_eq!((number, why.contains("has a version: use --spec versioned")), (1, true), "{why}");
     }
 }
@@ -173,35 +175,36 @@ fn versions_are_judged_beside_values() {
 #[test]
 fn a_bad_line_is_named_with_its_number() {
     for (text, number, why) in [
-        ("0 :invoke :read nil\n\n0 :invoke :read nil", 3, "its operation of line 1 has no answer"),
-        ("0 :ok :read 3", 1, "has an answer without a call"),
-        ("0 :invoke :write 1\n0 :ok :read 1", 2, "“:read” answers “:write” of line 1"),
-        ("0 :start :read 3", 1, "“:start” is none of"),
-        ("me :invoke :read 3", 1, "“me” is no process"),
+        ("0 :invoke :read nil\n\n0 :invoke :read nil", 3, "the one on line 1 is pending"),
+        ("0 :ok :read 3", 1, "has a response without an invocation"),
+        ("0 :invoke :write 1\n0 :ok :read 1", 2, "“:read” does not match “:write” on line 1"),
+        ("0 :start :read 3", 1, "“:start” is not one of"),
+        ("me :invoke :read 3", 1, "“me” is not a process number"),
         ("0", 1, "the type is missing"),
         ("0 :invoke", 1, "the function is missing"),
-        ("0 :invoke :cas 3", 1, "“3” has not two members"),
-        ("0 :invoke :cas [1 2 3]", 1, "“[1 2 3]” has not two members"),
-        ("0 :invoke :fly nil", 1, "a register cannot “fly”"),
+        ("0 :invoke :cas 3", 1, "“3” is not a pair"),
+        ("0 :invoke :cas [1 2 3]", 1, "“[1 2 3]” is not a pair"),
+        ("0 :invoke :fly nil", 1, "only read, write and cas, not “fly”"),
         ("0 :invoke :read [", 1, "“]” is missing"),
         ("{:process 1}", 1, ":type is missing"),
-        ("\n[{:process 1, :type :invoke, :f :read}\n", 3, "before the bracket of line 2 is closed"),
+        ("\n[{:process 1, :type :invoke, :f :read}\n", 3, "before the bracket on line 2 is closed"),
         ("\n{:process 1, :type :invoke\n", 2, "“}” is missing"),
-        ("[1 2]", 1, "“1” is no operation"),
+        ("[1 2]", 1, "“1” is not an operation"),
         ("{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}", 1, "this is JSON"),
         ("[\n {\n  \"process\": 0 } ]", 2, "this is JSON"),
     ] {
         let (found, sentence) =
-            why_not(read(text, Specification::Register, Nil::Nothing).map(|recorded| recorded.events));
+            parse_error(read(text, Specification::Register, Nil::Nothing).map(|recorded| recorded.events));
         assert_eq!(found, number, "{text}: {sentence}");
         assert!(sentence.contains(why), "{text}: {sentence}");
     }
     for (text, why) in [
-        ("0 :invoke :write 3", "a key and its value"),
+        ("0 :invoke :write 3", "expected [key value]"),
         ("0 :invoke :read nil", "the key is missing: write [key value], or use --spec register"),
-        ("0 :invoke :read [x nil]\n0 :ok :read [y 1]", "it answers for the key “y”, and line 1 asked for “x”"),
+        ("0 :invoke :read [x nil]\n0 :ok :read [y 1]", "the response is for key “y”, but line 1 requested “x”"),
     ] {
-        let (_, sentence) = why_not(read(text, Specification::KeyValue, Nil::Nothing).map(|recorded| recorded.events));
+        let (_, sentence) =
+            parse_error(read(text, Specification::KeyValue, Nil::Nothing).map(|recorded| recorded.events));
         assert!(sentence.contains(why), "{text}: {sentence}");
     }
 }

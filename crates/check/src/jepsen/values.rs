@@ -1,4 +1,4 @@
-//! What the values of operations mean: a value alone, one with its key before it, or one with its key and its version.
+//! Parsers for operation values: plain, keyed, or keyed and versioned.
 
 use super::about;
 use super::edn::Edn;
@@ -11,7 +11,7 @@ const HAS_KEYS: Text = Text::new("has a key: use --spec key-value", "带有 key�
 const HAS_VERSIONS: Text = Text::new("has a version: use --spec versioned", "带有版本号：请改用 --spec versioned");
 const LACKS_VERSION: Text =
     Text::new("has no version: write [key [version value]]", "缺少版本号：请写成 [key [version value]]");
-const LACKS_KEY: Text = Text::new("has not two members: a key and its value", "应有两项：key 和它的值");
+const LACKS_KEY: Text = Text::new("is not a pair: expected [key value]", "应为 [key value]");
 
 pub fn reads(event: &Event) -> bool {
     matches!(event.function.as_str(), "read" | "get")
@@ -39,7 +39,7 @@ pub fn register(event: &Event) -> Result<KeyValueCall, Text> {
         }
         other => {
             return Err(say!(
-                "a register cannot “{other}”, only read, write and cas",
+                "a register supports only read, write and cas, not “{other}”",
                 "寄存器只支持 read、write 和 cas，不支持“{other}”"
             ));
         }
@@ -71,27 +71,27 @@ pub fn versioned(event: &Event) -> Result<KeyValueCall, Text> {
     call(event, key, value)
 }
 
-/// What an answer says of a register: its value.
-pub fn said_of_register(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
+/// Parses a register's response.
+pub fn register_response(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
     let asked = &call.value;
-    // Some tools write the answer into the call too.
+    // Some tools also put the result in the invocation.
     if reads(call) && *asked != Edn::Nil && *asked != answer.value {
         let (line, key) = (call.number, asked.shown());
         return Err(say!(
-            "line {line} asked for the key “{key}”: use --spec key-value",
+            "line {line} reads key “{key}”: use --spec key-value",
             "第 {line} 行读的是 key“{key}”：请改用 --spec key-value"
         ));
     }
     Ok((None, answer.value.text()))
 }
 
-/// What an answer says of a key: its value.
-pub fn said(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
+/// Parses a key's response.
+pub fn key_value_response(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
     if reads(answer) { Ok((None, answered(call, answer)?.text())) } else { Ok((None, None)) }
 }
 
-/// What an answer says of a key with versions: its version and its value.
-pub fn said_with_version(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
+/// Parses a versioned key's response.
+pub fn versioned_response(call: &Event, answer: &Event) -> Result<(Option<u64>, Option<String>), Text> {
     let answered = if has_key(call) { answered(call, answer)? } else { &answer.value };
     match answered.two() {
         Some((Edn::Nil, value)) => Ok((None, value.text())),
@@ -99,7 +99,7 @@ pub fn said_with_version(call: &Event, answer: &Event) -> Result<(Option<u64>, O
             let number = version
                 .shown()
                 .parse()
-                .map_err(|_| about(&version.shown(), Text::new("is no version", "不是版本号")))?;
+                .map_err(|_| about(&version.shown(), Text::new("is not a version number", "不是版本号")))?;
             Ok((Some(number), value.text()))
         }
         None if *answered == Edn::Nil => Ok((None, None)),
@@ -107,13 +107,13 @@ pub fn said_with_version(call: &Event, answer: &Event) -> Result<(Option<u64>, O
     }
 }
 
-/// What a comparison expects: the first of the innermost two.
+/// The expected value of a CAS: the first element of the innermost pair.
 pub fn expected(call: &Event) -> Option<String> {
     let (first, second) = call.value.two().filter(|_| call.function == "cas")?;
     second.two().map_or(first, |(expected, _)| expected).text()
 }
 
-/// What an answer has beside the key.
+/// A response's value, without its key.
 fn answered<'a>(call: &Event, answer: &'a Event) -> Result<&'a Edn, Text> {
     let (asked, _) = keyed(call)?;
     let had_pair = call.key.is_none() && call.value.two().is_some();
@@ -122,15 +122,15 @@ fn answered<'a>(call: &Event, answer: &'a Event) -> Result<&'a Edn, Text> {
         Some((key, _)) if had_pair => {
             let (key, line, asked) = (key.shown(), call.number, asked.shown());
             Err(say!(
-                "it answers for the key “{key}”, and line {line} asked for “{asked}”",
-                "第 {line} 行读的 key 是“{asked}”，答复的却是“{key}”"
+                "the response is for key “{key}”, but line {line} requested “{asked}”",
+                "第 {line} 行读的 key 是“{asked}”，响应的却是“{key}”"
             ))
         }
         _ => Ok(&answer.value),
     }
 }
 
-/// The key of an operation, and what stands beside it.
+/// Splits an operation into key and value.
 fn keyed(event: &Event) -> Result<(&Edn, &Edn), Text> {
     let (key, value) = match (&event.key, event.value.two()) {
         (Some(key), _) => (key, &event.value),
@@ -159,19 +159,19 @@ fn call(event: &Event, key: &Edn, value: &Edn) -> Result<KeyValueCall, Text> {
         }
         other => {
             return Err(say!(
-                "a key cannot “{other}”, only read, write, append and cas",
+                "a key supports only read, write, append and cas, not “{other}”",
                 "key 只支持 read、write、append 和 cas，不支持“{other}”"
             ));
         }
     })
 }
 
-/// Whether a value with its version has a key before it: Jepsen's files for single keys leave it out, and write `[nil 1]`.
+/// Whether a versioned value has a key. Jepsen's per-key files omit it: `[nil 1]`.
 fn has_key(call: &Event) -> bool {
     call.key.is_some() || !matches!(call.value.two(), Some((Edn::Nil, _)))
 }
 
-/// What a read of two members asks for besides a value: `[7 nil]` has a key, `[nil nil]` and `[7 [nil nil]]` have versions.
+/// The error for a register read of a pair: `[7 nil]` has a key; `[nil nil]` and `[7 [nil nil]]` have versions.
 fn asked_besides(first: &Edn, rest: &Edn) -> Option<Text> {
     match (first, rest) {
         (Edn::Nil, Edn::Nil) => Some(HAS_VERSIONS),
@@ -181,5 +181,5 @@ fn asked_besides(first: &Edn, rest: &Edn) -> Option<Text> {
 }
 
 fn two(value: &Edn) -> Result<(&Edn, &Edn), Text> {
-    value.two().ok_or_else(|| about(&value.shown(), Text::new("has not two members", "应有两项")))
+    value.two().ok_or_else(|| about(&value.shown(), Text::new("is not a pair", "应有两项")))
 }

@@ -1,14 +1,15 @@
-//! A history written as `history.txt` has it, with nothing but its operations: no times, hosts or errors.
+//! A writer for the `history.txt` format: operations only, without times, hosts or errors.
 
 use super::Specification;
 use crate::linearizable::{History, KeyValueCall, Keys, RegisterAnswer, VersionedAnswer};
 
-/// The lines that [`read`](super::read) makes the same history of.
+/// Serialises a history so that [`read`](super::read) restores it.
 pub fn written(history: &History<Keys>, specification: Specification) -> String {
     let mut lines = Vec::new();
     for operation in history.calls() {
-        let line =
-            |kind, answer| format!("{} :{kind} {}\n", operation.process, said(&operation.call, answer, specification));
+        let line = |kind, answer| {
+            format!("{} :{kind} {}\n", operation.process, function_and_value(&operation.call, answer, specification))
+        };
         lines.push((operation.called, line("invoke", None)));
         lines.push(match &operation.answer {
             Some(answer) => (operation.returned, line("ok", Some(answer))),
@@ -20,7 +21,7 @@ pub fn written(history: &History<Keys>, specification: Specification) -> String 
 }
 
 /// The function and the value of a line.
-fn said(call: &KeyValueCall, answer: Option<&VersionedAnswer>, specification: Specification) -> String {
+fn function_and_value(call: &KeyValueCall, answer: Option<&VersionedAnswer>, specification: Specification) -> String {
     let (function, key, value) = match (call, answer.map(|answer| &answer.answer)) {
         (KeyValueCall::Get(key), Some(RegisterAnswer::Holds(value))) => ("read", key, quoted(value.as_deref())),
         (KeyValueCall::Get(key), _) => ("read", key, quoted(None)),
@@ -39,7 +40,7 @@ fn said(call: &KeyValueCall, answer: Option<&VersionedAnswer>, specification: Sp
     }
 }
 
-/// A value on one line, as [`value`](super::value) reads it.
+/// Formats a value on one line, as [`value`](super::value) parses it.
 pub fn quoted(value: Option<&str>) -> String {
     match value {
         None => "nil".to_owned(),

@@ -1,12 +1,12 @@
-//! A counter that tells what it shows.
+//! The sequential specification of a counter.
 
 use super::SequentialSpecification;
 
-/// A counter that shows zero at first.
+/// A counter that starts at zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counter;
 
-/// Both are answered with what the counter shows after them.
+/// Both operations return the resulting value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CounterCall {
     Read,
@@ -29,7 +29,7 @@ impl SequentialSpecification for Counter {
             CounterCall::Read => *state,
             CounterCall::Add => state.saturating_add(1),
         };
-        answer.is_none_or(|told| *told == next).then_some(next)
+        answer.is_none_or(|observed| *observed == next).then_some(next)
     }
 
     fn key(&self, _call: &CounterCall) {}

@@ -1,21 +1,20 @@
-//! What explains the answers of a history that goes on: an order of effects or, once there is none, the answer that came
-//! first of those without one.
+//! The verdict on a growing history: a linearization, or the earliest response after which none exists.
 
 use super::{History, Linearizability, SequentialSpecification, judge};
 
-/// How the answers of one object can be explained.
+/// The explanation of one object's history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Explained<State> {
-    /// Operations by their places in the order in which they took effect, each with the state that it led to. One without an
-    /// answer is there only if some answer needs it.
+    /// Operation indices in linearization order, each with the resulting state. An indeterminate operation appears only
+    /// if a response depends on it.
     InOrder(Vec<(usize, State)>),
-    /// The answer to this operation is the first that no order explains, whatever comes after it.
+    /// This operation's response ends the shortest prefix that is not linearizable.
     Not { operation: usize },
-    /// More sets of placed operations would have to be looked at than is allowed.
+    /// The configuration limit was exceeded.
     Undecided,
 }
 
-/// Explains a history, looking at no more than `configurations_max` sets of placed operations for each verdict.
+/// Explains a history, exploring at most `configurations_max` configurations per check.
 pub fn explained<S: SequentialSpecification<Key = ()>>(
     specification: &S,
     history: &History<S>,
@@ -27,30 +26,30 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
             let mut answered: Vec<(u64, usize)> = (0..)
                 .zip(history.calls())
                 .filter(|(_, call)| call.answer.is_some())
-                .map(|(place, call)| (call.returned, place))
+                .map(|(index, call)| (call.returned, index))
                 .collect();
             answered.sort_unstable();
-            // What a later answer tells of an operation may exclude an earlier one. So the judge is asked what it would have
-            // said at each answer: once there is no order, there never is one again.
+            // A later response can rule out an earlier one, so check prefixes. Linearizability is prefix-closed, which
+            // allows a binary search.
             let first = answered.partition_point(|(at, _)| {
                 let verdict = judge(specification, &history.until(*at), configurations_max).verdict;
                 !matches!(verdict, Linearizability::Not { .. })
             });
-            Explained::Not { operation: answered.get(first).map_or(operation, |(_, place)| *place) }
+            Explained::Not { operation: answered.get(first).map_or(operation, |(_, index)| *index) }
         }
         Linearizability::Undecided => Explained::Undecided,
     }
 }
 
-/// The states that an order leads to, without the unanswered operations that it can do without.
+/// The states along a linearization, without unnecessary indeterminate operations.
 fn effects<S: SequentialSpecification>(
     specification: &S,
     history: &History<S>,
     mut order: Vec<usize>,
 ) -> Vec<(usize, S::State)> {
-    let is_open = |place: &usize| history.calls()[*place].answer.is_none();
-    for open in order.iter().copied().filter(is_open).collect::<Vec<_>>() {
-        let without: Vec<usize> = order.iter().copied().filter(|place| *place != open).collect();
+    let is_indeterminate = |index: &usize| history.calls()[*index].answer.is_none();
+    for open in order.iter().copied().filter(is_indeterminate).collect::<Vec<_>>() {
+        let without: Vec<usize> = order.iter().copied().filter(|index| *index != open).collect();
         if states(specification, history, &without).len() == without.len() {
             order = without;
         }
@@ -58,17 +57,17 @@ fn effects<S: SequentialSpecification>(
     states(specification, history, &order)
 }
 
-/// The states that an order leads to, as far as the specification allows it.
+/// The states along an order, up to the first operation that the specification rejects.
 pub(super) fn states<S: SequentialSpecification>(
     specification: &S,
     history: &History<S>,
     order: &[usize],
 ) -> Vec<(usize, S::State)> {
     let mut state = specification.initial();
-    let step = |place: &usize| {
-        let call = &history.calls()[*place];
+    let step = |index: &usize| {
+        let call = &history.calls()[*index];
         state = specification.after(&state, &call.call, call.answer.as_ref())?;
-        Some((*place, state.clone()))
+        Some((*index, state.clone()))
     };
     order.iter().map_while(step).collect()
 }

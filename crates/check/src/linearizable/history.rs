@@ -1,4 +1,4 @@
-//! Histories of operations as clients saw them.
+//! Client-observed histories of invocations and responses.
 
 use super::SequentialSpecification;
 use std::collections::BTreeMap;
@@ -6,28 +6,28 @@ use std::collections::BTreeMap;
 /// One operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call<C, A> {
-    /// Who called; a process waits for the answer before it calls again.
+    /// The invoking process, which has at most one pending operation.
     pub process: u64,
     pub call: C,
-    /// None while the answer is not known: the operation may or may not have taken effect, then or at any time later.
+    /// None for an indeterminate operation, which may take effect at any later time, or never.
     pub answer: Option<A>,
-    /// When it was called and when it was answered, in steps of the history; not answered is after everything else.
+    /// Invocation and response times, in steps of the history; `u64::MAX` if there is no response.
     pub called: u64,
     pub returned: u64,
 }
 
-/// Why something cannot be recorded: what the process waits for, or that it waits for nothing.
+/// Why an event cannot be recorded: the process already has a pending operation, or has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outstanding {
-    /// This operation, by its place, was not answered yet.
+    /// The operation at this index is still pending.
     Operation(usize),
     Nothing,
 }
 
-/// Operations in the order of their calls, with when they were called and answered.
+/// Operations in invocation order.
 pub struct History<S: SequentialSpecification> {
     calls: Vec<Call<S::Call, S::Answer>>,
-    /// The operation that each process waits for.
+    /// Each process's pending operation.
     outstanding: BTreeMap<u64, usize>,
     steps: u64,
 }
@@ -39,7 +39,7 @@ impl<S: SequentialSpecification> Default for History<S> {
 }
 
 impl<S: SequentialSpecification> History<S> {
-    /// A finished history of these operations, which stand in the order of their calls. Steps are counted anew.
+    /// A finished history of these operations, given in invocation order. Steps are renumbered.
     pub fn of(mut calls: Vec<Call<S::Call, S::Answer>>) -> History<S> {
         let times = calls.iter_mut().flat_map(|call| [&mut call.called, &mut call.returned]);
         let mut times: Vec<&mut u64> = times.filter(|time| **time != u64::MAX).collect();
@@ -51,52 +51,51 @@ impl<S: SequentialSpecification> History<S> {
         History { calls, outstanding: BTreeMap::new(), steps }
     }
 
-    /// The operations; those that failed are not among them.
+    /// The operations, excluding failed ones.
     pub fn calls(&self) -> &[Call<S::Call, S::Answer>] {
         &self.calls
     }
 
-    /// A process calls; gives the operation's place.
+    /// Records an invocation and returns the operation's index.
     pub fn call(&mut self, process: u64, call: S::Call) -> Result<usize, Outstanding> {
         if let Some(other) = self.outstanding.get(&process) {
             return Err(Outstanding::Operation(*other));
         }
-        let place = self.calls.len();
+        let index = self.calls.len();
         let called = self.step();
         self.calls.push(Call { process, call, answer: None, called, returned: u64::MAX });
-        self.outstanding.insert(process, place);
-        Ok(place)
+        self.outstanding.insert(process, index);
+        Ok(index)
     }
 
-    /// A process has its answer; gives the operation's place. An answer that nobody waits for is none: a second one to
-    /// the same call says nothing.
+    /// Records a response and returns the operation's index. A duplicate or unsolicited response is an error.
     pub fn answer(&mut self, process: u64, answer: S::Answer) -> Result<usize, Outstanding> {
-        let place = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
+        let index = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
         let returned = self.step();
-        self.calls[place].answer = Some(answer);
-        self.calls[place].returned = returned;
-        Ok(place)
+        self.calls[index].answer = Some(answer);
+        self.calls[index].returned = returned;
+        Ok(index)
     }
 
-    /// A process goes on without ever having its answer; gives the operation's place.
+    /// Leaves the pending operation indeterminate (Jepsen's `:info`) and returns its index.
     pub fn give_up(&mut self, process: u64) -> Result<usize, Outstanding> {
         self.outstanding.remove(&process).ok_or(Outstanding::Nothing)
     }
 
-    /// A process learns that its operation did not happen. Places of later operations move down by one.
+    /// Removes the pending operation as failed (Jepsen's `:fail`). Later indices shift down by one.
     pub fn fail(&mut self, process: u64) -> Result<usize, Outstanding> {
-        let place = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
-        self.calls.remove(place);
-        self.outstanding.values_mut().filter(|other| **other > place).for_each(|other| *other -= 1);
-        Ok(place)
+        let index = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
+        self.calls.remove(index);
+        self.outstanding.values_mut().filter(|other| **other > index).for_each(|other| *other -= 1);
+        Ok(index)
     }
 
-    /// What the process waits for.
+    /// The process's pending operation.
     pub fn outstanding(&self, process: u64) -> Option<usize> {
         self.outstanding.get(&process).copied()
     }
 
-    /// What was known of it at an earlier step; nothing can be recorded after that.
+    /// The prefix up to a step. It cannot be extended.
     pub(super) fn until(&self, step: u64) -> History<S> {
         let known = self.calls.iter().filter(|call| call.called <= step).map(|call| match call.returned <= step {
             true => call.clone(),

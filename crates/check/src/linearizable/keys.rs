@@ -1,18 +1,18 @@
-//! Registers that may count how often they were written, as etcd's keys do.
+//! The sequential specification of optionally versioned registers, like etcd's keys.
 
 use super::SequentialSpecification;
 use super::specification::{KeyValue, KeyValueCall, RegisterAnswer};
 
-/// A store of registers, each judged by itself.
+/// A store of registers, each checked independently.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keys {
-    /// What each holds in version 0; none is nothing.
+    /// Every register's value at version 0; none means nil.
     pub initial: Option<String>,
-    /// Whether every change makes the next version.
+    /// Whether every write increments the version.
     pub versioned: bool,
 }
 
-/// What a register answers, and the version that a read found or a change led to; none if it is not told.
+/// A register's response, with the version read or written if it is reported.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionedAnswer {
     pub version: Option<u64>,
@@ -35,12 +35,12 @@ impl SequentialSpecification for Keys {
         let changes = match call {
             KeyValueCall::Get(_) => false,
             KeyValueCall::Put(..) | KeyValueCall::Append(..) => true,
-            // Without an answer it may have found another value than it expected.
+            // An indeterminate CAS may have failed its comparison.
             KeyValueCall::CompareAndSet(_, expected, _) => value == expected,
         };
         let version = version + u64::from(changes && self.versioned);
-        let told = answer.and_then(|versioned| versioned.version);
-        told.is_none_or(|told| told == version).then_some((version, next))
+        let observed = answer.and_then(|versioned| versioned.version);
+        observed.is_none_or(|observed| observed == version).then_some((version, next))
     }
 
     fn key(&self, call: &KeyValueCall) -> String {

@@ -1,16 +1,16 @@
-//! Sequential specifications: register, key-value store, queue, lock. Values are whatever can be compared.
+//! Sequential specifications: register, key-value store, queue and lock.
 
 use super::SequentialSpecification;
 use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// What values must be able to.
+/// The bounds on a stored value.
 pub trait Value: Clone + Eq + Ord + Hash + Debug {}
 
 impl<T: Clone + Eq + Ord + Hash + Debug> Value for T {}
 
-/// A register with this value at first; none is a register that holds nothing.
+/// A register with an initial value; none means nil.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Register<V> {
     pub initial: Option<V>,
@@ -28,9 +28,9 @@ pub enum RegisterCall<V> {
 pub enum RegisterAnswer<V> {
     /// To a read.
     Holds(Option<V>),
-    /// To a write, and to a comparison that found what it expected.
+    /// To a write or a successful CAS.
     Done,
-    /// To a comparison that did not.
+    /// To a failed CAS.
     Refused,
 }
 
@@ -62,7 +62,7 @@ impl<V: Value> SequentialSpecification for Register<V> {
     fn key(&self, _call: &Self::Call) {}
 }
 
-/// A store of registers, each judged by itself, with this value at first; none is a key that holds nothing.
+/// A store of independently checked registers with an initial value; none means that the key is absent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyValue {
     pub initial: Option<String>,
@@ -71,15 +71,15 @@ pub struct KeyValue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyValueCall {
     Get(String),
-    /// Nothing as a value deletes.
+    /// Writing none deletes the key.
     Put(String, Option<String>),
-    /// Writes what the key holds with this behind it.
+    /// Appends to the key's value.
     Append(String, String),
     /// Writes the second if the key holds the first.
     CompareAndSet(String, Option<String>, Option<String>),
 }
 
-/// What a key answers is what a register answers.
+/// A key responds like a register.
 pub type KeyValueAnswer = RegisterAnswer<String>;
 
 impl SequentialSpecification for KeyValue {
@@ -122,7 +122,7 @@ impl SequentialSpecification for KeyValue {
     }
 }
 
-/// A queue, first in first out, empty at first.
+/// A FIFO queue, initially empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Queue<V> {
     pub values: std::marker::PhantomData<V>,
@@ -167,11 +167,11 @@ impl<V: Value> SequentialSpecification for Queue<V> {
     fn key(&self, _call: &QueueCall<V>) {}
 }
 
-/// A lock that one holder at a time can have, free at first.
+/// A mutex, initially free.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Lock;
 
-/// Each says who wants it.
+/// Each call carries the caller's ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LockCall {
     Acquire(u64),
@@ -181,7 +181,7 @@ pub enum LockCall {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LockAnswer {
     Granted,
-    /// It is held by somebody (to acquire), or not by the one who wants to release it.
+    /// The lock is already held (acquire), or the caller is not the holder (release).
     Refused,
 }
 

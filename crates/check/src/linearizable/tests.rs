@@ -1,12 +1,15 @@
 use super::*;
+use faultline_sim::show;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
 use proptest::prelude::*;
 
 const MANY: u64 = 1_000_000;
 
 type Registers = Register<u8>;
 
-/// A history of a register from lines of "process what": `w1`, `r1`, `r-` (reads nothing), `c12`; `!` answers with the
-/// answer that stands in the call, `x` fails, `?` gives up.
+/// Checks a register history given as "process event" lines. `w1`, `r1`, `r-` (reads nil) and `c12` invoke; `!`
+/// completes with the value in the invocation, `x` fails, and `?` leaves the operation indeterminate.
 fn register(lines: &[&str]) -> Judged {
     let specification = Registers { initial: None };
     let mut history = History::<Registers>::default();
@@ -58,38 +61,38 @@ fn concurrent_operations_take_effect_in_any_order() {
 }
 
 #[test]
-fn an_operation_without_an_answer_may_take_effect_late_or_never() {
+fn an_indeterminate_operation_may_take_effect_late_or_never() {
     assert!(holds(&["0 w1", "0 ?", "1 r-", "1 !", "1 r1", "1 !", "1 r1", "1 !"]));
     assert!(holds(&["0 w1", "0 ?", "1 r-", "1 !"]));
     assert!(!holds(&["0 w1", "0 ?", "1 r1", "1 !", "1 r-", "1 !"]), "it cannot be undone");
     assert!(holds(&["0 w1", "1 r1", "1 !"]), "still outstanding at the end");
-    assert!(!holds(&["0 w1", "0 x", "1 r1", "1 !"]), "what failed did not happen");
+    assert!(!holds(&["0 w1", "0 x", "1 r1", "1 !"]), "a failed write has no effect");
 }
 
 #[test]
-fn an_answer_that_nobody_waits_for_is_none() {
+fn an_unsolicited_response_is_rejected() {
     let mut history = History::<Registers>::default();
     assert_eq!(history.answer(3, RegisterAnswer::Done), Err(Outstanding::Nothing));
     assert_eq!(history.call(3, RegisterCall::Read), Ok(0));
     assert_eq!(history.call(3, RegisterCall::Read), Err(Outstanding::Operation(0)));
     assert_eq!(history.call(4, RegisterCall::Read), Ok(1));
     assert_eq!(history.fail(3), Ok(0));
-    assert_eq!(history.outstanding(4), Some(0), "places move down");
+    assert_eq!(history.outstanding(4), Some(0), "indices shift down");
     assert_eq!(history.answer(4, RegisterAnswer::Holds(None)), Ok(0));
 }
 
 #[test]
-fn the_first_operation_that_cannot_be_placed_is_named() {
-    // The read of 1 by process 2 is answered before the other wrong one.
+fn the_first_non_linearizable_operation_is_reported() {
+    // Process 2's stale read completes before process 3's.
     let lines = ["0 w1", "0 !", "0 w2", "0 !", "2 r1", "3 r1", "2 !", "3 !", "0 r2", "0 !"];
     assert_eq!(register(&lines).verdict, Linearizability::Not { operation: 2 });
-    // Not the last to be called: the last to be answered.
+    // Operations are ranked by response time, not invocation time.
     let lines = ["0 w1", "0 !", "2 r2", "0 r1", "0 !", "2 !"];
     assert_eq!(register(&lines).verdict, Linearizability::Not { operation: 1 });
 }
 
 #[test]
-fn keys_are_judged_apart() {
+fn keys_are_checked_independently() {
     let mut history = History::<KeyValue>::default();
     let text = |text: &str| Some(text.to_owned());
     let key = |key: &str| key.to_owned();
@@ -112,7 +115,7 @@ fn keys_are_judged_apart() {
 fn queues_are_first_in_first_out() {
     let judged = |values: [u8; 2]| {
         let mut history = History::<Queue<u8>>::default();
-        // Two values in overlapping calls, then two out one after the other, then nothing is left.
+        // Two concurrent enqueues, two sequential dequeues, then an empty queue.
         history.call(0, QueueCall::Enqueue(1)).unwrap();
         history.call(1, QueueCall::Enqueue(2)).unwrap();
         history.answer(0, QueueAnswer::Enqueued).unwrap();
@@ -148,14 +151,14 @@ fn a_lock_has_one_holder() {
 }
 
 #[test]
-fn too_many_ways_are_undecided() {
+fn exceeding_the_budget_is_undecided() {
     let mut history = History::<Registers>::default();
     for process in 0..20 {
         history.call(process, RegisterCall::Write(Some(process as u8))).unwrap();
     }
     history.call(20, RegisterCall::Read).unwrap();
     history.answer(20, RegisterAnswer::Holds(Some(99))).unwrap();
-    // Writes without an answer are tried one at a time; answered ones in every order.
+    // Indeterminate writes are tried one at a time, completed ones in every order.
     assert_eq!(judge(&Registers { initial: None }, &history, 20).verdict, Linearizability::Not { operation: 20 });
     for process in 0..20 {
         history.answer(process, RegisterAnswer::Done).unwrap();
@@ -164,7 +167,7 @@ fn too_many_ways_are_undecided() {
     assert_eq!(judged.verdict, Linearizability::Undecided);
 }
 
-/// A counter's history from words of "process what": `+` adds, `?` reads, a number answers.
+/// A counter history of "process event" words: `+` increments, `?` reads, and a number is a response.
 fn counted(words: &str) -> Explained<u32> {
     let mut history = History::<Counter>::default();
     for word in words.split(' ') {
@@ -173,7 +176,7 @@ fn counted(words: &str) -> Explained<u32> {
         match what {
             "+" => history.call(process, CounterCall::Add),
             "?" => history.call(process, CounterCall::Read),
-            told => history.answer(process, told.parse().unwrap()),
+            observed => history.answer(process, observed.parse().unwrap()),
         }
         .unwrap();
     }
@@ -181,25 +184,60 @@ fn counted(words: &str) -> Explained<u32> {
 }
 
 #[test]
-fn answers_are_explained_by_what_took_effect() {
+fn responses_are_explained_by_a_linearization() {
     assert_eq!(counted("1+ 11 2? 21 1+ 2? 21 12"), Explained::InOrder(vec![(0, 1), (1, 1), (3, 1), (2, 2)]));
-    // What was not answered took effect only if somebody saw it.
+    // An indeterminate operation is linearized only if it was observed.
     assert_eq!(counted("1+ 2? 20"), Explained::InOrder(vec![(1, 0)]));
     assert_eq!(counted("1+ 2? 21"), Explained::InOrder(vec![(0, 1), (1, 1)]));
     assert_eq!(counted("1+ 2? 22"), Explained::Not { operation: 1 });
 }
 
 #[test]
-fn what_comes_later_moves_no_contradiction() {
-    // When 1 was read, somebody might have added one; only afterwards is that told to have made 2.
+fn later_events_do_not_move_a_violation() {
+    // The pending increment explains the read of 1, until it returns 2.
     assert_eq!(counted("1+ 2? 21"), Explained::InOrder(vec![(0, 1), (1, 1)]));
     assert_eq!(counted("1+ 2? 21 12"), Explained::Not { operation: 0 });
     assert_eq!(counted("1+ 2? 21 12 2? 20 1+ 11"), Explained::Not { operation: 0 });
 }
 
-/// Ten thousand operations, three at a time: sets of placed ones stay small however long a history is.
 #[test]
-fn long_histories_are_judged_in_time() {
+fn a_violation_names_clients_in_both_languages() {
+    let sentences = |reader: u64| {
+        let (keys, mut history) = (Keys::default(), History::<Keys>::default());
+        for (process, call, answer) in [
+            (1, KeyValueCall::Put(String::new(), Some("1".to_owned())), RegisterAnswer::Done),
+            (reader, KeyValueCall::Get(String::new()), RegisterAnswer::Holds(None)),
+        ] {
+            history.call(process, call).unwrap();
+            history.answer(process, VersionedAnswer { version: None, answer }).unwrap();
+        }
+        let effort = &mut Effort::up_to(MANY);
+        let verdict = verdict(&keys, &history, effort);
+        let of_process = &|process| NodeId(process as u8);
+        let display_name = &|NodeId(number)| say!("Client {number}", "客户端 {number}");
+        let named = NamedClients { all: Vec::new(), of_process, display_name };
+        let plain = Clients { all: Vec::new(), of_process, name: &|node| ["p0", "p1", "p2"][node.index()] };
+        let views =
+            [history_view(&keys, &history, &verdict, named, effort), shown(&keys, &history, &verdict, plain, effort)];
+        views.map(|view| match view.explained {
+            show::Explained::Not(contradiction) => contradiction.says,
+            _ => panic!("the stale read is not linearizable"),
+        })
+    };
+    let [named, plain] = sentences(2);
+    assert_eq!(named.en, "Client 2 read nil after Client 1 had written 1, and nobody wrote nil in between.");
+    assert_eq!(named.zh, "客户端 1 已经写入 1，客户端 2 之后却读到 nil，而其间并未写入过 nil。");
+    assert_eq!(plain.zh, "p1 已经写入 1，p2 之后却读到 nil，而其间并未写入过 nil。");
+    let same_client = Text::new(
+        "Client 1 read nil after it had written 1, and nobody wrote nil in between.",
+        "客户端 1 已经写入 1，之后却读到 nil，而其间并未写入过 nil。",
+    );
+    assert_eq!(sentences(1)[0], same_client);
+}
+
+/// 10,000 operations, three at a time: configurations stay small however long the history is.
+#[test]
+fn long_histories_stay_within_the_budget() {
     let mut history = History::<Registers>::default();
     for round in 0..3_333u32 {
         let value = (round % 200) as u8;
@@ -218,22 +256,22 @@ fn long_histories_are_judged_in_time() {
     assert_eq!(judged.verdict, Linearizability::Not { operation: 9_999 });
 }
 
-/// Whether some order of all operations, with any of those that have no answer, respects time and the specification.
+/// Whether any order of the completed operations and some indeterminate ones respects real time and the specification.
 fn by_brute_force(history: &History<Registers>) -> bool {
-    fn go(history: &History<Registers>, state: Option<u8>, placed: u32) -> bool {
+    fn go(history: &History<Registers>, state: Option<u8>, linearized: u32) -> bool {
         let calls = history.calls();
-        let open = |place: usize| placed >> place & 1 == 0;
-        if (0..calls.len()).all(|place| !open(place) || calls[place].answer.is_none()) {
+        let open = |index: usize| linearized >> index & 1 == 0;
+        if (0..calls.len()).all(|index| !open(index) || calls[index].answer.is_none()) {
             return true;
         }
-        (0..calls.len()).filter(|place| open(*place)).any(|place| {
-            let call = &calls[place];
+        (0..calls.len()).filter(|index| open(*index)).any(|index| {
+            let call = &calls[index];
             let later = |other: usize| open(other) && calls[other].returned < call.called;
             let specification = Registers { initial: None };
             !(0..calls.len()).any(later)
                 && specification
                     .after(&state, &call.call, call.answer.as_ref())
-                    .is_some_and(|next| go(history, next, placed | 1 << place))
+                    .is_some_and(|next| go(history, next, linearized | 1 << index))
         })
     }
     go(history, None, 0)
@@ -243,14 +281,14 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2_000))]
 
     #[test]
-    fn it_agrees_with_trying_every_order(steps in prop::collection::vec((0u64..4, 0u8..6, 0u8..3, 0u8..3), 0..18)) {
+    fn it_agrees_with_brute_force(steps in prop::collection::vec((0u64..4, 0u8..6, 0u8..3, 0u8..3), 0..18)) {
         let mut history = History::<Registers>::default();
         for (process, what, one, other) in steps {
             match (history.outstanding(process), what) {
                 (Some(_), 0) => drop(history.fail(process)),
                 (Some(_), 1) => drop(history.give_up(process)),
-                (Some(place), _) => {
-                    let answer = match history.calls()[place].call {
+                (Some(index), _) => {
+                    let answer = match history.calls()[index].call {
                         RegisterCall::Read => RegisterAnswer::Holds(one.checked_sub(1)),
                         RegisterCall::CompareAndSet(..) if what == 2 => RegisterAnswer::Refused,
                         _ => RegisterAnswer::Done,
@@ -271,8 +309,8 @@ proptest! {
         if let Linearizability::Linearizable(order) = judged.verdict {
             let specification = Registers { initial: None };
             let mut state = None;
-            for place in order {
-                let call = &history.calls()[place];
+            for index in order {
+                let call = &history.calls()[index];
                 state = specification.after(&state, &call.call, call.answer.as_ref()).unwrap();
             }
         }
