@@ -2,19 +2,19 @@
 
 use crate::Claim;
 
-/// The verdict in which a property must end here, written from the protocol's sources before the run is looked at.
+/// A property's expected verdict, derived from the protocol's sources before looking at the run.
 #[derive(Clone, Copy)]
 pub struct Expectation {
     pub property: &'static str,
-    /// Others that end in the same verdict, for the same reason.
+    /// Other properties with the same verdict and reason.
     pub alike: &'static [Claim],
     pub verdict: Expected,
-    /// The source, or the argument, that says so.
+    /// The source or argument for the verdict.
     pub because: &'static str,
 }
 
 impl Expectation {
-    /// One for each of its properties.
+    /// One expectation per property.
     fn each(&self) -> impl Iterator<Item = Expectation> + use<> {
         let whole = *self;
         let properties = [whole.property].into_iter().chain(whole.alike.iter().map(|claim| claim.id));
@@ -22,11 +22,10 @@ impl Expectation {
     }
 }
 
-/// The verdicts that an entry must end in. They are for the command line and for tests; the page judges for itself, and
-/// is built without them.
+/// A scenario's expected verdicts. Used by the command line and tests; left out of the wasm build.
 pub struct Expectations {
-    usual: &'static [Expectation],
-    here: &'static [Expectation],
+    defaults: &'static [Expectation],
+    overrides: &'static [Expectation],
 }
 
 impl Expectations {
@@ -34,21 +33,25 @@ impl Expectations {
         Expectations::but(&[], all)
     }
 
-    /// The usual verdicts, but for those that are said here.
-    pub const fn but(usual: &'static [Expectation], here: &'static [Expectation]) -> Expectations {
-        if cfg!(target_family = "wasm") { Expectations { usual: &[], here: &[] } } else { Expectations { usual, here } }
+    /// The default verdicts, with overrides.
+    pub const fn but(defaults: &'static [Expectation], overrides: &'static [Expectation]) -> Expectations {
+        if cfg!(target_family = "wasm") {
+            Expectations { defaults: &[], overrides: &[] }
+        } else {
+            Expectations { defaults, overrides }
+        }
     }
 
     pub fn iter(&self) -> impl Iterator<Item = Expectation> + use<> {
-        let (usual, here) = (self.usual, self.here);
+        let (defaults, overrides) = (self.defaults, self.overrides);
         let each = |all: &'static [Expectation]| all.iter().flat_map(Expectation::each);
         let of = move |all, one: &Expectation| each(all).find(|it| it.property == one.property);
-        let more = each(here).filter(move |said| of(usual, said).is_none());
-        each(usual).map(move |usual| of(here, &usual).unwrap_or(usual)).chain(more)
+        let more = each(overrides).filter(move |added| of(defaults, added).is_none());
+        each(defaults).map(move |defaults| of(overrides, &defaults).unwrap_or(defaults)).chain(more)
     }
 }
 
-/// The verdicts of a property, each with its reason: `AGREEMENT.violated("…")`.
+/// Builders for expectations: `AGREEMENT.violated("…")`.
 impl Claim {
     pub const fn holds(self, because: &'static str) -> Expectation {
         Claims(self, &[]).holds(because)
@@ -67,7 +70,7 @@ impl Claim {
     }
 }
 
-/// Properties that mostly end alike, and for one reason.
+/// A group of properties that usually share a verdict and its reason.
 pub struct Claims(pub Claim, pub &'static [Claim]);
 
 impl Claims {
@@ -98,7 +101,7 @@ pub enum Expected {
 }
 
 impl Expected {
-    /// As [`crate::Verdict::word`] has it.
+    /// Matches [`crate::Verdict::word`].
     pub fn word(self) -> &'static str {
         match self {
             Expected::Holds => "holds",

@@ -1,4 +1,4 @@
-//! What a run cost: counted and timed from its trace, the same way for every protocol.
+//! Cost metrics of a run, computed from its trace in the same way for every protocol.
 
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::{Outcome, Subject, Tone};
@@ -10,15 +10,13 @@ use faultline_sim::trace::{Ending, EventIndex, LocalIndex, NodeId, StepKind, Str
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// What a measure counts in.
+/// The unit of a measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unit {
     Count,
-    /// Halves of one: three messages one after the other are one and a half round trips, written as 3.
+    /// Three sequential messages are 1.5 round trips, stored as 3.
     Halves,
-    /// Tenths of one.
     Tenths,
-    /// Thousandths of one.
     Thousandths,
     /// Virtual microseconds.
     Micros,
@@ -26,7 +24,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// As machines read it.
+    /// The identifier in machine-readable output.
     pub fn id(self) -> &'static str {
         match self {
             Unit::Count => "count",
@@ -39,44 +37,44 @@ impl Unit {
     }
 }
 
-/// Whether what was measured was over when the run ended.
+/// Whether the measured interval had ended by the end of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Extent {
-    /// It was over: the value is exact.
+    /// It had ended: the value is exact.
     Over,
-    /// It still went on when the run stopped at its horizon or at a limit: the value is what had come together by then.
+    /// Still open at the horizon or at a limit: the value is a lower bound.
     GoesOn,
-    /// It still went on when nothing could happen any more; there is no value.
+    /// Still open at quiescence, so it lasts forever and has no value.
     ForEver,
 }
 
 /// One measured cost of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Measure {
-    /// Lower case, words joined by hyphens.
+    /// In kebab-case.
     pub id: String,
     pub name: Text,
     pub unit: Unit,
-    /// None where it does not apply (the time to a decision that never came), and where it lasts for ever.
+    /// None if it does not apply (the time to a decision that never came) or lasts forever.
     pub value: Option<u64>,
     pub extent: Extent,
 }
 
 impl Measure {
-    /// A sum as it stood when the run ended.
+    /// A measure from a total at the end of the run.
     pub fn of(id: &'static str, name: Text, unit: Unit, total: Total, ending: Ending) -> Measure {
         let (value, extent) = total.at_the_end(ending);
         Measure { id: id.into(), name, unit, value, extent }
     }
 }
 
-/// The value that so many hundredths of values in order do not exceed; none of none.
+/// The nearest-rank percentile of sorted values; none if there are none.
 pub fn nearest_rank(values: &[u64], hundredths: usize) -> Option<u64> {
     let rank = (values.len() * hundredths).div_ceil(100).max(1);
     values.get(rank - 1).copied()
 }
 
-/// An amount as it is written: `3`, `1.5`, `12ms`.
+/// Formats an amount: `3`, `1.5`, `12ms`.
 pub fn amount(value: u64, unit: Unit) -> String {
     match unit {
         Unit::Count => value.to_string(),
@@ -90,11 +88,11 @@ pub fn amount(value: u64, unit: Unit) -> String {
     }
 }
 
-/// The measured costs of a transaction's run, always the same ones in the same order, so that runs can be compared line by line.
+/// The costs of a transaction run. The list and its order are fixed, so that runs can be compared row by row.
 pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let ledger = Decisions::read(trace, faults);
     let initiates = |node: NodeId| topology.nodes[node.index()].position == Position::Initiator;
-    let answers = Answers::read(trace, initiates);
+    let responses = Responses::read(trace, initiates);
     let fsyncs = trace.steps.iter().filter(|step| step.kind == StepKind::Fsync).count() as u64;
     let held = lasting(trace, ConditionKind::Holds);
     let in_doubt = lasting(trace, ConditionKind::InDoubt);
@@ -108,37 +106,34 @@ pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: En
         ),
         line(
             "round-trips",
-            Text::new("Round trips until the client has its answer", "客户端得到答复前的往返次数"),
+            Text::new("Round trips to the client response", "响应客户端前的往返次数"),
             Unit::Halves,
-            Total { value: answers.longest_chain(), goes_on: false },
+            Total { value: responses.longest_chain(), goes_on: false },
         ),
         line(
             "answer-time",
-            Text::new("First request to the client's answer", "从首个请求到客户端得到答复"),
+            Text::new("Client response time", "客户端响应时间"),
             Unit::Micros,
-            answers.longest_time(trace),
+            responses.longest_time(trace),
         ),
         line("fsyncs", Text::new("Forced writes (fsync)", "强制刷盘（fsync）次数"), Unit::Count, Total::of(fsyncs)),
-        line("locks-held", Text::new("Time locks were held, all added up", "持锁时间合计"), Unit::Micros, held),
+        line("locks-held", Text::new("Total lock hold time", "总持锁时间"), Unit::Micros, held),
         line(
             "decision-time",
-            Text::new("First request to last durable decision", "从首个请求到最后一个决定落盘"),
+            Text::new("First request to last durable decision", "从首个请求到最后一个决议落盘"),
             Unit::Micros,
             ledger.time_to_decision(trace),
         ),
         line(
             "decided-per-second",
-            Text::new("Transactions decided per second", "每秒作出决定的事务数"),
+            Text::new("Transactions decided per second", "每秒决议的事务数"),
             Unit::Tenths,
             Total { value: ledger.decided_per_second(), goes_on: false },
         ),
-        line("blocked", Text::new("Time blocked in doubt, all added up", "存疑阻塞时间合计"), Unit::Micros, in_doubt),
+        line("blocked", Text::new("Total time blocked in doubt", "等待决议的总阻塞时间"), Unit::Micros, in_doubt),
         line(
             "divergence",
-            Text::new(
-                "Time one side had decided and another had not, or otherwise",
-                "一方已决定、另一方未决定或决定不同的时间",
-            ),
+            Text::new("Inconsistency window (decision missing or different)", "不一致窗口（决议未同步或不一致）"),
             Unit::Micros,
             ledger.divergence(trace),
         ),
@@ -153,7 +148,7 @@ pub struct Total {
 }
 
 impl Total {
-    /// One that is over.
+    /// A final total.
     pub fn of(value: u64) -> Total {
         Total { value: Some(value), goes_on: false }
     }
@@ -167,12 +162,11 @@ impl Total {
     }
 }
 
-/// The instant of an event.
 fn instant(trace: &Trace, event: EventIndex) -> Instant {
     trace.event(event).at
 }
 
-/// The time for which a kind of condition lasted, added up over all nodes and subjects.
+/// The total duration of a kind of condition, over all nodes and subjects.
 pub fn lasting(trace: &Trace, kind: ConditionKind) -> Total {
     let mut total = Total::of(0);
     for stretch in stretches_of(trace, kind) {
@@ -183,7 +177,7 @@ pub fn lasting(trace: &Trace, kind: ConditionKind) -> Total {
     total
 }
 
-/// The stretches of a kind of condition, in the order in which they began.
+/// The intervals of a kind of condition, by start time.
 pub fn stretches_of(trace: &Trace, kind: ConditionKind) -> impl Iterator<Item = &Stretch> {
     trace
         .stretches
@@ -191,36 +185,33 @@ pub fn stretches_of(trace: &Trace, kind: ConditionKind) -> impl Iterator<Item = 
         .filter(move |stretch| matches!(&stretch.what, StretchKind::Condition(condition) if condition.kind == kind))
 }
 
-/// What reached the initiator about each subject.
-///
-/// The answer is the first decision that reaches it; where a protocol answers otherwise, the last thing that reaches it
-/// and asks nothing.
-struct Answers(SortedMap<Subject, Answer>);
+/// The response to the initiator for each subject: the first decision that it receives or, failing that, the last
+/// message that is not a request.
+struct Responses(SortedMap<Subject, Response>);
 
 #[derive(Default)]
-struct Answer {
-    /// When the initiator first sent something about it.
-    asked: Option<Instant>,
-    answered: Option<Instant>,
-    /// The messages that lie one after the other before the answer: a message follows those of its subject that its
-    /// sender had received before.
+struct Response {
+    /// When the initiator sent its first message for the subject.
+    requested: Option<Instant>,
+    responded: Option<Instant>,
+    /// The length of the causal chain of this subject's messages that ends in the response.
     depth: u64,
     is_decision: bool,
 }
 
-impl Answers {
-    fn read(trace: &Trace, initiates: impl Fn(NodeId) -> bool) -> Answers {
+impl Responses {
+    fn read(trace: &Trace, initiates: impl Fn(NodeId) -> bool) -> Responses {
         let mut depth_of_message = vec![0u64; trace.messages.len()];
-        // Subjects are new in order: so the list grows at its end.
+        // Subjects appear in ascending order, so insertions append.
         let mut depth_at: SortedMap<(Subject, NodeId), u64> = SortedMap::new();
-        let mut answers: SortedMap<Subject, Answer> = SortedMap::new();
+        let mut responses: SortedMap<Subject, Response> = SortedMap::new();
         for step in &trace.steps {
             match step.kind {
                 StepKind::Send(index) => {
                     let subject = trace.message(index).name.subject;
                     depth_of_message[index as usize] = 1 + depth_at.get(&(subject, step.node)).copied().unwrap_or(0);
                     if initiates(step.node) {
-                        answers.entry(subject).or_default().asked.get_or_insert(step.at);
+                        responses.entry(subject).or_default().requested.get_or_insert(step.at);
                     }
                 }
                 StepKind::Deliver(index) => {
@@ -230,50 +221,50 @@ impl Answers {
                     let here = depth_at.entry((subject, step.node)).or_default();
                     *here = depth.max(*here);
                     let tone = message.payload.tone();
-                    let answer = answers.entry(subject).or_default();
-                    if initiates(step.node) && tone != Tone::Request && !answer.is_decision {
-                        (answer.answered, answer.depth) = (Some(step.at), depth);
-                        answer.is_decision = matches!(tone, Tone::Decision(_));
+                    let response = responses.entry(subject).or_default();
+                    if initiates(step.node) && tone != Tone::Request && !response.is_decision {
+                        (response.responded, response.depth) = (Some(step.at), depth);
+                        response.is_decision = matches!(tone, Tone::Decision(_));
                     }
                 }
                 _ => {}
             }
         }
-        Answers(answers)
+        Responses(responses)
     }
 
-    /// Of several subjects the most; none while nobody was answered.
+    /// The maximum over all subjects; none if there was no response.
     fn longest_chain(&self) -> Option<u64> {
-        self.0.values().filter(|answer| answer.answered.is_some()).map(|answer| answer.depth).max()
+        self.0.values().filter(|response| response.responded.is_some()).map(|response| response.depth).max()
     }
 
-    /// Of several subjects the longest; goes on while one is not answered.
+    /// The maximum over all subjects; still growing while one has no response.
     fn longest_time(&self, trace: &Trace) -> Total {
         let mut longest = Total::default();
-        for answer in self.0.values() {
-            let Some(asked) = answer.asked else { continue };
-            let until = answer.answered.unwrap_or(trace.end());
-            longest.goes_on |= answer.answered.is_none();
-            longest.value = longest.value.max(Some(until.since(asked).as_micros()));
+        for response in self.0.values() {
+            let Some(requested) = response.requested else { continue };
+            let until = response.responded.unwrap_or(trace.end());
+            longest.goes_on |= response.responded.is_none();
+            longest.value = longest.value.max(Some(until.since(requested).as_micros()));
         }
         longest
     }
 }
 
-/// When a subject was first asked about, and the decisions about it as they became durable.
+/// A subject's first request, and its decisions in the order they became durable.
 #[derive(Default)]
-struct Case {
-    asked: Option<Instant>,
+struct SubjectLog {
+    requested: Option<Instant>,
     decisions: Vec<(Instant, NodeId, Outcome)>,
 }
 
 /// Every subject's durable decisions.
-struct Decisions(SortedMap<Subject, Case>);
+struct Decisions(SortedMap<Subject, SubjectLog>);
 
 impl Decisions {
-    /// Follows each node's log: a record is durable once an fsync after it is complete, or once it survived a crash.
+    /// Replays each node's log: a record is durable once a later fsync completes, or once it survives a crash.
     fn read(trace: &Trace, faults: &[Fault]) -> Decisions {
-        let mut cases: SortedMap<Subject, Case> = SortedMap::new();
+        let mut subject_logs: SortedMap<Subject, SubjectLog> = SortedMap::new();
         let mut unsynced: SortedMap<NodeId, Vec<LocalIndex>> = SortedMap::new();
         for step in &trace.steps {
             let log = unsynced.entry(step.node).or_default();
@@ -281,7 +272,7 @@ impl Decisions {
                 StepKind::Send(index) => {
                     let message = trace.message(index);
                     if message.payload.tone() == Tone::Request {
-                        cases.entry(message.name.subject).or_default().asked.get_or_insert(step.at);
+                        subject_logs.entry(message.name.subject).or_default().requested.get_or_insert(step.at);
                     }
                     continue;
                 }
@@ -289,7 +280,9 @@ impl Decisions {
                     log.push(record);
                     continue;
                 }
-                StepKind::Durable(last) => log.iter().position(|record| *record == last).map_or(0, |place| place + 1),
+                StepKind::Durable(last) => {
+                    log.iter().position(|record| *record == last).map_or(0, |position| position + 1)
+                }
                 StepKind::Strike(fault) => match faults.get(usize::from(fault)) {
                     Some(Fault::Crash { .. }) => log.len(),
                     Some(Fault::PowerLoss { kept, .. }) => {
@@ -303,50 +296,48 @@ impl Decisions {
             for record in log.drain(..durable) {
                 let payload = &trace.local(record).payload;
                 if let Tone::Decision(outcome) = payload.tone() {
-                    cases.entry(payload.subject()).or_default().decisions.push((step.at, step.node, outcome));
+                    subject_logs.entry(payload.subject()).or_default().decisions.push((step.at, step.node, outcome));
                 }
             }
         }
-        Decisions(cases)
+        Decisions(subject_logs)
     }
 
-    /// From the first request about a subject to the last decision about it; of several subjects the longest. Goes on
-    /// while some node is in doubt.
+    /// The time from a subject's first request to its last decision, maximised over subjects. Still growing while a
+    /// node is in doubt.
     fn time_to_decision(&self, trace: &Trace) -> Total {
         let undecided: SortedSet<Subject> =
             doubts(trace).into_iter().filter(|doubt| doubt.to.is_none()).map(|doubt| doubt.subject).collect();
         let mut longest = Total::default();
-        for (subject, case) in &self.0 {
-            let Some(asked) = case.asked else { continue };
-            let last = case.decisions.last().map(|(at, ..)| *at);
+        for (subject, subject_log) in &self.0 {
+            let Some(requested) = subject_log.requested else { continue };
+            let last = subject_log.decisions.last().map(|(at, ..)| *at);
             let until = if undecided.contains(subject) { Some(trace.end()) } else { last };
             longest.goes_on |= undecided.contains(subject);
-            longest.value = longest.value.max(until.map(|at| at.since(asked).as_micros()));
+            longest.value = longest.value.max(until.map(|at| at.since(requested).as_micros()));
         }
         longest
     }
 
-    /// How many subjects were decided from the first request about any to the last decision about any, per second, in
-    /// tenths; none if nothing was.
+    /// Throughput in tenths per second, from the first request to the last decision; none if nothing was decided.
     fn decided_per_second(&self) -> Option<u64> {
-        let first = self.0.values().filter_map(|case| case.asked).min()?;
-        let last = self.0.values().flat_map(|case| case.decisions.iter().map(|(at, ..)| *at)).max()?;
-        let decided = self.0.values().filter(|case| !case.decisions.is_empty()).count() as u64;
+        let first = self.0.values().filter_map(|subject_log| subject_log.requested).min()?;
+        let last = self.0.values().flat_map(|subject_log| subject_log.decisions.iter().map(|(at, ..)| *at)).max()?;
+        let decided = self.0.values().filter(|subject_log| !subject_log.decisions.is_empty()).count() as u64;
         let micros = last.since(first).as_micros().max(1);
         Some((decided * 10_000_000 + micros / 2) / micros)
     }
 
-    /// How long a durable decision stood while another node's was missing (it is in doubt) or different, added up over
-    /// all subjects.
+    /// The total time during which one node had a durable decision and another was in doubt or had a different one.
     fn divergence(&self, trace: &Trace) -> Total {
-        let mut doubts_by_subject: SortedMap<Subject, Vec<Doubt>> = SortedMap::new();
+        let mut doubts_by_subject: SortedMap<Subject, Vec<InDoubtInterval>> = SortedMap::new();
         for doubt in doubts(trace) {
             doubts_by_subject.entry(doubt.subject).or_default().push(doubt);
         }
         let mut total = Total::of(0);
-        for (subject, case) in &self.0 {
+        for (subject, subject_log) in &self.0 {
             let none = Vec::new();
-            let (time, goes_on) = case.divergence(doubts_by_subject.get(subject).unwrap_or(&none), trace.end());
+            let (time, goes_on) = subject_log.divergence(doubts_by_subject.get(subject).unwrap_or(&none), trace.end());
             total.value = total.value.map(|sum| sum + time.as_micros());
             total.goes_on |= goes_on;
         }
@@ -354,9 +345,9 @@ impl Decisions {
     }
 }
 
-impl Case {
+impl SubjectLog {
     /// How long this subject's decisions diverged, and whether they still did at the end.
-    fn divergence(&self, doubts: &[Doubt], end: Instant) -> (Span, bool) {
+    fn divergence(&self, doubts: &[InDoubtInterval], end: Instant) -> (Span, bool) {
         let mut instants: Vec<Instant> = self.decisions.iter().map(|(at, ..)| *at).collect();
         instants.extend(doubts.iter().flat_map(|doubt| [Some(doubt.from), doubt.to]).flatten());
         instants.push(end);
@@ -372,26 +363,26 @@ impl Case {
     }
 
     /// Whether decisions diverge just after an instant.
-    fn diverges_at(&self, at: Instant, doubts: &[Doubt]) -> bool {
+    fn diverges_at(&self, at: Instant, doubts: &[InDoubtInterval]) -> bool {
         let mut decided: SortedMap<NodeId, Outcome> = SortedMap::new();
         for (_, node, outcome) in self.decisions.iter().filter(|(when, ..)| *when <= at) {
             decided.insert(*node, *outcome);
         }
         let outcomes: SortedSet<Outcome> = decided.values().copied().collect();
-        let missing = |doubt: &Doubt| doubt.from <= at && doubt.to.is_none_or(|to| at < to);
+        let missing = |doubt: &InDoubtInterval| doubt.from <= at && doubt.to.is_none_or(|to| at < to);
         outcomes.len() > 1 || (!outcomes.is_empty() && doubts.iter().any(missing))
     }
 }
 
-/// A time during which a node had promised and not decided.
-struct Doubt {
+/// An interval during which a node was prepared but undecided.
+struct InDoubtInterval {
     subject: Subject,
     from: Instant,
     to: Option<Instant>,
 }
 
-/// The nodes' doubts. A crash does not end one: the promise is on the disk, and is found there after the restart.
-fn doubts(trace: &Trace) -> Vec<Doubt> {
+/// All in-doubt intervals. A crash does not end one: the prepare record is durable and is recovered on restart.
+fn doubts(trace: &Trace) -> Vec<InDoubtInterval> {
     let down: SortedMap<(NodeId, EventIndex), Option<EventIndex>> = trace
         .stretches
         .iter()
@@ -402,7 +393,7 @@ fn doubts(trace: &Trace) -> Vec<Doubt> {
     for stretch in stretches_of(trace, ConditionKind::InDoubt) {
         if let StretchKind::Condition(condition) = &stretch.what {
             let to = stretch.to.and_then(|end| down.get(&(stretch.node, end)).copied().unwrap_or(Some(end)));
-            doubts.push(Doubt {
+            doubts.push(InDoubtInterval {
                 subject: condition.subject,
                 from: instant(trace, stretch.from),
                 to: to.map(|event| instant(trace, event)),

@@ -1,82 +1,81 @@
-//! What an exhaustive search walks: a set of states with the actions that lead from one to the next. Hand-written
-//! specifications are models, and so is a world of protocol nodes.
+//! The [`Model`] trait: the transition system that the model checker explores. Implemented by hand-written
+//! specifications and by [`crate::worlds::Worlds`].
 
 use super::property::PropertyKind;
 
-/// A transition system. Everything is a pure function of its arguments, so that any number of threads may ask.
+/// A transition system. All methods are pure, so any number of threads may call them.
 pub trait Model: Send + Sync {
-    /// One state. Two states that are equal have the same future.
+    /// Equal states must have the same successors.
     type State: Clone + Eq + Send + Sync;
-    /// One thing that can happen in a state.
+    /// The label of a transition.
     type Action: Send + Sync;
 
-    /// The states in which a run can begin.
     fn initial_states(&self) -> Vec<Self::State>;
-    /// Appends what can happen in `state`, always in the same order; at most 65,535 actions. What can happen in several
-    /// ways (a specification's existential with several witnesses) stands there once for each: TLC counts it so.
+    /// Appends the actions enabled in `state`, in a deterministic order; at most 65,535. An existential with several
+    /// witnesses appears once per witness, as TLC counts it.
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>);
-    /// The state that an action leads to; none if it turns out to be no transition at all.
+    /// The successor state; none if the action turns out to be disabled.
     fn next_state(&self, state: &Self::State, action: &Self::Action) -> Option<Self::State>;
-    /// What is claimed about the model.
+    /// The properties to check.
     fn properties(&self) -> Vec<StateProperty<Self>>
     where
         Self: Sized;
 
-    /// The state's identity as 64 well-mixed bits; equal states have equal fingerprints.
+    /// A well-mixed 64-bit hash; equal states have equal fingerprints.
     fn fingerprint(&self, state: &Self::State) -> u64;
-    /// The fingerprint of the state that an action leads to, where that can be told without making the state: a search
-    /// makes only the states that it has not seen. None where it cannot be told; where it is, there is a next state.
+    /// The successor's fingerprint, if it can be computed without building the successor, so that the search builds
+    /// only unvisited states. If this returns a fingerprint, the successor must exist.
     fn next_fingerprint(&self, _state: &Self::State, _action: &Self::Action) -> Option<u64> {
         None
     }
-    /// How many low bits of fingerprints are in use, at most 64; the others are 0. Fewer need less memory.
+    /// The number of low fingerprint bits in use, at most 64; the rest are 0. Fewer bits need less memory.
     fn fingerprint_bits(&self) -> u32 {
         64
     }
-    /// Whether different states always have different fingerprints (a packed state of at most 64 bits, mixed).
+    /// Whether fingerprints are collision-free (for example, a bijective mix of a state of at most 64 bits).
     fn fingerprint_is_exact(&self) -> bool {
         false
     }
-    /// Whether two states of one fingerprint are the same.
+    /// Whether two states with the same fingerprint are equal.
     fn is_same(&self, one: &Self::State, other: &Self::State) -> bool {
         one == other
     }
-    /// The state as it is kept, now that it is known to be new: in less memory, say.
+    /// Compresses a new state for storage.
     fn packed(&self, state: Self::State) -> Self::State {
         state
     }
-    /// What the model itself keeps of states, in bytes.
+    /// Bytes of state data stored in the model itself.
     fn shared_bytes(&self) -> u64 {
         0
     }
-    /// What a state holds beyond its own size, in bytes.
+    /// Heap bytes owned by a state.
     fn state_bytes(&self, _state: &Self::State) -> usize {
         0
     }
-    /// Whether the action is a fault: `eventually` is judged as if no more of them happened.
+    /// Whether the action is a fault. Liveness is checked on the assumption that faults eventually stop.
     fn is_fault(&self, _action: &Self::Action) -> bool {
         false
     }
-    /// The marks of a state, for properties that are [`Predicate::Mark`]s.
+    /// The state's bits for [`Predicate::Mark`] properties.
     fn marks(&self, _state: &Self::State) -> u32 {
         0
     }
-    /// Why the property in this place is broken at the end of a counterexample, if more can be said than its title does.
-    fn why(&self, _state: &Self::State, _place: usize) -> Option<String> {
+    /// Why the property at this index is violated in a counterexample's last state, if its title doesn't say enough.
+    fn why(&self, _state: &Self::State, _index: usize) -> Option<String> {
         None
     }
-    /// The action as a counterexample shows it, taken in `state`.
+    /// The action's label in a counterexample, when taken in `state`.
     fn action_name(&self, state: &Self::State, action: &Self::Action) -> String;
 }
 
-/// How a property looks at a model.
+/// The predicate of a property.
 pub enum Predicate<M: Model + ?Sized> {
-    /// At each state by itself.
+    /// A state predicate.
     State(fn(&M, &M::State) -> bool),
-    /// At each transition: the state before and the state after. Only for `always`.
+    /// A transition predicate over the states before and after. Only for `always`.
     Step(fn(&M, &M::State, &M::State) -> bool),
-    /// By a bit of [`Model::marks`]. An `eventually` of this kind may be undone again after it was so: it has to be so
-    /// for good, or again and again.
+    /// A bit of [`Model::marks`]. An `eventually` of this kind can become false again, so it must hold infinitely
+    /// often.
     Mark(u32),
 }
 
@@ -88,9 +87,9 @@ impl<M: Model + ?Sized> Clone for Predicate<M> {
 
 impl<M: Model + ?Sized> Copy for Predicate<M> {}
 
-/// A claim about a model's states.
+/// A property of a model.
 pub struct StateProperty<M: Model + ?Sized> {
-    /// Lower case, words joined by hyphens.
+    /// In kebab-case.
     pub id: &'static str,
     pub kind: PropertyKind,
     /// A short sentence: "No two resource managers decide differently".
@@ -99,22 +98,22 @@ pub struct StateProperty<M: Model + ?Sized> {
 }
 
 impl<M: Model + ?Sized> StateProperty<M> {
-    /// Safety: so in every state.
+    /// Safety: an invariant of every state.
     pub fn always(id: &'static str, title: &'static str, holds: fn(&M, &M::State) -> bool) -> Self {
         StateProperty { id, kind: PropertyKind::Always, title, holds: Predicate::State(holds) }
     }
 
-    /// Safety: so at every transition, from the first state to the second.
+    /// Safety: holds for every transition from the first state to the second.
     pub fn always_step(id: &'static str, title: &'static str, holds: fn(&M, &M::State, &M::State) -> bool) -> Self {
         StateProperty { id, kind: PropertyKind::Always, title, holds: Predicate::Step(holds) }
     }
 
-    /// Possibility: so in some state.
+    /// Reachability: holds in some state.
     pub fn sometimes(id: &'static str, title: &'static str, holds: fn(&M, &M::State) -> bool) -> Self {
         StateProperty { id, kind: PropertyKind::Sometimes, title, holds: Predicate::State(holds) }
     }
 
-    /// Liveness: every run in which faults stop comes to a state in which it is so.
+    /// Liveness: every run in which faults stop reaches a state where it holds.
     pub fn eventually(id: &'static str, title: &'static str, holds: fn(&M, &M::State) -> bool) -> Self {
         StateProperty { id, kind: PropertyKind::Eventually, title, holds: Predicate::State(holds) }
     }

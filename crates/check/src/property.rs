@@ -1,4 +1,4 @@
-//! Properties as monitors: small state machines fed by steps, so that what once was true is remembered through amnesia.
+//! Safety and liveness properties. Monitors check them step by step, and keep their state when nodes lose theirs.
 
 use faultline_sim::clock::{Clock, LocalTime};
 use faultline_sim::fingerprint::Hasher;
@@ -13,14 +13,14 @@ use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 
-/// What a property claims.
+/// The temporal kind of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PropertyKind {
-    /// Safety: true at every step.
+    /// Safety: an invariant, true at every step.
     Always,
-    /// Liveness: becomes true before nothing can happen any more.
+    /// Liveness: becomes true before the run is quiescent.
     Eventually,
-    /// Possibility: becomes true in some run.
+    /// Reachability: becomes true in some run.
     Sometimes,
 }
 
@@ -34,32 +34,31 @@ impl PropertyKind {
     }
 }
 
-/// A claim about a protocol's runs.
+/// A property of a protocol's runs.
 pub struct Property {
-    /// Lower case, words joined by hyphens; links and the command line use it.
+    /// In kebab-case; used by links and the command line.
     pub id: &'static str,
     pub kind: PropertyKind,
     /// A short sentence, for lists: "No two databases decide differently".
     pub title: Text,
     pub says: Says,
-    /// The paper, manual or source code that promises it, or the argument for it in a few words.
+    /// The paper, manual or source code that guarantees it, or a short argument.
     pub source: &'static str,
-    /// A fresh monitor that has seen nothing.
+    /// Creates a monitor in its initial state.
     pub monitor: fn() -> Box<dyn Monitor>,
 }
 
-/// What is said of a run, by how a property stands there: the verdict that readers repeat to others. Each sentence is true
-/// of every run that the property is judged on, also of one in which nothing happened.
+/// The verdict sentences of a property. Each must be true of every run with that verdict, including an empty run.
 pub struct Says {
-    /// `always`: not broken up to here. `eventually`: what is awaited is outstanding. `sometimes`: not seen up to here.
+    /// `always`: not violated so far. `eventually`: pending. `sometimes`: not seen so far.
     pub so_far: Text,
-    /// `always`: broken. `eventually`: still outstanding when the run ends. `sometimes`: not seen in the whole run.
+    /// `always`: violated. `eventually`: still pending when the run ends. `sometimes`: never seen.
     pub broken: Text,
-    /// `always`: held to the end. `eventually`: nothing is outstanding. `sometimes`: seen.
+    /// `always`: held to the end. `eventually`: nothing is pending. `sometimes`: seen.
     pub held: Text,
 }
 
-/// What a property claims, without who watches over it: the constant by which mistakes, scenarios and verdicts speak of it.
+/// A property's declaration without its monitor: the constant that mistakes, scenarios and verdicts refer to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Claim {
     pub id: &'static str,
@@ -78,22 +77,22 @@ const fn claim(kind: PropertyKind, id: &'static str, title: Pair) -> Claim {
     Claim { id, kind, title, so_far: title, broken: title, held: title, source: "" }
 }
 
-/// Claims that something is true at every step.
+/// Declares an invariant: true at every step.
 pub const fn always(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
     claim(PropertyKind::Always, id, (en, zh))
 }
 
-/// Claims that something becomes true before nothing can happen any more.
+/// Declares a liveness property: becomes true before the run is quiescent.
 pub const fn eventually(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
     claim(PropertyKind::Eventually, id, (en, zh))
 }
 
-/// Claims that something becomes true in some run.
+/// Declares a reachability property: becomes true in some run.
 pub const fn sometimes(id: &'static str, en: &'static str, zh: &'static str) -> Claim {
     claim(PropertyKind::Sometimes, id, (en, zh))
 }
 
-/// What is said of a run: see [`Says`].
+/// Builders for the verdict sentences: see [`Says`].
 impl Claim {
     pub const fn so_far(mut self, en: &'static str, zh: &'static str) -> Claim {
         self.so_far = (en, zh);
@@ -110,13 +109,13 @@ impl Claim {
         self
     }
 
-    /// The paper, manual or source code that promises it, or the argument for it in a few words.
+    /// The paper, manual or source code that guarantees it, or a short argument.
     pub const fn source(mut self, source: &'static str) -> Claim {
         self.source = source;
         self
     }
 
-    /// The property, with what makes a fresh monitor of it.
+    /// Completes the property with its monitor's constructor.
     pub const fn watched(self, monitor: fn() -> Box<dyn Monitor>) -> Property {
         const fn text((en, zh): Pair) -> Text {
             Text::new(en, zh)
@@ -134,12 +133,12 @@ impl fmt::Display for Claim {
 }
 
 impl Property {
-    /// Whether the claim is so before anything has happened.
+    /// Whether the property is satisfied by the empty run.
     pub fn is_so_at_first(&self) -> bool {
         self.kind != PropertyKind::Sometimes
     }
 
-    /// What is said of a run where the claim is so, or is not; at its end, or while it goes on.
+    /// The verdict sentence, given whether the property is satisfied and whether the run has ended.
     pub fn said(&self, is_so: bool, has_ended: bool) -> &Text {
         let Says { so_far, broken, held } = &self.says;
         match (self.kind, is_so, has_ended) {
@@ -152,12 +151,12 @@ impl Property {
     }
 }
 
-/// What a monitor sees after each step: the step and the world it led to.
+/// A monitor's input: one step and the resulting state.
 pub struct View<'a> {
     pub step: Step,
     pub trace: &'a Trace,
     nodes: &'a [Arc<dyn Node>],
-    /// The nodes that were looked at.
+    /// The nodes whose state was read, for partial-order reduction.
     looked_at: Cell<NodeSet>,
 }
 
@@ -176,7 +175,7 @@ impl<'a> View<'a> {
         look(&*self.nodes[node.index()])
     }
 
-    /// The nodes that run that role, with its volatile state; none of it while they are down.
+    /// The nodes that run that role, each with its volatile state (none while it is down).
     pub fn all<R: Role>(&self) -> impl Iterator<Item = (NodeId, Option<&'a R>)> {
         self.nodes().filter_map(|node| {
             let (role, _) = look(&*self.nodes[node.index()])?;
@@ -185,13 +184,13 @@ impl<'a> View<'a> {
         })
     }
 
-    /// A node's monotonic clock at this step: as it ran from the start, or since a fault last changed it.
+    /// A node's monotonic clock at this step, including clock faults.
     pub fn now(&self, node: NodeId) -> LocalTime {
         let last = self.trace.clocks.iter().rev().find(|(_, changed, _)| *changed == node);
         last.map_or(Clock::default(), |(.., clock)| clock.clone()).monotonic(self.step.at)
     }
 
-    /// The nodes that monitors have looked at.
+    /// The nodes whose state monitors have read.
     pub fn looked_at(&self) -> NodeSet {
         self.looked_at.get()
     }
@@ -221,44 +220,42 @@ impl<'a> View<'a> {
     }
 }
 
-/// What a monitor says after a step. An `always` monitor answers `Broken` or nothing; the others answer `Met` once the
-/// thing awaited has happened, or nothing.
+/// A monitor's output for one step. An `always` monitor returns `Broken` or `Unchanged`; the others return `Met` once
+/// their goal is reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judgement {
-    /// Nothing new.
     Unchanged,
-    /// The property is violated here, whatever comes later; why, in one sentence.
+    /// The property is irrecoverably violated, with a one-sentence reason.
     Broken(Text),
-    /// What was awaited is so now. It may be undone by [`Judgement::Pending`] (somebody is in doubt again).
+    /// The goal is reached. A later [`Judgement::Pending`] undoes this (a node is in doubt again, for example).
     Met,
-    /// What is awaited is outstanding; what, in one sentence.
+    /// The goal is not reached, with one sentence on what is pending.
     Pending(Text),
 }
 
-/// A small state machine that watches a run.
+/// A state machine that checks one property over a run.
 pub trait Monitor: Send + Sync {
-    /// Sees one step more.
     fn observe(&mut self, view: &View) -> Judgement;
-    /// Feeds what it remembers to `hasher`: it is part of the world's identity.
+    /// Hashes the monitor's state, which is part of the model checker's state.
     fn hash_into(&self, hasher: &mut Hasher);
     fn cloned(&self) -> Box<dyn Monitor>;
 }
 
-/// A property on a run.
+/// The result of checking a property on one run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     /// To the end of the run.
     Holds,
-    /// By the event, because. For `eventually`: nothing can happen any more.
+    /// Violated at this event. For `eventually`: the run is quiescent.
     Violated { at: EventIndex, why: Text },
-    /// `eventually`: not by the run's horizon, while something can still happen.
+    /// `eventually`: still pending at the horizon, but the run is not quiescent.
     NotYet { why: Text },
     /// `sometimes`: not in this run.
     NotSeen,
 }
 
 impl Verdict {
-    /// The word for it on the command line and in expected verdicts.
+    /// The keyword used on the command line and in expected verdicts.
     pub fn word(&self) -> &'static str {
         match self {
             Verdict::Holds => "holds",

@@ -1,25 +1,24 @@
-//! Symmetry: where nothing tells some parts of a model apart (neither actions nor properties), states that become each
-//! other when those parts change places have the same future but for names, and one of them stands for all.
+//! Symmetry reduction. If neither actions nor properties distinguish some components of a model, states that differ
+//! only by a permutation of them are equivalent, and one state per orbit is explored.
 
 use super::model::{Model, Predicate, StateProperty};
 use super::property::PropertyKind;
 
-/// A model some parts of which nothing tells apart.
+/// A model with interchangeable components.
 pub trait Symmetric: Model {
-    /// The state that stands for this one and for all that it becomes when such parts change places: the same for each.
+    /// The canonical representative of the state's orbit.
     fn representative(&self, state: &Self::State) -> Self::State;
 }
 
-/// A model of which a search expands one state of all that stand for each other: the one that it comes to first, so that
-/// what it reports are runs of the model itself, and the shortest.
+/// A symmetry-reduced model. The search expands the first state that it reaches in each orbit, so counterexamples are
+/// shortest runs of the original model.
 pub struct Reduced<M: Model> {
     model: M,
     properties: Vec<StateProperty<M>>,
 }
 
 impl<M: Symmetric> Reduced<M> {
-    /// None if a property looks at transitions, or is an `eventually`: where a run stays for ever, states that stand for
-    /// each other follow each other, and that is no run.
+    /// None if there is a transition or liveness property: a cycle between orbits need not be a run of the model.
     pub fn of(model: M) -> Option<Reduced<M>> {
         let properties = model.properties();
         let by_state = |property: &StateProperty<M>| {
@@ -48,18 +47,18 @@ impl<M: Symmetric> Model for Reduced<M> {
     fn properties(&self) -> Vec<StateProperty<Reduced<M>>> {
         let properties = self.properties.iter().enumerate();
         properties
-            .map(|(place, StateProperty { id, kind, title, .. })| StateProperty {
+            .map(|(index, StateProperty { id, kind, title, .. })| StateProperty {
                 id,
                 kind: *kind,
                 title,
-                holds: Predicate::Mark(1 << place),
+                holds: Predicate::Mark(1 << index),
             })
             .collect()
     }
 
     fn marks(&self, state: &M::State) -> u32 {
-        self.properties.iter().enumerate().fold(0, |marks, (place, property)| match property.holds {
-            Predicate::State(holds) => marks | u32::from(holds(&self.model, state)) << place,
+        self.properties.iter().enumerate().fold(0, |marks, (index, property)| match property.holds {
+            Predicate::State(holds) => marks | u32::from(holds(&self.model, state)) << index,
             Predicate::Step(_) | Predicate::Mark(_) => marks,
         })
     }

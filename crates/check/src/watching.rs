@@ -1,4 +1,4 @@
-//! A monitor as a function and what it remembers.
+//! Helpers for writing a monitor as a function over its state.
 
 use super::{Judgement, Monitor, View};
 use faultline_sim::fingerprint::{Hasher, hash_into};
@@ -26,7 +26,7 @@ impl<Memory: Clone + Serialize + Send + Sync + 'static> Monitor for Watching<Mem
     }
 }
 
-/// A monitor that begins with this memory and judges each step by it.
+/// A monitor with initial state `memory` and step function `judge`.
 pub fn watching<Memory: Clone + Serialize + Send + Sync + 'static>(
     memory: Memory,
     judge: fn(&mut Memory, &View) -> Judgement,
@@ -34,7 +34,7 @@ pub fn watching<Memory: Clone + Serialize + Send + Sync + 'static>(
     Box::new(Watching { memory, judge })
 }
 
-/// The first of those things that an `eventually` property still waits for, as last said: so that each is said once.
+/// The first pending obligation of a liveness property, remembered so that each is reported once.
 #[derive(Clone, Debug, Serialize)]
 pub struct Outstanding<T> {
     has_begun: bool,
@@ -48,12 +48,12 @@ impl<T> Default for Outstanding<T> {
 }
 
 impl<T: Clone + PartialEq> Outstanding<T> {
-    /// Whether anything was said yet.
+    /// Whether anything has been reported yet.
     pub fn has_begun(&self) -> bool {
         self.has_begun
     }
 
-    /// Says what is outstanding now, if that is news.
+    /// Reports the first pending obligation if it has changed.
     pub fn judge(&mut self, first: Option<T>, why: impl FnOnce(T) -> Text) -> Judgement {
         if std::mem::replace(&mut self.has_begun, true) && first == self.first {
             return Judgement::Unchanged;

@@ -1,8 +1,8 @@
-//! How many values there were of each size: percentiles of however many in a bounded space.
+//! A histogram for percentiles in bounded space.
 
 use faultline_sim::sorted::SortedMap;
 
-/// Values to three significant digits, rounded up, as people write them: at most 900 for every power of ten.
+/// Buckets values by rounding up to three significant digits: at most 900 buckets per power of ten.
 #[derive(Clone, Debug, Default)]
 pub struct Histogram {
     counts: SortedMap<u64, u64>,
@@ -24,7 +24,6 @@ impl Histogram {
         self.total += 1;
     }
 
-    /// Adds what another one has.
     pub fn merge(&mut self, other: &Histogram) {
         for (value, count) in other.counts.iter() {
             *self.counts.entry(*value).or_default() += count;
@@ -32,7 +31,7 @@ impl Histogram {
         self.total += other.total;
     }
 
-    /// Takes away what another one has, and what was added to this one before.
+    /// Removes a histogram that was merged in earlier.
     pub fn subtract(&mut self, other: &Histogram) {
         for (value, count) in other.counts.iter() {
             if let Some(here) = self.counts.get_mut(value) {
@@ -48,7 +47,7 @@ impl Histogram {
         self.total = 0;
     }
 
-    /// The value that so many hundredths of them do not exceed (nearest rank); none of none.
+    /// The nearest-rank percentile; none if the histogram is empty.
     pub fn percentile(&self, hundredths: u64) -> Option<u64> {
         let mut left = (self.total * hundredths).div_ceil(100).max(1);
         self.counts.iter().find_map(|(value, count)| {
@@ -66,20 +65,20 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        /// It is the nearest rank of the values themselves, rounded up; at most a hundredth away.
+        /// The result is the exact percentile rounded up, within 1%.
         #[test]
-        fn percentiles_are_those_of_the_values(mut values in proptest::collection::vec(0u64..40_000_000, 1..200), hundredths in 1u64..=100) {
+        fn percentiles_are_within_one_percent(mut values in proptest::collection::vec(0u64..40_000_000, 1..200), hundredths in 1u64..=100) {
             let mut histogram = Histogram::default();
             values.iter().for_each(|value| histogram.add(*value));
             values.sort_unstable();
             let exact = nearest_rank(&values, hundredths as usize).unwrap();
-            let told = histogram.percentile(hundredths).unwrap();
-            prop_assert_eq!(told, rounded(exact));
-            prop_assert!(told >= exact && (told - exact) * 100 <= exact);
+            let estimate = histogram.percentile(hundredths).unwrap();
+            prop_assert_eq!(estimate, rounded(exact));
+            prop_assert!(estimate >= exact && (estimate - exact) * 100 <= exact);
         }
 
         #[test]
-        fn what_is_subtracted_is_as_if_it_had_never_been(kept in proptest::collection::vec(0u64..9_000, 0..50), gone in proptest::collection::vec(0u64..9_000, 0..50)) {
+        fn subtract_undoes_add(kept in proptest::collection::vec(0u64..9_000, 0..50), gone in proptest::collection::vec(0u64..9_000, 0..50)) {
             let (mut both, mut alone, mut other) = (Histogram::default(), Histogram::default(), Histogram::default());
             kept.iter().for_each(|value| { both.add(*value); alone.add(*value); });
             gone.iter().for_each(|value| { both.add(*value); other.add(*value); });
@@ -91,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_has_no_percentile() {
+    fn empty_histogram_has_no_percentile_and_values_round_up() {
         assert_eq!(Histogram::default().percentile(50), None);
         assert_eq!(rounded(999), 999);
         assert_eq!(rounded(22_000), 22_000);

@@ -1,31 +1,31 @@
-//! One line of something that is counted, at whatever length of a run in a bounded number of points.
+//! A step series, downsampled to a bounded number of points.
 
 use super::Point;
 use faultline_sim::time::Instant;
 
-/// More points than this are thinned to half as many.
+/// Above this, the series is downsampled by half.
 const POINTS_MAX: usize = 400;
 
-/// Keeps every change while they are few. Of more, each point stands for several changes, and is the greatest of them:
-/// what was at most is what one looks for. The last value is always exact.
+/// Keeps every change until there are too many; then each point is the maximum of a bucket of changes, so peaks
+/// survive. The last value is always exact.
 #[derive(Clone, Debug)]
 pub struct Line {
     points: Vec<(Instant, u64)>,
-    /// How many changes make up a point.
-    every: u32,
-    /// The greatest of the changes since the last point, and how many there were.
+    /// Changes per bucket.
+    stride: u32,
+    /// The open bucket's maximum and size.
     open: Option<((Instant, u64), u32)>,
     /// The last change: another one at the same instant replaces it.
     last: (Instant, u64),
 }
 
 impl Line {
-    /// A line that begins with nothing.
+    /// A line that starts at zero.
     pub fn new() -> Line {
-        Line { points: Vec::new(), every: 1, open: None, last: (Instant::START, 0) }
+        Line { points: Vec::new(), stride: 1, open: None, last: (Instant::START, 0) }
     }
 
-    /// From this instant on it is so much. Instants ascend.
+    /// Sets the value from this instant on. Instants must not decrease.
     pub fn set(&mut self, at: Instant, value: u64) {
         if at > self.last.0 && value != self.last.1 {
             self.keep(self.last);
@@ -35,7 +35,6 @@ impl Line {
         }
     }
 
-    /// The value now.
     pub fn value(&self) -> u64 {
         self.last.1
     }
@@ -53,7 +52,7 @@ impl Line {
             Some((_, count)) => (change, count + 1),
             None => (change, 1),
         };
-        if count < self.every {
+        if count < self.stride {
             self.open = Some((greatest, count));
             return;
         }
@@ -65,17 +64,17 @@ impl Line {
                 [] => self.last,
             });
             self.points = pairs.collect();
-            self.every = self.every.saturating_mul(2);
+            self.stride = self.stride.saturating_mul(2);
         }
     }
 
-    /// The points so far, the last value among them.
+    /// The points so far, including the last value.
     pub fn points(&self) -> Vec<Point> {
         let open = self.open.map(|(greatest, _)| greatest);
         let all = self.points.iter().copied().chain(open).chain([self.last]);
         let mut points: Vec<Point> = Vec::new();
         for (at, value) in all {
-            // What did not change at the instant after all is no point.
+            // Skip changes that were reverted within the same instant.
             if points.last().is_none_or(|before| before.value != Some(value)) {
                 points.push(Point { at, value: Some(value) });
             }
@@ -103,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn few_changes_are_kept_as_they_are() {
+    fn short_series_are_exact() {
         let mut line = Line::new();
         for (micros, value) in [(5, 1), (9, 2), (9, 1), (12, 3), (20, 0)] {
             line.set(at(micros), value);
@@ -113,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn however_many_there_are_some_hundred_points_stay_with_the_greatest_and_the_last() {
+    fn downsampling_keeps_the_peak_and_the_last_value() {
         let mut line = Line::new();
         for micros in 1..=1_000_000 {
             let value = if micros == 777_777 { 9_999 } else { micros * micros / 1_000 % 5_000 };

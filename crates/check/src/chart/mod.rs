@@ -1,7 +1,5 @@
-//! Charts of a run over virtual time, as plain data: folded once from a run's steps, whether these stand in a trace or
-//! happen at this moment and are kept nowhere. So a run of a million requests has the charts that one of twelve has.
-//!
-//! Whatever a run's length, a line keeps some hundred points.
+//! Time-series charts of a run, as plain data. They are a single-pass fold over steps, either from a trace or streamed
+//! without one, and each series keeps a few hundred points however long the run is.
 
 mod histogram;
 mod line;
@@ -20,25 +18,25 @@ use faultline_sim::trace::{Local, Message, NodeId, Step, StepKind, Trace};
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// A quantity, or several that are counted in the same unit, over virtual time.
+/// One or more series with the same unit, over virtual time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chart {
-    /// Lower case, words joined by hyphens.
+    /// In kebab-case.
     pub id: String,
     pub title: Text,
-    /// How it is counted, in one sentence; where it is a published measure, with its source.
+    /// A one-sentence definition, with the source if it is a published metric.
     pub note: Text,
     pub unit: Unit,
     pub shape: Shape,
     pub series: Vec<Series>,
 }
 
-/// How a value goes over into the next.
+/// The interpolation between points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Shape {
-    /// It stays until the next one: something that is counted.
+    /// A step function, for counts.
     Steps,
-    /// Evenly: something that is measured over a window.
+    /// Linear, for values measured over a sliding window.
     Slopes,
 }
 
@@ -46,9 +44,9 @@ pub enum Shape {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Series {
     pub name: Text,
-    /// Whose it is, where each node has its own.
+    /// The node, for a per-node series.
     pub node: Option<NodeId>,
-    /// In the order of time.
+    /// In time order.
     pub points: Vec<Point>,
 }
 
@@ -59,10 +57,10 @@ pub struct Point {
     pub value: Option<u64>,
 }
 
-/// A number that a run came to.
+/// A summary statistic of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figure {
-    /// Lower case, words joined by hyphens.
+    /// In kebab-case.
     pub id: String,
     pub name: Text,
     pub unit: Unit,
@@ -76,14 +74,14 @@ impl Chart {
         points.filter_map(|point| point.value).max().unwrap_or(0)
     }
 
-    /// Whether there is anything to draw: a slope takes two points, which a run has only after two periods.
+    /// Whether there is anything to draw: linear interpolation needs two points.
     pub fn has_lines(&self) -> bool {
         self.shape == Shape::Steps || self.series.iter().any(|series| series.points.len() > 1)
     }
 }
 
 impl Series {
-    /// The value at an instant: the last one until then.
+    /// The last value at or before an instant.
     pub fn at(&self, instant: Instant) -> Option<u64> {
         let after = self.points.partition_point(|point| point.at <= instant);
         self.points.get(after.checked_sub(1)?)?.value
@@ -96,7 +94,7 @@ impl From<Measure> for Figure {
     }
 }
 
-/// One step as it is folded into charts, with what it is about.
+/// A step with its message or timer: the input of [`Charting`].
 #[derive(Clone, Copy)]
 pub struct Seen<'a> {
     pub at: Instant,
@@ -109,7 +107,6 @@ pub struct Seen<'a> {
 }
 
 impl<'a> Seen<'a> {
-    /// A step with the message or the timer that it is about.
     pub fn of(step: Step, message: Option<&'a Message>, timer: Option<&'a Local>) -> Seen<'a> {
         let message = message.map(|message| SeenMessage {
             from: message.name.from,
@@ -120,7 +117,7 @@ impl<'a> Seen<'a> {
     }
 }
 
-/// A message as it is folded into charts.
+/// The message of a [`Seen`] step.
 #[derive(Clone, Copy)]
 pub struct SeenMessage<'a> {
     pub from: NodeId,
@@ -128,19 +125,19 @@ pub struct SeenMessage<'a> {
     pub payload: &'a dyn Payload,
 }
 
-/// Charts that come together step by step.
+/// An incremental chart builder.
 pub trait Charting: Send {
-    /// Takes the next step in.
+    /// Consumes the next step.
     fn see(&mut self, seen: &Seen);
-    /// How many of the things that were asked for are done with, well or badly.
+    /// The number of requests that have completed or failed.
     fn settled(&self) -> u32;
-    /// The charts of what was seen so far.
+    /// The charts so far.
     fn charts(&self) -> Vec<Chart>;
-    /// What it came to so far.
+    /// The summary statistics so far.
     fn figures(&self) -> Vec<Figure>;
 }
 
-/// Folds a whole trace in.
+/// Feeds a whole trace to the builder.
 pub fn read(trace: &Trace, charting: &mut dyn Charting) {
     for step in &trace.steps {
         let message = match step.kind {
@@ -155,12 +152,12 @@ pub fn read(trace: &Trace, charting: &mut dyn Charting) {
     }
 }
 
-/// Which of the faults kill the process that they strike.
+/// For each fault, whether it kills its target process.
 pub fn killing(faults: &[Fault]) -> Vec<bool> {
     faults.iter().map(|fault| matches!(fault, Fault::Crash { .. } | Fault::PowerLoss { .. })).collect()
 }
 
-/// The node's name as a series has it.
+/// A series labelled with the node's display name.
 pub fn named(node: NodeId, topology: &Topology, points: Vec<Point>) -> Series {
     Series { name: topology.display_name(node), node: Some(node), points }
 }

@@ -1,29 +1,29 @@
-//! A window that moves along a run: what is measured over the last so long.
+//! A sliding window over virtual time.
 
 use super::Point;
 use faultline_sim::time::{Instant, Span};
 
-/// A window is so many panes long: it moves on by one pane at a time.
+/// Panes per window; the window slides by one pane at a time.
 pub const PANES: usize = 10;
 
-/// More points than this are thinned to half as many.
+/// Above this, the series is downsampled by half.
 const POINTS_MAX: usize = 400;
 
-/// When the panes of a window end, and the values of some lines at these instants.
+/// Pane boundaries, and each series' value at them.
 #[derive(Clone, Debug)]
 pub struct Window {
     pane: Span,
     /// The end of the pane that is open.
     ends: Instant,
-    /// What was measured at the ends of panes: a value for each line.
+    /// One value per series at each pane boundary.
     points: Vec<(Instant, Vec<Option<u64>>)>,
-    /// Every so manieth end of a pane is kept.
-    every: u32,
+    /// The downsampling stride, in panes.
+    stride: u32,
     passed: u32,
 }
 
 impl Window {
-    /// A window at least this long, and no shorter than a twentieth of what is expected: of a length that people would choose.
+    /// A window of a round length (1, 2 or 5 × 10ⁿ), at least `least` and a twentieth of the expected run length.
     pub fn of(least: Span, expected: Span) -> Window {
         let least = least.as_micros().max(expected.as_micros() / 20).max(PANES as u64);
         let mut unit = PANES as u64;
@@ -34,35 +34,34 @@ impl Window {
             unit = unit.saturating_mul(10);
         };
         let pane = Span::micros(length / PANES as u64);
-        Window { pane, ends: Instant::START + pane, points: Vec::new(), every: 1, passed: 0 }
+        Window { pane, ends: Instant::START + pane, points: Vec::new(), stride: 1, passed: 0 }
     }
 
     pub fn length(&self) -> Span {
         self.pane.times(PANES as u64)
     }
 
-    /// Whether the open pane has ended before that instant. Whoever measures then tells what it came to.
+    /// Whether the open pane has ended by `now`. If so, the caller reports its values with [`Window::pass`].
     pub fn has_passed(&self, now: Instant) -> bool {
         now >= self.ends
     }
 
-    /// A pane has ended, and this was measured over the window. Where nothing was, and nothing can come together before
-    /// `now`, the panes until then are passed over.
+    /// Closes a pane with the values measured over the window. If all are empty, skips the idle panes up to `now`.
     pub fn pass(&mut self, measured: Vec<Option<u64>>, now: Instant) {
         let nothing = measured.iter().all(Option::is_none);
         let was_nothing = self.points.last().is_none_or(|(_, before)| before.iter().all(Option::is_none));
         self.passed += 1;
-        if self.passed.is_multiple_of(self.every) || nothing {
+        if self.passed.is_multiple_of(self.stride) || nothing {
             if !(nothing && was_nothing) {
                 self.points.push((self.ends, measured));
             }
             if self.points.len() > POINTS_MAX {
-                let mut place = 0;
+                let mut index = 0;
                 self.points.retain(|_| {
-                    place += 1;
-                    place % 2 == 0
+                    index += 1;
+                    index % 2 == 0
                 });
-                self.every = self.every.saturating_mul(2);
+                self.stride = self.stride.saturating_mul(2);
             }
         }
         let panes = if nothing { now.since(self.ends).as_micros() / self.pane.as_micros() } else { 0 };
@@ -83,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn its_length_is_a_round_one() {
+    fn window_length_is_rounded() {
         let length = |least, expected| Window::of(Span::millis(least), Span::millis(expected)).length();
         assert_eq!(length(100, 120), Span::millis(100));
         assert_eq!(length(100, 10_000_000), Span::seconds(500));
@@ -92,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_quiet_is_one_gap_however_long_it_is() {
+    fn an_idle_period_is_a_single_gap() {
         let mut window = Window::of(Span::millis(100), Span::ZERO);
         let end = Instant::START + Span::seconds(1_000_000);
         let mut passed = 0;
@@ -107,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_keeps_some_hundred_points() {
+    fn a_long_run_is_downsampled() {
         let mut window = Window::of(Span::millis(100), Span::ZERO);
         for _ in 0..100_000 {
             window.pass(vec![Some(1)], Instant::START);

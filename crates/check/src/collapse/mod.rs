@@ -1,12 +1,11 @@
-//! Nodes that send each other messages, as a transition system with small states: worlds are many, but the states of one
-//! node, the messages and the histories are few. Each is kept once and has a number; a world is a short row of numbers;
-//! and what a node's state and a message led to is remembered, so that a handler runs once for each pair. (SPIN's collapse
-//! compression and LTSmin's transition caches are the models.)
+//! Collapse compression for message-passing models, after SPIN's collapse mode and LTSmin's transition caches. Node
+//! states, messages and histories are few, so each is interned and a global state is a short vector of IDs. Transitions
+//! are cached, so a handler runs once per pair of node state and message.
 //!
-//! The network is a multiset of envelopes: nothing is lost or doubled, anything may overtake anything. A handler is one
-//! step with all that it sends. A delivery that changes nothing and sends nothing is no transition: it stays under way.
+//! The network is a multiset of envelopes: it reorders freely, but never drops or duplicates. A handler and its sends
+//! are one atomic step. A delivery with no effect is not a transition, and the message stays in flight.
 
-use super::numbers::{Answers, Numbered, UNKNOWN};
+use super::intern::{Interner, Memo, UNKNOWN};
 use faultline_sim::clock::{LocalTime, WallTime};
 use faultline_sim::fingerprint::{Hasher, encoded, hash_into, mix};
 use faultline_sim::node::Node;
@@ -18,178 +17,175 @@ use smallvec::SmallVec;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// What watches the envelopes of a run, and is part of a world: the history of clients, say.
+/// A history variable that observes messages, such as the client history. It is part of the state.
 pub trait Observer: Clone + Serialize + Send + Sync {
-    /// What a payload is to the observer and to properties, as bits; with [`OBSERVED`], the observer is told of its
-    /// sending and its delivery.
+    /// A payload's flags for the observer and properties. With [`OBSERVED`], the observer sees its send and delivery.
     fn marks(&self, payload: &dyn Payload) -> u8;
     fn delivered(&mut self, from: NodeId, to: NodeId, payload: &dyn Payload);
     fn sent(&mut self, from: NodeId, to: NodeId, payload: &dyn Payload);
-    /// Whether all is well; worked out once for each observer that differs.
+    /// The observer's invariant; evaluated once per distinct observer state.
     fn is_well(&self) -> bool;
 }
 
-/// The mark of payloads that the observer is told of.
+/// Marks the payloads that the observer sees.
 pub const OBSERVED: u8 = 1;
 
-/// Most rows fit into their place: rows that follow each other in memory are read faster than rows all over it.
-type Numbers = SmallVec<[u32; 20]>;
+/// Most rows fit inline, which keeps the frontier contiguous in memory.
+type Ids = SmallVec<[u32; 20]>;
 
-/// A world as a row of numbers: the state of each node, the observer, then the envelopes under way, in the order of their
-/// ranks, each as often as it is under way.
+/// A global state as IDs: each node's state, the observer, then the multiset of in-flight envelopes, sorted by rank.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The sum of what each of them adds to it, so that a delivery changes it by a difference that is known.
+    /// The sum of the components' hashes, so a delivery updates it incrementally.
     fingerprint: u64,
-    numbers: Numbers,
+    numbers: Ids,
 }
 
 impl Row {
-    /// The world's fingerprint, the same however things came to their numbers.
+    /// The state's fingerprint, independent of the order in which IDs were assigned.
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint
     }
 
-    /// What it holds beyond its own size, in bytes.
+    /// Heap bytes owned by the row.
     pub fn bytes(&self) -> usize {
         if self.numbers.spilled() { self.numbers.capacity() * size_of::<u32>() } else { 0 }
     }
 }
 
-/// A message on its way.
+/// An in-flight message.
 pub struct Envelope {
     pub from: NodeId,
     pub to: NodeId,
     pub payload: Arc<dyn Payload>,
     /// See [`Observer::marks`].
     pub marks: u8,
-    /// Its place among envelopes: by contents, because numbers depend on which thread came first.
+    /// The sort key. Derived from the contents, because IDs depend on thread timing.
     rank: u64,
-    /// Its place among those to the same receiver.
-    place: u32,
-    /// What it adds to the fingerprints of rows.
-    adds: u64,
+    /// Its index among the envelopes to the same receiver.
+    position: u32,
+    /// Its term in a row's fingerprint.
+    hash_term: u64,
 }
 
-/// An envelope that can be delivered, and what that does.
+/// A deliverable envelope and its transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delivery {
     envelope: u32,
     transition: u32,
 }
 
-/// A node's state, and what envelopes to it lead to: transitions by their numbers.
+/// A node state and its transition cache, keyed by envelope.
 struct State {
     node: Arc<dyn Node>,
-    led_to: Answers,
-    /// What it adds to the fingerprints of rows.
-    adds: u64,
+    successors: Memo,
+    /// Its term in a row's fingerprint.
+    hash_term: u64,
 }
 
-/// What an observer is, how it judges, and what telling it leads to: observers by their numbers.
+/// An observer state, its invariant, and its successor cache, keyed by observation.
 struct Observed<O> {
     observer: O,
     is_well: bool,
-    led_to: Answers,
-    /// What it adds to the fingerprints of rows.
-    adds: u64,
+    successors: Memo,
+    /// Its term in a row's fingerprint.
+    hash_term: u64,
 }
 
-/// What a delivery does.
+/// The effect of a delivery.
 struct Transition {
     /// The receiver, and its state after it.
     to: usize,
     node: u32,
     sends: Box<[u32]>,
-    /// What it adds to the fingerprints of rows, but for the observer.
-    adds: u64,
-    /// What the observer is told; [`NONE`] if nothing.
-    telling: u32,
+    /// The change to a row's fingerprint, excluding the observer.
+    hash_term: u64,
+    /// The observer's input, or [`NONE`].
+    observation: u32,
 }
 
-/// What an observer is told: an envelope that is delivered, and some that are sent.
-struct Telling {
+/// The observed delivery and sends of one transition.
+struct Observation {
     delivered: Option<u32>,
     sent: Box<[u32]>,
 }
 
-/// The number that stands for no transition, and for no telling.
+/// The ID for no transition or no observation.
 const NONE: u32 = u32::MAX;
 
-/// See the module's own words.
+/// The interning tables and transition caches of a set of nodes.
 pub struct Nodes<O> {
     initial: Row,
     count: usize,
-    nodes: Numbered<State>,
-    envelopes: Numbered<Envelope>,
-    observers: Numbered<Observed<O>>,
-    transitions: Numbered<Transition>,
-    tellings: Numbered<Telling>,
-    /// For each node, how many different envelopes to it there are.
+    nodes: Interner<State>,
+    envelopes: Interner<Envelope>,
+    observers: Interner<Observed<O>>,
+    transitions: Interner<Transition>,
+    observations: Interner<Observation>,
+    /// The number of distinct envelopes to each node.
     addressed: Vec<AtomicU32>,
 }
 
 impl<O: Observer> Nodes<O> {
-    /// All nodes have started, in their order, and sent what they send at the start.
+    /// Starts the nodes in order; their first messages are in flight in the initial state.
     ///
     /// # Panics
-    /// If a node writes, or sets a timer: these nodes only talk.
+    /// If a node writes to disk or sets a timer: only sends are supported.
     pub fn new(nodes: Vec<Arc<dyn Node>>, observer: O) -> Nodes<O> {
         let mut this = Nodes {
-            initial: Row { fingerprint: 0, numbers: Numbers::new() },
+            initial: Row { fingerprint: 0, numbers: Ids::new() },
             count: nodes.len(),
-            nodes: Numbered::default(),
-            envelopes: Numbered::default(),
-            observers: Numbered::default(),
-            transitions: Numbered::default(),
-            tellings: Numbered::default(),
+            nodes: Interner::default(),
+            envelopes: Interner::default(),
+            observers: Interner::default(),
+            transitions: Interner::default(),
+            observations: Interner::default(),
             addressed: nodes.iter().map(|_| AtomicU32::new(0)).collect(),
         };
-        let (mut row, mut sends, mut observer) = (Numbers::new(), Vec::new(), observer);
+        let (mut row, mut sends, mut observer) = (Ids::new(), Vec::new(), observer);
         for (index, node) in nodes.into_iter().enumerate() {
             let me = NodeId(index as u8);
             let mut effects = Vec::new();
             let node = changed(&node, |node| node.start(now(me), &mut effects));
-            row.push(this.node_number(me, node));
+            row.push(this.intern_node(me, node));
             for envelope in this.sent(me, effects, &observer) {
-                this.tell_of_sending(envelope, &mut observer);
+                this.observe_send(envelope, &mut observer);
                 sends.push(envelope);
             }
         }
-        row.push(this.observer_number(observer));
-        let nodes = row[..this.count].iter().map(|node| this.nodes.get(*node).adds);
-        let envelopes = sends.iter().map(|envelope| this.envelopes.get(*envelope).adds);
-        let observer = this.observers.get(row[this.count]).adds;
+        row.push(this.intern_observer(observer));
+        let nodes = row[..this.count].iter().map(|node| this.nodes.get(*node).hash_term);
+        let envelopes = sends.iter().map(|envelope| this.envelopes.get(*envelope).hash_term);
+        let observer = this.observers.get(row[this.count]).hash_term;
         let fingerprint = nodes.chain(envelopes).fold(observer, u64::wrapping_add);
         this.initial = this.with_envelopes(fingerprint, row, &[], &sends);
         this
     }
 
-    /// The world in which everything begins.
+    /// The initial state.
     pub fn initial(&self) -> Row {
         self.initial.clone()
     }
 
-    /// Appends what can be delivered and changes something, each once however often it is under way, in the order of the
-    /// envelopes' ranks.
+    /// Appends the deliveries that have an effect, once per distinct envelope, in rank order.
     pub fn deliveries(&self, row: &Row, deliveries: &mut Vec<Delivery>) {
         let mut last = NONE;
         let first = deliveries.len();
-        // What they lead to lies far apart in memory: all of it is asked for before any of it is looked at.
+        // Load all cache entries before using any, so that the cache misses overlap.
         for envelope in row.numbers[self.count + 1..].iter().copied() {
             if std::mem::replace(&mut last, envelope) != envelope {
-                let Envelope { to, place, .. } = self.envelopes.get(envelope);
-                let transition = self.nodes.get(row.numbers[to.index()]).led_to.known(*place);
+                let Envelope { to, position, .. } = self.envelopes.get(envelope);
+                let transition = self.nodes.get(row.numbers[to.index()]).successors.known(*position);
                 deliveries.push(Delivery { envelope, transition });
             }
         }
         let mut kept = first;
-        for place in first..deliveries.len() {
-            let Delivery { envelope, mut transition } = deliveries[place];
+        for position in first..deliveries.len() {
+            let Delivery { envelope, mut transition } = deliveries[position];
             if transition == UNKNOWN {
-                let Envelope { to, place, .. } = self.envelopes.get(envelope);
+                let Envelope { to, position, .. } = self.envelopes.get(envelope);
                 let node = row.numbers[to.index()];
-                transition = self.nodes.get(node).led_to.get(*place, || self.find(node, envelope));
+                transition = self.nodes.get(node).successors.get(*position, || self.find(node, envelope));
             }
             deliveries[kept] = Delivery { envelope, transition };
             kept += usize::from(transition != NONE);
@@ -197,45 +193,45 @@ impl<O: Observer> Nodes<O> {
         deliveries.truncate(kept);
     }
 
-    /// The fingerprint of the world after a delivery.
+    /// The fingerprint of the state after a delivery.
     pub fn fingerprint_after(&self, row: &Row, delivery: &Delivery) -> u64 {
         let transition = self.transitions.get(delivery.transition);
-        let fingerprint = row.fingerprint.wrapping_add(transition.adds);
-        if transition.telling == NONE {
+        let fingerprint = row.fingerprint.wrapping_add(transition.hash_term);
+        if transition.observation == NONE {
             return fingerprint;
         }
         let before = row.numbers[self.count];
-        let [before, after] = [before, self.told(before, transition.telling)].map(|number| self.observers.get(number));
-        fingerprint.wrapping_add(after.adds.wrapping_sub(before.adds))
+        let [before, after] =
+            [before, self.observer_after(before, transition.observation)].map(|number| self.observers.get(number));
+        fingerprint.wrapping_add(after.hash_term.wrapping_sub(before.hash_term))
     }
 
-    /// The world after a delivery; none if the envelope is not under way.
+    /// The state after a delivery; none if the envelope is not in flight.
     pub fn deliver(&self, row: &Row, delivery: &Delivery) -> Option<Row> {
-        let Transition { to, node, sends, telling, .. } = self.transitions.get(delivery.transition);
-        let mut next = Numbers::with_capacity(row.numbers.len() - 1 + sends.len());
+        let Transition { to, node, sends, observation, .. } = self.transitions.get(delivery.transition);
+        let mut next = Ids::with_capacity(row.numbers.len() - 1 + sends.len());
         next.extend_from_slice(&row.numbers[..=self.count]);
         next[*to] = *node;
-        if *telling != NONE {
-            next[self.count] = self.told(row.numbers[self.count], *telling);
+        if *observation != NONE {
+            next[self.count] = self.observer_after(row.numbers[self.count], *observation);
         }
-        let under_way = &row.numbers[self.count + 1..];
-        let place = under_way.iter().position(|other| *other == delivery.envelope)?;
-        next.extend_from_slice(&under_way[..place]);
+        let in_flight = &row.numbers[self.count + 1..];
+        let position = in_flight.iter().position(|other| *other == delivery.envelope)?;
+        next.extend_from_slice(&in_flight[..position]);
         let fingerprint = self.fingerprint_after(row, delivery);
-        Some(self.with_envelopes(fingerprint, next, &under_way[place + 1..], sends))
+        Some(self.with_envelopes(fingerprint, next, &in_flight[position + 1..], sends))
     }
 
-    /// Whether the observer says that all is well.
+    /// Whether the observer's invariant holds.
     pub fn is_well(&self, row: &Row) -> bool {
         self.observers.get(row.numbers[self.count]).is_well
     }
 
-    /// Whether an envelope with any of these marks is under way.
+    /// Whether an envelope with any of these marks is in flight.
     pub fn is_under_way(&self, row: &Row, marks: u8) -> bool {
         row.numbers[self.count + 1..].iter().any(|envelope| self.envelopes.get(*envelope).marks & marks != 0)
     }
 
-    /// What is delivered.
     pub fn envelope(&self, delivery: &Delivery) -> &Envelope {
         self.envelopes.get(delivery.envelope)
     }
@@ -245,108 +241,116 @@ impl<O: Observer> Nodes<O> {
         [self.nodes.len(), self.envelopes.len(), self.observers.len()]
     }
 
-    /// Finds out what an envelope does to a node in this state.
+    /// Runs the handler for an envelope in a node state, and interns the transition.
     fn find(&self, node: u32, number: u32) -> u32 {
         let Envelope { from, to, payload, marks, .. } = self.envelopes.get(number);
         let mut effects = Vec::new();
         let after = changed(&self.nodes.get(node).node, |node| node.receive(now(*to), *from, &**payload, &mut effects));
-        let after = self.node_number(*to, after);
+        let after = self.intern_node(*to, after);
         if after == node && effects.is_empty() {
             return NONE;
         }
         let any = self.observers.get(0);
         let sends = self.sent(*to, effects, &any.observer);
-        let adds = [self.nodes.get(node).adds, self.envelopes.get(number).adds];
-        let adds = adds.into_iter().fold(self.nodes.get(after).adds, u64::wrapping_sub);
-        let adds = sends.iter().map(|send| self.envelopes.get(*send).adds).fold(adds, u64::wrapping_add);
+        let hash_term = [self.nodes.get(node).hash_term, self.envelopes.get(number).hash_term];
+        let hash_term = hash_term.into_iter().fold(self.nodes.get(after).hash_term, u64::wrapping_sub);
+        let hash_term = sends.iter().map(|send| self.envelopes.get(*send).hash_term).fold(hash_term, u64::wrapping_add);
         let delivered = Some(number).filter(|_| marks & OBSERVED != 0);
-        let telling = self.telling(delivered, &sends);
+        let observation = self.observation(delivered, &sends);
         let identity = (u64::from(node) << 32 | u64::from(number)).to_le_bytes();
-        self.transitions.number(&identity, || Transition { to: to.index(), node: after, sends, adds, telling })
+        self.transitions.intern(&identity, || Transition { to: to.index(), node: after, sends, hash_term, observation })
     }
 
-    /// What the observer is told of a delivery, and of what it makes a node send.
-    fn telling(&self, delivered: Option<u32>, sends: &[u32]) -> u32 {
+    /// Interns the observed part of a delivery and its sends.
+    fn observation(&self, delivered: Option<u32>, sends: &[u32]) -> u32 {
         let is_observed = |envelope: &&u32| self.envelopes.get(**envelope).marks & OBSERVED != 0;
         let sent: Box<[u32]> = sends.iter().filter(is_observed).copied().collect();
         if delivered.is_none() && sent.is_empty() {
             return NONE;
         }
         let identity = encoded(|hasher| hash_into(&(delivered, &sent), hasher));
-        self.tellings.number(&identity, || Telling { delivered, sent })
+        self.observations.intern(&identity, || Observation { delivered, sent })
     }
 
-    /// The observer after it was told something.
-    fn told(&self, observer: u32, telling: u32) -> u32 {
-        let Observed { observer, led_to, .. } = self.observers.get(observer);
-        led_to.get(telling, || {
+    /// The observer state after an observation.
+    fn observer_after(&self, observer: u32, observation: u32) -> u32 {
+        let Observed { observer, successors, .. } = self.observers.get(observer);
+        successors.get(observation, || {
             let mut observer = observer.clone();
-            let Telling { delivered, sent } = self.tellings.get(telling);
+            let Observation { delivered, sent } = self.observations.get(observation);
             if let Some(envelope) = delivered {
                 let Envelope { from, to, payload, .. } = self.envelopes.get(*envelope);
                 observer.delivered(*from, *to, &**payload);
             }
-            sent.iter().for_each(|envelope| self.tell_of_sending(*envelope, &mut observer));
-            self.observer_number(observer)
+            sent.iter().for_each(|envelope| self.observe_send(*envelope, &mut observer));
+            self.intern_observer(observer)
         })
     }
 
-    fn tell_of_sending(&self, envelope: u32, observer: &mut O) {
+    fn observe_send(&self, envelope: u32, observer: &mut O) {
         let Envelope { from, to, payload, marks, .. } = self.envelopes.get(envelope);
         if marks & OBSERVED != 0 {
             observer.sent(*from, *to, &**payload);
         }
     }
 
-    fn node_number(&self, me: NodeId, node: Arc<dyn Node>) -> u32 {
+    fn intern_node(&self, me: NodeId, node: Arc<dyn Node>) -> u32 {
         let identity = encoded(|hasher| node.hash_into(hasher.number(u64::from(me.0))));
-        self.nodes.number(&identity, || State { node, led_to: Answers::default(), adds: adds(0, &identity) })
+        self.nodes.intern(&identity, || State { node, successors: Memo::default(), hash_term: hash_term(0, &identity) })
     }
 
-    fn observer_number(&self, observer: O) -> u32 {
+    fn intern_observer(&self, observer: O) -> u32 {
         let identity = encoded(|hasher| hash_into(&observer, hasher));
-        self.observers.number(&identity, || Observed {
+        self.observers.intern(&identity, || Observed {
             is_well: observer.is_well(),
             observer,
-            led_to: Answers::default(),
-            adds: adds(1, &identity),
+            successors: Memo::default(),
+            hash_term: hash_term(1, &identity),
         })
     }
 
     /// The numbers of the envelopes that a handler sends.
     fn sent(&self, from: NodeId, effects: Vec<Effect>, observer: &O) -> Box<[u32]> {
         let number = |effect: Effect| {
-            let Effect::Send { to, payload, .. } = effect else { panic!("these nodes only talk: {effect:?}") };
+            let Effect::Send { to, payload, .. } = effect else { panic!("only sends are supported: {effect:?}") };
             let identity = encoded(|hasher| {
                 hasher.number(u64::from(from.0) << 8 | u64::from(to.0)).text(payload.kind());
                 payload.hash_into(hasher);
             });
             let marks = observer.marks(&*payload);
             let rank = u64::from(from.0) << 56 | u64::from(to.0) << 48 | hashed(&identity) >> 16;
-            // Envelopes are made one at a time: their places count up.
-            let place = || self.addressed[to.index()].fetch_add(1, Ordering::Relaxed);
-            let adds = adds(2, &identity);
-            self.envelopes.number(&identity, || Envelope { from, to, payload, marks, rank, place: place(), adds })
+            // The interner's lock serialises this, so indices are dense.
+            let position = || self.addressed[to.index()].fetch_add(1, Ordering::Relaxed);
+            let hash_term = hash_term(2, &identity);
+            self.envelopes.intern(&identity, || Envelope {
+                from,
+                to,
+                payload,
+                marks,
+                rank,
+                position: position(),
+                hash_term,
+            })
         };
         effects.into_iter().map(number).collect()
     }
 
-    /// A row that ends in envelopes in order, with `rest` behind them, which is in order too, and `sends` where they belong.
-    fn with_envelopes(&self, fingerprint: u64, mut row: Numbers, rest: &[u32], sends: &[u32]) -> Row {
+    /// Appends the sorted envelopes `rest` to a row, then inserts `sends` in order.
+    fn with_envelopes(&self, fingerprint: u64, mut row: Ids, rest: &[u32], sends: &[u32]) -> Row {
         row.extend_from_slice(rest);
-        let under_way = self.count + 1;
-        // Of two of one rank, which hardly ever are, the numbers decide.
+        let in_flight = self.count + 1;
+        // IDs break the rare tie in rank.
         let rank = |envelope: u32| (self.envelopes.get(envelope).rank, envelope);
         for send in sends {
-            let place = row[under_way..].partition_point(|other| rank(*other) <= rank(*send));
-            row.insert(under_way + place, *send);
+            let position = row[in_flight..].partition_point(|other| rank(*other) <= rank(*send));
+            row.insert(in_flight + position, *send);
         }
         Row { fingerprint, numbers: row }
     }
 }
 
-/// What a thing of this kind adds to the fingerprints of rows: sums of well-mixed numbers tell multisets apart.
-fn adds(kind: u64, identity: &[u8]) -> u64 {
+/// A component's term in a row's fingerprint. A sum of well-mixed hashes is a multiset hash.
+fn hash_term(kind: u64, identity: &[u8]) -> u64 {
     mix(hashed(identity) ^ mix(kind))
 }
 
@@ -354,12 +358,12 @@ fn hashed(identity: &[u8]) -> u64 {
     Hasher::keyed(1).bytes(identity).finish()
 }
 
-/// What a node is told of the time: there is none.
+/// The model is untimed, so clocks are constant.
 fn now(me: NodeId) -> Now {
     Now { me, monotonic: LocalTime::default(), wall: WallTime::default(), seed: 0 }
 }
 
-/// A copy of the node, changed.
+/// A modified clone of the node.
 fn changed(node: &Arc<dyn Node>, change: impl FnOnce(&mut dyn Node)) -> Arc<dyn Node> {
     let mut copy = node.cloned();
     if let Some(node) = Arc::get_mut(&mut copy) {

@@ -1,8 +1,7 @@
-//! What a history of one register guarantees, judged answer by answer: linearizability, and two session guarantees (Terry et
-//! al. 1994).
+//! An online checker for one register: linearizability and two session guarantees (Terry et al. 1994).
 //!
-//! Every write has a value of its own, so a read names the write that it saw. Then no search is needed (Gibbons, Korach 1997):
-//! a history is linearizable unless two values must each come before the other.
+//! Written values are unique, so each read identifies its write and no search is needed (Gibbons and Korach 1997): a
+//! history is linearizable unless two values must each precede the other.
 
 #[cfg(test)]
 mod tests;
@@ -11,35 +10,35 @@ use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
 
-/// What the register holds before the first write.
+/// The register's initial value.
 pub const INITIAL: u32 = 0;
 
-/// What can be asked of a history.
+/// A consistency guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Guarantee {
-    /// Each operation takes effect at one instant between its call and its answer.
+    /// Each operation takes effect at a linearization point between its invocation and its response.
     Linearizable,
-    /// A read finds nothing older than what its session has written.
+    /// A read returns nothing older than its session's writes.
     ReadYourWrites,
-    /// A read finds nothing older than what its session has read.
+    /// A read returns nothing older than its session's earlier reads.
     MonotonicReads,
 }
 
-/// Why a read breaks a guarantee.
+/// How a read violates a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Breach {
-    /// It found a value that nobody had asked to write, or whose write was refused.
+    /// It returned a value that was never written, or whose write was rejected.
     Unwritten,
-    /// It found several values, where one register has one.
+    /// It returned several values (siblings), which a register cannot.
     Several,
-    /// This value had replaced what it found.
+    /// A stale read: this value had overwritten the one returned.
     OlderThan(u32),
 }
 
-/// A history, as far as one guarantee needs it.
+/// The part of a history that one guarantee needs.
 ///
-/// A value is *settled* once its write or a read of it is answered. Its time is how many values were settled, so that histories
-/// which differ in nothing else are equal.
+/// A value is *settled* once its write, or a read of it, completes. Logical time is the number of settled values, so
+/// that equivalent histories compare equal.
 #[derive(Clone, Debug, Serialize)]
 pub struct Watch {
     guarantee: Guarantee,
@@ -50,17 +49,17 @@ pub struct Watch {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Value {
-    /// Its place among the settled values.
+    /// Its index among the settled values.
     place: Option<u32>,
-    /// So many values, the first that were settled, come before it.
+    /// The first this many settled values precede it.
     follows: u32,
 }
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 struct Session {
-    /// How many values were settled when its read was called.
+    /// The number of settled values when its read was invoked.
     called: u32,
-    /// The newest value that it may not go back behind.
+    /// The session must not read anything older than this value.
     floor: u32,
 }
 
@@ -75,12 +74,12 @@ impl Watch {
         self.guarantee
     }
 
-    /// A client starts again: its new session knows nothing.
+    /// A client restarts with a new session.
     pub fn session_ends(&mut self, client: NodeId) {
         self.sessions.remove(&client);
     }
 
-    /// A write is called, with a value that no other write has. Without an answer it may take effect at any later time.
+    /// A write of a unique value is invoked. Until it completes, it is indeterminate and may take effect at any time.
     pub fn write_called(&mut self, value: u32) {
         self.values.insert(value, Value { place: None, follows: self.settled });
     }
@@ -92,7 +91,7 @@ impl Watch {
         }
     }
 
-    /// A write is known not to have happened.
+    /// A write definitely failed.
     pub fn write_refused(&mut self, value: u32) {
         if self.place(value).is_none() {
             self.values.remove(&value);
@@ -103,7 +102,7 @@ impl Watch {
         self.sessions.entry(client).or_default().called = self.settled;
     }
 
-    /// A read has found these values: none stands for [`INITIAL`], several for concurrent versions.
+    /// A read returns these values: none means [`INITIAL`], and several are concurrent versions.
     pub fn read_answered(&mut self, client: NodeId, found: &[u32]) -> Result<(), Breach> {
         let found = if found.is_empty() { &[INITIAL] } else { found };
         let Session { called, floor } = self.sessions.get(&client).copied().unwrap_or_default();
@@ -120,7 +119,7 @@ impl Watch {
         }
     }
 
-    /// What was settled when a read was called comes before the value that it found.
+    /// Every value settled before a read's invocation precedes the value that it returns.
     fn linearize(&mut self, found: u32, called: u32) -> Result<(), Breach> {
         let value = self.values.get_mut(&found).ok_or(Breach::Unwritten)?;
         value.follows = value.follows.max(called);

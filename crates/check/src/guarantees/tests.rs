@@ -2,7 +2,7 @@ use super::*;
 use crate::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, judge};
 use proptest::prelude::*;
 
-/// An operation with the times of its call and its answer.
+/// An operation with its invocation and response times.
 #[derive(Clone, Copy, Debug)]
 struct Timed {
     client: u8,
@@ -12,7 +12,7 @@ struct Timed {
     answered: Option<u64>,
 }
 
-/// Calls (false) and answers (true) in the order of their times.
+/// Invocations (false) and responses (true) in time order.
 fn events(operations: &[Timed]) -> Vec<(u64, bool, Timed)> {
     let both = |it: &Timed| [Some((it.called, false, *it)), it.answered.map(|at| (at, true, *it))];
     let mut events: Vec<_> = operations.iter().flat_map(both).flatten().collect();
@@ -63,7 +63,7 @@ fn small_histories_have_their_known_verdicts() {
 }
 
 #[test]
-fn only_the_session_that_read_the_newer_value_may_not_go_back() {
+fn session_guarantees_apply_per_session() {
     let at = |client, writes, value, called| Timed { client, writes, value, called, answered: Some(called + 1) };
     let history = |last| [at(0, true, 1, 0), at(0, true, 2, 2), at(1, false, 2, 4), at(last, false, 1, 6)];
     assert_eq!(breach(Guarantee::MonotonicReads, &history(1)), Some(Breach::OlderThan(2)));
@@ -73,7 +73,7 @@ fn only_the_session_that_read_the_newer_value_may_not_go_back() {
 }
 
 #[test]
-fn a_refused_write_may_not_be_read_and_versions_are_no_register() {
+fn reading_a_rejected_write_or_siblings_is_not_linearizable() {
     let mut watch = Watch::of(Guarantee::Linearizable);
     (1..=3).for_each(|value| watch.write_called(value));
     watch.write_refused(1);
@@ -84,11 +84,11 @@ fn a_refused_write_may_not_be_read_and_versions_are_no_register() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(5_000))]
     #[test]
-    fn it_agrees_with_the_search(drawn in prop::collection::vec((any::<bool>(), 0..4u32, 0..20u64, 0..9u64), 1..8)) {
+    fn it_agrees_with_the_search(generated in prop::collection::vec((any::<bool>(), 0..4u32, 0..20u64, 0..9u64), 1..8)) {
         let mut written = 0;
-        let timed = (0..).zip(drawn).map(|(client, (writes, read, called, lasts))| {
+        let timed = (0..).zip(generated).map(|(client, (writes, read, called, lasts))| {
             written += u32::from(writes);
-            // No two at one time.
+            // Make all times distinct.
             let time = |time: u64| 8 * time + u64::from(client);
             let answered = (lasts > 0).then(|| time(called + lasts));
             Timed { client, writes, value: if writes { written } else { read }, called: time(called), answered }

@@ -1,64 +1,64 @@
-//! Every transition of a completed search, for `eventually`: a run in which faults have stopped ends up going round in a
-//! bottom strongly connected component (one that no transition leaves), or stuck in a state, which is such a component
-//! by itself. The property is violated if a run gets to one without having seen what is awaited.
+//! Liveness checking on the transition graph of a completed search. Once faults stop, a fair run ends in a bottom
+//! strongly connected component (SCC), of which a deadlocked state is a special case. An `eventually` property is
+//! violated if a run can reach one without reaching its goal.
 
 use super::expand::Edge;
 use super::shard::StateId;
 
-/// The place that no state has: an initial state has it for its parent.
-const NOBODY: u32 = u32::MAX;
-/// The bit of a transition's target that says that the transition is a fault.
+/// The parent of an initial state.
+const NO_PARENT: u32 = u32::MAX;
+/// Set in an edge's target if the transition is a fault.
 const FAULT: u32 = 1 << 31;
 
-/// See the module's own words.
+/// The transition graph, in compressed sparse row form.
 #[derive(Default)]
 pub(super) struct Graph {
-    /// For each expanded state, where its transitions begin.
+    /// The offset of each expanded state's edges.
     starts: Vec<u64>,
-    /// Where they lead: states by their [`StateId`] until the search is over, then by their places in its order.
+    /// Edge targets: [`StateId`]s during the search, BFS positions after [`Graph::settle`].
     targets: Vec<u32>,
     settled: bool,
     actions: Vec<u16>,
-    /// For each state, the properties that are so there, as bits.
+    /// For each state, the bit set of properties that hold there.
     truths: Vec<u32>,
 }
 
-/// How a run stays for ever without what is awaited.
+/// A liveness counterexample: a path to a bottom SCC that never reaches the goal.
 pub(super) struct Trap {
-    /// The states' numbers from an initial one to the nearest of the component.
+    /// The states from an initial one to the nearest one in the SCC.
     pub states: Vec<u32>,
-    /// The place of the action taken in each of them but the last.
+    /// The index of the action taken in each but the last.
     pub actions: Vec<u16>,
-    /// How many states the component has; 1 is a state in which nothing more happens, or only what changes nothing.
+    /// The SCC's size; 1 means deadlock or stuttering.
     pub size: u32,
 }
 
 impl Graph {
-    /// Notes states in the order of expansion, by what is so in them.
+    /// Adds states in BFS order, each as its set of true properties.
     pub fn states(&mut self, truths: &[u32]) {
         self.truths.extend_from_slice(truths);
     }
 
-    /// Notes a transition, in the order of its sources.
+    /// Adds an edge. Edges must be ordered by source.
     pub fn edge(&mut self, Edge { parent, target, action, fault }: Edge) {
         self.start(parent as usize + 1);
         self.targets.push(if fault { target.0 | FAULT } else { target.0 });
         self.actions.push(action);
     }
 
-    /// Names states by their places in the order of expansion, now that every state has one: by shard and index.
-    pub fn settle(&mut self, places: impl FnOnce() -> Vec<Vec<u32>>) {
+    /// Translates targets to BFS positions, given a table by shard and index.
+    pub fn settle(&mut self, positions: impl FnOnce() -> Vec<Vec<u32>>) {
         if std::mem::replace(&mut self.settled, true) {
             return;
         }
-        let places = places();
+        let positions = positions();
         for target in &mut self.targets {
             let state = StateId(*target & !FAULT);
-            *target = places[state.shard()][state.index() as usize] | *target & FAULT;
+            *target = positions[state.shard()][state.index() as usize] | *target & FAULT;
         }
     }
 
-    /// Makes sure that so many states have a place where their transitions begin.
+    /// Extends the offsets to cover this many states.
     fn start(&mut self, states: usize) {
         if self.starts.len() < states {
             self.starts.resize(states, self.targets.len() as u64);
@@ -70,15 +70,16 @@ impl Graph {
         (self.starts.capacity() * size_of::<u64>() + edges + self.truths.capacity() * size_of::<u32>()) as u64
     }
 
-    /// The nearest trap for the property of this bit; none if it is eventually so in every run. `initial` states come
-    /// first. `latched` says that having seen it once is enough. Only for completed searches.
+    /// The nearest trap for the property with this bit; none if the property holds. The first `initial` states are the
+    /// initial ones. If `latched`, reaching the goal once is enough. Requires a completed search.
     pub fn trap(&mut self, bit: u32, initial: u32, latched: bool) -> Option<Trap> {
         self.start(self.truths.len() + 1);
         let (order, parents) = self.reached(if latched { bit } else { 0 }, initial);
         let component = self.bottom_components(bit, &order);
         let nearest = *order.iter().find(|state| component[**state as usize] != 0)?;
         let (mut states, mut actions) = (vec![nearest], Vec::new());
-        while let Some((parent, action)) = parents[states[states.len() - 1] as usize].filter(|(one, _)| *one != NOBODY)
+        while let Some((parent, action)) =
+            parents[states[states.len() - 1] as usize].filter(|(one, _)| *one != NO_PARENT)
         {
             states.push(parent);
             actions.push(action);
@@ -92,13 +93,13 @@ impl Graph {
         self.starts[state as usize] as usize..self.starts[state as usize + 1] as usize
     }
 
-    /// The states that can be reached, faults and all, without ever having seen what is awaited (any, for a bit of 0):
-    /// nearest first, each with its parent.
+    /// The states reachable, faults included, without passing a goal state (all of them if `bit` is 0), in BFS order,
+    /// and their parents.
     fn reached(&self, bit: u32, initial: u32) -> (Vec<u32>, Vec<Option<(u32, u16)>>) {
         let mut parents = vec![None; self.truths.len()];
         let mut order = Vec::new();
         for state in (0..initial).filter(|state| self.truths[*state as usize] & bit == 0) {
-            parents[state as usize] = Some((NOBODY, 0));
+            parents[state as usize] = Some((NO_PARENT, 0));
             order.push(state);
         }
         let mut next = 0;
@@ -115,10 +116,10 @@ impl Graph {
         (order, parents)
     }
 
-    /// For each state, the size of its bottom component under transitions that are no faults, if no state of it is as
-    /// awaited; else 0. Tarjan's algorithm, without recursion.
+    /// For each state, the size of its bottom SCC under non-fault transitions if that has no goal state, else 0.
+    /// Iterative Tarjan.
     fn bottom_components(&self, bit: u32, order: &[u32]) -> Vec<u32> {
-        let mut walk = Walk {
+        let mut tarjan = Tarjan {
             index: vec![0; self.truths.len()],
             low: vec![0; self.truths.len()],
             on_stack: vec![false; self.truths.len()],
@@ -129,18 +130,18 @@ impl Graph {
         };
         let mut calls: Vec<(u32, usize)> = Vec::new();
         for root in order {
-            if walk.index[*root as usize] != 0 || self.truths[*root as usize] & bit != 0 {
+            if tarjan.index[*root as usize] != 0 || self.truths[*root as usize] & bit != 0 {
                 continue;
             }
-            walk.enter(*root);
+            tarjan.enter(*root);
             calls.push((*root, self.edges(*root).start));
             while let Some((state, edge)) = calls.last_mut() {
                 if *edge == self.edges(*state).end {
                     let state = *state;
                     calls.pop();
-                    walk.close(state);
+                    tarjan.close(state);
                     if let Some((caller, _)) = calls.last() {
-                        walk.back(*caller, state);
+                        tarjan.back(*caller, state);
                     }
                     continue;
                 }
@@ -150,33 +151,33 @@ impl Graph {
                     continue;
                 }
                 if self.truths[target as usize] & bit != 0 {
-                    walk.leaves[*state as usize] = true;
-                } else if walk.index[target as usize] == 0 {
-                    walk.enter(target);
+                    tarjan.leaves[*state as usize] = true;
+                } else if tarjan.index[target as usize] == 0 {
+                    tarjan.enter(target);
                     calls.push((target, self.edges(target).start));
                 } else {
-                    walk.back(*state, target);
+                    tarjan.back(*state, target);
                 }
             }
         }
-        walk.size
+        tarjan.size
     }
 }
 
-/// What Tarjan's algorithm remembers.
-struct Walk {
-    /// When each state was visited, from 1; 0 before.
+/// The state of Tarjan's algorithm.
+struct Tarjan {
+    /// Discovery time, from 1; 0 if unvisited.
     index: Vec<u32>,
     low: Vec<u32>,
     on_stack: Vec<bool>,
-    /// Whether a transition leads from here, or from what was found beyond, out of the component.
+    /// Whether the state has an edge out of its SCC.
     leaves: Vec<bool>,
     size: Vec<u32>,
     stack: Vec<u32>,
     visits: u32,
 }
 
-impl Walk {
+impl Tarjan {
     fn enter(&mut self, state: u32) {
         self.visits += 1;
         self.index[state as usize] = self.visits;
@@ -185,18 +186,18 @@ impl Walk {
         self.stack.push(state);
     }
 
-    /// Learns from a state to which a transition leads.
+    /// Updates a state's low-link from a successor.
     fn back(&mut self, state: u32, target: u32) {
         let (state, target) = (state as usize, target as usize);
         if self.on_stack[target] {
             self.low[state] = self.low[state].min(self.low[target]);
         } else {
-            // The target's component is finished, and this one has a way out to it.
+            // The target's SCC is complete, so this edge leaves the current one.
             self.leaves[state] = true;
         }
     }
 
-    /// All transitions of a state are known; takes its component off the stack if it is the first of it.
+    /// Finishes a state, and pops its SCC if it is the root.
     fn close(&mut self, state: u32) {
         if self.low[state as usize] != self.index[state as usize] {
             return;
@@ -215,26 +216,26 @@ impl Walk {
 mod tests {
     use super::*;
 
-    /// States with whether they are as awaited, and transitions with whether they are faults; the first is initial.
+    /// `truths` marks goal states and an edge's flag marks faults. State 0 is initial.
     fn trap(truths: &[bool], edges: &[(u32, u32, bool)]) -> Option<(Vec<u32>, u32)> {
         trap_if(true, truths, edges)
     }
 
     fn trap_if(latched: bool, truths: &[bool], edges: &[(u32, u32, bool)]) -> Option<(Vec<u32>, u32)> {
         let mut graph = Graph::default();
-        let truths: Vec<u32> = truths.iter().map(|so| u32::from(*so)).collect();
+        let truths: Vec<u32> = truths.iter().map(|is_goal| u32::from(*is_goal)).collect();
         graph.states(&truths);
         let mut edges = edges.to_vec();
         edges.sort();
-        for (place, (source, target, fault)) in edges.iter().enumerate() {
-            let (target, action) = (StateId(*target), place as u16);
+        for (position, (source, target, fault)) in edges.iter().enumerate() {
+            let (target, action) = (StateId(*target), position as u16);
             graph.edge(Edge { parent: *source, target, action, fault: *fault });
         }
         graph.trap(1, 1, latched).map(|trap| (trap.states, trap.size))
     }
 
     #[test]
-    fn a_state_in_which_nothing_happens_is_a_trap() {
+    fn a_deadlock_is_a_trap() {
         assert_eq!(trap(&[false, true], &[(0, 1, false)]), None);
         assert_eq!(trap(&[false, true, false], &[(0, 1, false), (0, 2, false)]), Some((vec![0, 2], 1)));
         assert_eq!(trap(&[false], &[]), Some((vec![0], 1)));
@@ -242,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_loop_with_a_way_out_is_no_trap() {
+    fn a_cycle_with_a_non_fault_exit_is_not_a_trap() {
         let round = [(0, 1, false), (1, 0, false)];
         assert_eq!(trap(&[false, false, true], &[round[0], round[1], (1, 2, false)]), None);
         assert_eq!(trap(&[false, false, true], &[round[0], round[1], (1, 2, true)]), Some((vec![0], 2)));
@@ -252,16 +253,16 @@ mod tests {
     }
 
     #[test]
-    fn what_was_seen_before_counts_and_faults_lead_into_traps() {
-        // By way of 1, which is as awaited, the trap at 2 is none.
+    fn goals_latch_and_faults_can_bypass_them() {
+        // Every path to 2 passes the goal state 1.
         assert_eq!(trap(&[false, true, false], &[(0, 1, false), (1, 2, false)]), None);
-        // A fault leads past it.
+        // A fault bypasses the goal.
         let edges = [(0, 1, false), (1, 2, false), (0, 2, true)];
         assert_eq!(trap(&[false, true, false], &edges), Some((vec![0, 2], 1)));
     }
 
     #[test]
-    fn what_can_be_undone_must_be_so_again() {
+    fn an_unlatched_goal_must_recur() {
         let edges = [(0, 1, false), (1, 2, false)];
         assert_eq!(trap_if(false, &[false, true, false], &edges), Some((vec![0, 1, 2], 1)));
         let round = [(0, 1, false), (1, 2, false), (2, 1, false)];

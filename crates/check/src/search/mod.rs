@@ -1,77 +1,76 @@
-//! Breadth-first exhaustive search over a [`Model`]: every state, so a counterexample is a shortest one, and what it
-//! counts are the counts of TLC (initial states, self-loops and repeats are generated states too).
+//! The explicit-state model checker: breadth-first search of a [`Model`]'s state space. Counterexamples are shortest,
+//! and counts match TLC's (initial states, self-loops and duplicates count as generated).
 //!
-//! States are expanded in the order in which a queue would give them out, in batches of a fixed size. What they lead to
-//! goes to the shards of its fingerprints, each of which hears of it in that order, and what is new is put in order again:
-//! expanding is shared out among threads by states, entering by shards. So any number of threads and of shards gives the
-//! same verdicts, counts and counterexamples: of all the shortest the one that a queue comes to first, that whose actions,
-//! by their places among the actions of their states, are the least in lexical order. Between two batches a caller can
-//! show progress, or stop.
+//! States are expanded in FIFO order, in batches. Successors go to the shard of their fingerprint, each shard inserts
+//! them in FIFO order, and new states are enqueued in that order too. Threads divide expansion by state and insertion
+//! by shard, so verdicts, counts and counterexamples do not depend on the number of threads or shards. Of the shortest
+//! counterexamples, the one with the lexicographically least action indices is reported. Between batches the caller
+//! can show progress or stop.
 
+mod evaluator;
 mod expand;
-mod fresh;
 mod graph;
-mod held;
-mod judge;
+mod model_ref;
+mod new_states;
 mod order;
+mod parallel;
+mod parent_log;
 mod path;
+mod pool;
 mod queue;
 mod report;
-mod seen;
 mod shard;
-mod team;
 #[cfg(test)]
 mod tests;
-mod together;
-mod trail;
+mod visited;
 
 use super::model::Model;
 #[cfg(test)]
 use super::model::StateProperty;
 use super::property::PropertyKind;
+use evaluator::Evaluator;
 use expand::{Arrival, Decided, Next};
-use fresh::Fresh;
 use graph::Graph;
-use held::Held;
-use judge::Judge;
+use model_ref::ModelRef;
+use new_states::NewStates;
 use order::Order;
+use parallel::{BatchWork, BlockResults};
 pub use path::Path;
+use pool::{Pool, WorkSlot};
 use queue::Queue;
 pub use report::{End, Finding, Identity, Outcome, Report};
 use shard::{Shard, Sharding};
 use std::sync::Arc;
-use team::{Desk, Team};
-use together::{BatchWork, Findings};
 
-/// How many states are expanded between two looks at the bounds: one for so many that are expanded already, within these
-/// limits. A search that is at its beginning is asked often, one of millions of states is not held up by asking.
-const BATCH_PART: u32 = 32;
+/// A batch is this fraction of the states expanded so far, clamped to the bounds below. Limits are checked between
+/// batches: often in a small search, rarely in a large one.
+const BATCH_DIVISOR: u32 = 32;
 const BATCH_STATES_MIN: u32 = 512;
 const BATCH_STATES_MAX: u32 = 16_384;
-/// More threads than one are worth their while for a batch of this many states, once this many were seen.
-const TOGETHER_BATCH_MIN: usize = 256;
-const TOGETHER_STATES_MIN: u64 = 2_000;
+/// Parallel expansion pays off from this batch size and this many visited states.
+const PARALLEL_BATCH_MIN: usize = 256;
+const PARALLEL_STATES_MIN: u64 = 2_000;
 
-/// As many bits of a fingerprint say which shard a state belongs to.
+/// Fingerprint bits that select the shard.
 const SHARD_BITS: u32 = 5;
 
-/// Where a search stops short, and how it goes about.
+/// Search limits and options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
     /// Distinct states, at most 2,000,000,000.
     pub states_max: u32,
     /// Levels; the initial states are level 1.
     pub depth_max: u32,
-    /// What the search itself may hold, in bytes.
+    /// The search's own memory limit, in bytes.
     pub memory_bytes_max: u64,
-    /// Whole states are compared, not only fingerprints: no collisions, more memory.
+    /// Compare full states, not just fingerprints: no collisions, but more memory.
     pub exact: bool,
-    /// Threads that expand states; 1 where threads cannot be had.
+    /// Worker threads; 1 on platforms without threads.
     pub threads: usize,
 }
 
 impl Options {
-    /// The most that [`Options::states_max`] can be.
+    /// The upper bound of [`Options::states_max`].
     pub const STATES_MAX: u32 = 2_000_000_000;
 }
 
@@ -87,7 +86,7 @@ impl Default for Options {
     }
 }
 
-/// How far a search has come, for whoever watches it.
+/// A progress report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// Distinct states so far.
@@ -96,81 +95,81 @@ pub struct Progress {
     pub generated: u64,
     /// The level of the states that are being expanded; the initial states are level 1.
     pub depth: u32,
-    /// States that are seen and not expanded.
+    /// States visited but not yet expanded.
     pub frontier: u64,
-    /// The most that the search has held, in bytes.
+    /// Peak memory use, in bytes.
     pub memory_bytes: u64,
 }
 
-/// Looks at a search after each batch of states, and may end it.
+/// A callback after each batch, which may end the search.
 pub type Watch<'a> = dyn FnMut(Progress) -> Option<End> + 'a;
 
 /// Where a property was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Witness {
-    /// At the state in this place of the order of expansion.
+    /// The state at this BFS position.
     State(u32),
-    /// By the action of this place among those of the state in this place of the order of expansion.
+    /// The transition from the state at this BFS position, by action index.
     Step(u32, u16),
 }
 
-/// A search under way. [`Search::advance`] takes it a batch further.
+/// A search in progress. [`Search::advance`] runs one batch.
 pub struct Search<'m, M: Model> {
-    judge: Arc<Judge<'m, M>>,
+    evaluator: Arc<Evaluator<'m, M>>,
     options: Options,
     witnesses: Vec<Option<Witness>>,
     sharding: Sharding,
     shards: Vec<Shard<M::State>>,
-    /// Whether whole states are compared.
+    /// Whether full states are compared.
     compares: bool,
-    /// The states that are not expanded: first those of this level, then those of the next.
+    /// The frontier: the rest of this level, then the next level.
     queue: Queue<M::State>,
-    /// How many of them are of this level.
+    /// Frontier states that belong to this level.
     of_level: usize,
     order: Order,
-    /// How many initial states differ.
+    /// The number of distinct initial states.
     initial: u32,
     depth: u32,
-    /// Whether no state of this level is expanded.
+    /// Whether the search is at the start of a level.
     begins: bool,
     generated: u64,
-    /// What states that are not expanded hold beyond their own size.
-    held_bytes: u64,
-    /// The most that the search has held after a batch.
+    /// Heap bytes owned by frontier states.
+    heap_bytes: u64,
+    /// Peak memory use, sampled after each batch.
     memory_peak: u64,
-    /// Every transition, where an `eventually` property needs them.
+    /// The transition graph, kept only for liveness properties.
     graph: Option<Graph>,
-    /// What this batch has decided, in order.
+    /// The properties decided in this batch, in order.
     decided: Vec<Decided>,
-    /// Room for what is found, kept from batch to batch: by this thread alone, and by several.
-    fresh: Fresh<M::State>,
-    findings: Vec<Findings<M>>,
+    /// Buffers reused across batches, for sequential and parallel expansion.
+    new_states: NewStates<M::State>,
+    results: Vec<BlockResults<M>>,
     end: Option<End>,
 }
 
 impl<M: Model> Search<'static, M> {
-    /// The same for whoever keeps the model and the search together.
+    /// Like [`Search::new`], for a caller that stores the model and the search together.
     pub fn shared(model: Arc<M>, options: Options) -> Search<'static, M> {
-        Search::of(Held::Shared(model), options, Sharding::new(SHARD_BITS))
+        Search::of(ModelRef::Shared(model), options, Sharding::new(SHARD_BITS))
     }
 }
 
 impl<'m, M: Model> Search<'m, M> {
-    /// A search that has seen the initial states.
+    /// Starts a search by visiting the initial states.
     ///
     /// # Panics
-    /// If the model has more than 32 properties: a mistake in the model.
+    /// If the model has more than 32 properties.
     pub fn new(model: &'m M, options: Options) -> Search<'m, M> {
-        Search::of(Held::Borrowed(model), options, Sharding::new(SHARD_BITS))
+        Search::of(ModelRef::Borrowed(model), options, Sharding::new(SHARD_BITS))
     }
 
-    fn of(model: Held<'m, M>, options: Options, sharding: Sharding) -> Search<'m, M> {
-        let judge = Judge::new(model.clone());
-        let eventually = judge.properties.iter().any(|property| property.kind == PropertyKind::Eventually);
+    fn of(model: ModelRef<'m, M>, options: Options, sharding: Sharding) -> Search<'m, M> {
+        let evaluator = Evaluator::new(model.clone());
+        let eventually = evaluator.properties.iter().any(|property| property.kind == PropertyKind::Eventually);
         let compares = options.exact && !model.fingerprint_is_exact();
         let mut search = Search {
-            witnesses: vec![None; judge.properties.len()],
-            judge: Arc::new(judge),
+            witnesses: vec![None; evaluator.properties.len()],
+            evaluator: Arc::new(evaluator),
             sharding,
             shards: sharding.shards(model.fingerprint_bits(), compares, eventually),
             compares,
@@ -181,26 +180,26 @@ impl<'m, M: Model> Search<'m, M> {
             depth: 0,
             begins: true,
             generated: 0,
-            held_bytes: 0,
+            heap_bytes: 0,
             memory_peak: 0,
             graph: eventually.then(Graph::default),
             decided: Vec::new(),
-            fresh: Fresh::default(),
-            findings: Vec::new(),
+            new_states: NewStates::default(),
+            results: Vec::new(),
             end: None,
             options,
         };
-        let mut fresh = Fresh::default();
-        for (place, state) in model.initial_states().into_iter().enumerate() {
+        let mut new_states = NewStates::default();
+        for (position, state) in model.initial_states().into_iter().enumerate() {
             search.generated += 1;
-            let (fingerprint, action) = (model.fingerprint(&state), place as u16);
+            let (fingerprint, action) = (model.fingerprint(&state), position as u16);
             let next = Next::Made(Box::new(state.clone()));
             let arrival = Arrival { fingerprint, parent: 0, action };
-            if search.shards[sharding.of(fingerprint)].enter(&*model, arrival, || &next).0 {
-                fresh.add_state(&search.judge, state);
+            if search.shards[sharding.of(fingerprint)].insert(&*model, arrival, || &next).0 {
+                new_states.add_state(&search.evaluator, state);
             }
         }
-        search.take_in(&mut fresh);
+        search.enqueue(&mut new_states);
         search.settle();
         search.begin_level();
         search.initial = search.queue.end();
@@ -214,20 +213,20 @@ impl<'m, M: Model> Search<'m, M> {
         self.advance_with(None)
     }
 
-    fn advance_with(&mut self, team: Option<&mut Team<'_, '_, BatchWork<'m, M>>>) -> bool {
+    fn advance_with(&mut self, pool: Option<&mut Pool<'_, '_, BatchWork<'m, M>>>) -> bool {
         if self.end.is_some() {
             return false;
         }
         let expanded = self.queue.end() - self.queue.len() as u32;
-        let states = (expanded / BATCH_PART).clamp(BATCH_STATES_MIN, BATCH_STATES_MAX);
+        let states = (expanded / BATCH_DIVISOR).clamp(BATCH_STATES_MIN, BATCH_STATES_MAX);
         let states = self.of_level.min(states as usize);
         let batch = self.queue.take(states);
         self.of_level -= states;
-        let together = states >= TOGETHER_BATCH_MIN && self.distinct() >= TOGETHER_STATES_MIN;
-        let ready = team.and_then(|team| (together && team.has_helpers()).then_some(team));
+        let is_parallel = states >= PARALLEL_BATCH_MIN && self.distinct() >= PARALLEL_STATES_MIN;
+        let ready = pool.and_then(|pool| (is_parallel && pool.has_helpers()).then_some(pool));
         match ready {
-            Some(team) => self.expand_together(batch, team),
-            None => self.expand_alone(batch),
+            Some(pool) => self.expand_parallel(batch, pool),
+            None => self.expand_sequential(batch),
         }
         self.settle();
         self.begins = self.of_level == 0;
@@ -244,7 +243,7 @@ impl<'m, M: Model> Search<'m, M> {
         self.run_watched(&mut |_| None)
     }
 
-    /// Searches to the end, or until the watcher has seen enough, on as many threads as the options say.
+    /// Searches on [`Options::threads`] threads until the search ends or `watch` stops it.
     pub fn run_watched(mut self, watch: &mut Watch) -> Report<M::State> {
         let mut look = |search: &mut Self| {
             if let Some(end) = watch(search.progress()) {
@@ -252,10 +251,10 @@ impl<'m, M: Model> Search<'m, M> {
             }
         };
         if self.options.threads > 1 {
-            let desk = Desk::new();
+            let slot = WorkSlot::new();
             std::thread::scope(|scope| {
-                let mut team = Team::new(scope, &desk, self.options.threads);
-                while self.advance_with(Some(&mut team)) {
+                let mut pool = Pool::new(scope, &slot, self.options.threads);
+                while self.advance_with(Some(&mut pool)) {
                     look(&mut self);
                 }
             });
@@ -266,18 +265,17 @@ impl<'m, M: Model> Search<'m, M> {
         self.report()
     }
 
-    /// Stops here, for a reason of the caller's: its time is over, or nobody wants to know any more.
+    /// Stops the search, for example on a timeout or cancellation.
     pub fn stop(&mut self, end: End) {
         self.end.get_or_insert(end);
     }
 
-    /// Whether a property is known to be broken: an `always` one, by a shortest run.
+    /// Whether an invariant violation has been found.
     pub fn has_broken(&self) -> bool {
-        let judged = self.judge.properties.iter().zip(&self.witnesses);
-        judged.into_iter().any(|(property, witness)| property.kind == PropertyKind::Always && witness.is_some())
+        let witnessed = self.evaluator.properties.iter().zip(&self.witnesses);
+        witnessed.into_iter().any(|(property, witness)| property.kind == PropertyKind::Always && witness.is_some())
     }
 
-    /// How far it has come.
     pub fn progress(&self) -> Progress {
         Progress {
             distinct: self.distinct(),
@@ -292,28 +290,28 @@ impl<'m, M: Model> Search<'m, M> {
         u64::from(self.queue.end())
     }
 
-    /// What states hold elsewhere than in themselves is as the model says.
+    /// Relies on the model's own figures for heap memory.
     fn memory_bytes(&self) -> u64 {
         let shards: u64 = self.shards.iter().map(|shard| shard.bytes().0).sum();
         let graph = self.graph.as_ref().map_or(0, Graph::bytes);
-        let model = self.judge.model.shared_bytes();
-        shards + self.held_bytes + self.queue.bytes() + self.order.bytes() + graph + model
+        let model = self.evaluator.model.shared_bytes();
+        shards + self.heap_bytes + self.queue.bytes() + self.order.bytes() + graph + model
     }
 
-    /// States that are new, in order, are to be expanded in their turn.
-    fn take_in(&mut self, fresh: &mut Fresh<M::State>) {
+    /// Appends new states to the frontier, in order.
+    fn enqueue(&mut self, new_states: &mut NewStates<M::State>) {
         let first = self.queue.end();
-        let decided = fresh.decided.drain(..);
-        self.decided.extend(decided.map(|(decided, place)| (decided, Witness::State(first + place))));
+        let decided = new_states.decided.drain(..);
+        self.decided.extend(decided.map(|(decided, position)| (decided, Witness::State(first + position))));
         if let Some(graph) = &mut self.graph {
-            graph.states(&fresh.truths);
+            graph.states(&new_states.truths);
         }
-        fresh.truths.clear();
-        self.held_bytes += std::mem::take(&mut fresh.bytes);
-        fresh.drain().for_each(|states| self.queue.adopt(states));
+        new_states.truths.clear();
+        self.heap_bytes += std::mem::take(&mut new_states.bytes);
+        new_states.drain().for_each(|states| self.queue.adopt(states));
     }
 
-    /// Makes the states that were found while the last level was expanded the level to expand.
+    /// Advances to the next BFS level.
     fn begin_level(&mut self) {
         self.order.end_level(&self.shards);
         self.of_level = self.queue.len();
@@ -339,27 +337,29 @@ impl<'m, M: Model> Search<'m, M> {
         }
     }
 
-    /// After a batch: which properties it decided, by the first in order; and whether it found too many states.
+    /// After a batch: enforces the state limit, and records the first witness of each decided property.
     fn settle(&mut self) {
         if self.queue.end() > self.options.states_max {
-            // Those too many are not counted, and the search is cut off.
+            // Discard the excess, so that the count is exactly the limit.
             while self.queue.end() > self.options.states_max
                 && let Some(state) = self.queue.pop()
             {
-                self.shards[self.sharding.of(self.judge.model.fingerprint(&state))].forget_last();
+                self.shards[self.sharding.of(self.evaluator.model.fingerprint(&state))].forget_last();
             }
             self.end.get_or_insert(End::States);
         }
         for (decided, witness) in std::mem::take(&mut self.decided) {
-            let decided = decided & self.judge.open();
-            if matches!(witness, Witness::State(place) if place >= self.queue.end()) {
+            let decided = decided & self.evaluator.open();
+            if matches!(witness, Witness::State(position) if position >= self.queue.end()) {
                 continue;
             }
-            for (place, slot) in self.witnesses.iter_mut().enumerate().filter(|(place, _)| decided >> place & 1 == 1) {
-                debug_assert!(slot.is_none(), "property {place} was open");
+            for (position, slot) in
+                self.witnesses.iter_mut().enumerate().filter(|(position, _)| decided >> position & 1 == 1)
+            {
+                debug_assert!(slot.is_none(), "property {position} was open");
                 *slot = Some(witness);
             }
-            self.judge.close(decided);
+            self.evaluator.close(decided);
         }
     }
 }

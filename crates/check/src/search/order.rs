@@ -1,14 +1,13 @@
-//! The order in which states are expanded: that of a queue, each level by the places of its states' parents, and children
-//! of one parent by their actions. Nothing is kept of it but where in each shard every level ends: a shard's states are in
-//! this order too, so that whoever needs a place merges the shards' states of its level.
+//! The BFS order: by level, then parent position, then action index. Only each level's end in each shard is stored.
+//! Every shard is already in this order, so a position is recovered by merging the shards' states of that level.
 
+use super::parent_log::Reader;
 use super::shard::{Shard, StateId};
-use super::trail::Reader;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::collections::binary_heap::PeekMut;
 
-/// See the module's own words.
+/// The mapping between BFS positions and states.
 #[derive(Default)]
 pub(super) struct Order {
     ends: Vec<End>,
@@ -17,40 +16,40 @@ pub(super) struct Order {
 /// The end of a level.
 struct End {
     /// How many states come before it.
-    place: u32,
-    /// How many of each shard.
+    position: u32,
+    /// The same count per shard.
     indices: Box<[u32]>,
 }
 
 impl Order {
-    /// Every state of the level is known that is the last so far.
+    /// Records the end of the current level.
     pub fn end_level<S>(&mut self, shards: &[Shard<S>]) {
         let indices: Box<[u32]> = shards.iter().map(Shard::len).collect();
-        self.ends.push(End { place: indices.iter().sum(), indices });
+        self.ends.push(End { position: indices.iter().sum(), indices });
     }
 
-    /// The state in this place.
+    /// The state at a BFS position.
     ///
     /// # Panics
-    /// If no state is there: a mistake of the search.
-    pub fn state<S>(&self, place: u32, shards: &[Shard<S>]) -> StateId {
-        let level = self.ends.partition_point(|end| end.place <= place);
-        let first = level.checked_sub(1).map_or(0, |before| self.ends[before].place);
-        let state = self.level(level, shards).nth((place - first) as usize);
-        state.expect("a place that was given out")
+    /// If the position is out of range.
+    pub fn state<S>(&self, position: u32, shards: &[Shard<S>]) -> StateId {
+        let level = self.ends.partition_point(|end| end.position <= position);
+        let first = level.checked_sub(1).map_or(0, |before| self.ends[before].position);
+        let state = self.level(level, shards).nth((position - first) as usize);
+        state.expect("the position is in range")
     }
 
-    /// The place of each state, by its shard and its index there.
-    pub fn places<S>(&self, shards: &[Shard<S>]) -> Vec<Vec<u32>> {
-        let mut places: Vec<_> = shards.iter().map(|shard| Vec::with_capacity(shard.len() as usize)).collect();
+    /// Each state's BFS position, by shard and index.
+    pub fn positions<S>(&self, shards: &[Shard<S>]) -> Vec<Vec<u32>> {
+        let mut positions: Vec<_> = shards.iter().map(|shard| Vec::with_capacity(shard.len() as usize)).collect();
         let states = (0..=self.ends.len()).flat_map(|level| self.level(level, shards));
-        for (place, state) in (0..).zip(states) {
-            places[state.shard()].push(place);
+        for (position, state) in (0..).zip(states) {
+            positions[state.shard()].push(position);
         }
-        places
+        positions
     }
 
-    /// The states of a level in order; of the one after the last that has ended, those that are known.
+    /// A level's states in order; for the unfinished level, those found so far.
     fn level<'a, S>(&self, level: usize, shards: &'a [Shard<S>]) -> Merge<'a> {
         let indices = |number: usize, end: Option<&End>| end.map(|end| end.indices[number]);
         let before = level.checked_sub(1).map(|before| &self.ends[before]);
@@ -58,7 +57,7 @@ impl Order {
         for (number, shard) in shards.iter().enumerate() {
             let first = indices(number, before).unwrap_or(0);
             let end = indices(number, self.ends.get(level)).unwrap_or_else(|| shard.len());
-            merge.rows.push(Row { reader: shard.trail().read_from(first), next: first, end });
+            merge.rows.push(Row { reader: shard.parent_log().read_from(first), next: first, end });
             let next = merge.rows[number].step();
             merge.next.extend(next.map(|reached_by| Reverse((reached_by, number))));
         }
@@ -71,7 +70,7 @@ impl Order {
     }
 }
 
-/// States of several shards in one order.
+/// A k-way merge of the shards' states.
 struct Merge<'a> {
     rows: Vec<Row<'a>>,
     /// How the next state of each shard was reached.

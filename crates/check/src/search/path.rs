@@ -1,4 +1,4 @@
-//! The way to a state: the actions from an initial one.
+//! Reconstruction of counterexamples and witnesses.
 
 use super::{Model, Search, Witness};
 
@@ -6,50 +6,48 @@ use super::{Model, Search, Witness};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Path<S> {
     pub initial: S,
-    /// Each action by its name, with the state that it led to.
+    /// Each action's name and resulting state.
     pub steps: Vec<(String, S)>,
 }
 
 impl<M: Model> Search<'_, M> {
-    /// The way to where a property was decided.
+    /// The path to a witness.
     pub(super) fn path(&self, witness: Witness) -> Option<Path<M::State>> {
-        let (mut place, mut places) = match witness {
-            Witness::State(place) => (place, Vec::new()),
+        let (mut position, mut positions) = match witness {
+            Witness::State(position) => (position, Vec::new()),
             Witness::Step(parent, action) => (parent, vec![action]),
         };
         let initial = loop {
-            match self.reached_by(place) {
+            match self.reached_by(position) {
                 (None, initial) => break initial,
                 (Some(parent), action) => {
-                    places.push(action);
-                    place = parent;
+                    positions.push(action);
+                    position = parent;
                 }
             }
         };
-        places.reverse();
-        self.replay(initial, &places)
+        positions.reverse();
+        self.replay(initial, &positions)
     }
 
-    /// The place of the parent of the state in this place, and of the action; of an initial state, only its own among
-    /// them.
-    pub(super) fn reached_by(&self, place: u32) -> (Option<u32>, u16) {
-        let state = self.order.state(place, &self.shards);
+    /// A state's parent position and action index; for an initial state, its index among the initial states.
+    pub(super) fn reached_by(&self, position: u32) -> (Option<u32>, u16) {
+        let state = self.order.state(position, &self.shards);
         self.shards[state.shard()].reached_by(state.index())
     }
 
-    /// Takes the actions of these places, beginning in the initial state of this place. None if the model answers
-    /// differently from before.
-    pub(super) fn replay(&self, initial: u16, places: &[u16]) -> Option<Path<M::State>> {
-        let initial = self.judge.model.initial_states().into_iter().nth(usize::from(initial))?;
-        let mut path = Path { initial, steps: Vec::with_capacity(places.len()) };
+    /// Replays actions by index from an initial state. None if the model is nondeterministic.
+    pub(super) fn replay(&self, initial: u16, positions: &[u16]) -> Option<Path<M::State>> {
+        let initial = self.evaluator.model.initial_states().into_iter().nth(usize::from(initial))?;
+        let mut path = Path { initial, steps: Vec::with_capacity(positions.len()) };
         let mut actions = Vec::new();
-        for place in places {
+        for position in positions {
             let state = path.last();
             actions.clear();
-            self.judge.model.actions(state, &mut actions);
-            let action = actions.get(usize::from(*place))?;
-            let next = self.judge.model.next_state(state, action)?;
-            let name = self.judge.model.action_name(state, action);
+            self.evaluator.model.actions(state, &mut actions);
+            let action = actions.get(usize::from(*position))?;
+            let next = self.evaluator.model.next_state(state, action)?;
+            let name = self.evaluator.model.action_name(state, action);
             path.steps.push((name, next));
         }
         Some(path)
@@ -61,7 +59,7 @@ impl<S> Path<S> {
         Path { initial: (), steps: self.steps.into_iter().map(|(name, _)| (name, ())).collect() }
     }
 
-    /// The state at its end.
+    /// The final state.
     pub fn last(&self) -> &S {
         self.steps.last().map_or(&self.initial, |(_, state)| state)
     }

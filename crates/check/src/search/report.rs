@@ -1,4 +1,4 @@
-//! What a search found.
+//! Search results.
 
 use super::{Model, Path, Progress, Search, Witness};
 use crate::model::Predicate;
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// Why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum End {
-    /// Every state that can be reached was expanded.
+    /// Every reachable state was expanded.
     Complete,
     /// Every property was decided before that.
     Decided,
@@ -18,14 +18,14 @@ pub enum End {
     Depth,
     /// Cut off at the bound on memory.
     Memory,
-    /// Cut off by the caller: its time was over.
+    /// Cut off by the caller's time limit.
     Time,
     /// Stopped by the caller for another reason.
     Cancelled,
 }
 
 impl End {
-    /// The word for it on the command line.
+    /// The keyword used on the command line.
     pub fn word(self) -> &'static str {
         match self {
             End::Complete => "complete",
@@ -39,34 +39,32 @@ impl End {
     }
 }
 
-/// How the search told states apart.
+/// How the search compared states.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Identity {
-    /// Without doubt.
+    /// Exactly: no collisions.
     Exact,
-    /// By 64-bit fingerprints. Two of the states had the same one, and one of the two was missed, with at most this
-    /// probability.
+    /// By 64-bit fingerprint, with an upper bound on the probability that a collision hid a state.
     Fingerprint { collision_odds: f64 },
 }
 
-/// What became of a property.
+/// The result of model checking a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<S> {
     /// In all runs.
     Holds,
-    /// `always` or `eventually`: not in this run. For `eventually` the run ends in a component of so many states, which
-    /// it never leaves.
+    /// `always` or `eventually`: a counterexample. For `eventually`, it ends in a bottom SCC of `trapped_among` states.
     Violated { path: Path<S>, trapped_among: Option<u32> },
-    /// `sometimes`: in this run.
+    /// `sometimes`: a witness.
     Seen(Path<S>),
-    /// `sometimes`: in no run.
+    /// `sometimes`: unreachable.
     NotSeen,
-    /// The search ended before it could tell.
+    /// Inconclusive: the search ended early.
     NotJudged,
 }
 
 impl<S> Outcome<S> {
-    /// The word for it on the command line.
+    /// The keyword used on the command line.
     pub fn word(&self) -> &'static str {
         match self {
             Outcome::Holds | Outcome::Seen(_) => "holds",
@@ -88,12 +86,12 @@ impl<S> Outcome<S> {
         }
     }
 
-    /// Whether the claim is refuted.
+    /// Whether the property is refuted.
     pub fn is_broken(&self) -> bool {
         matches!(self, Outcome::Violated { .. } | Outcome::NotSeen)
     }
 
-    /// The run that shows it.
+    /// The counterexample or witness.
     pub fn path(&self) -> Option<&Path<S>> {
         match self {
             Outcome::Violated { path, .. } | Outcome::Seen(path) => Some(path),
@@ -102,38 +100,37 @@ impl<S> Outcome<S> {
     }
 }
 
-/// A property and what became of it.
+/// A property and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding<S> {
     pub id: &'static str,
     pub kind: PropertyKind,
     pub title: &'static str,
     pub outcome: Outcome<S>,
-    /// Why, where the model says so.
+    /// The reason for a violation, if the model gives one.
     pub why: Option<String>,
 }
 
-/// What a search found.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report<S> {
     pub end: End,
-    /// Different states.
     pub distinct: u64,
-    /// Initial states and the results of all transitions, repeats included.
+    /// Initial states and all successors, including duplicates.
     pub generated: u64,
     /// Levels reached; the initial states are level 1.
     pub depth: u32,
-    /// States that were seen and not expanded; 0 if the search is complete.
+    /// States visited but not expanded; 0 if the search is complete.
     pub frontier: u64,
-    /// The most that the search held, in bytes.
+    /// Peak memory use, in bytes.
     pub memory_bytes: u64,
     pub identity: Identity,
-    /// In the order in which the model claims them.
+    /// In the order of [`Model::properties`].
     pub findings: Vec<Finding<S>>,
 }
 
 impl<S> Report<S> {
-    /// The same without the states, so that reports of all models are of one type.
+    /// Erases the states, so that reports of all models share one type.
     pub fn without_states(self) -> Report<()> {
         let Report { end, distinct, generated, depth, frontier, memory_bytes, identity, findings } = self;
         let findings = findings
@@ -148,27 +145,27 @@ impl<S> Report<S> {
 }
 
 impl<M: Model> Search<'_, M> {
-    /// What was found so far; for good, once [`Search::advance`] says that the search is over.
+    /// The results so far; final once [`Search::advance`] has returned false.
     pub fn report(mut self) -> Report<M::State> {
         let end = self.end.unwrap_or(End::Cancelled);
-        let findings = (0..self.judge.properties.len()).map(|place| self.finding(place, end)).collect();
+        let findings = (0..self.evaluator.properties.len()).map(|position| self.finding(position, end)).collect();
         let Progress { distinct, generated, depth, frontier, memory_bytes } = self.progress();
-        let exact = self.options.exact || self.judge.model.fingerprint_is_exact();
+        let exact = self.options.exact || self.evaluator.model.fingerprint_is_exact();
         // The birthday bound: pairs of states over fingerprints.
         let collision_odds = (distinct as f64 * (distinct as f64 - 1.0) / 2f64.powi(65)).clamp(0.0, 1.0);
         let identity = if exact { Identity::Exact } else { Identity::Fingerprint { collision_odds } };
         Report { end, distinct, generated, depth, frontier, memory_bytes, identity, findings }
     }
 
-    fn finding(&mut self, place: usize, end: End) -> Finding<M::State> {
+    fn finding(&mut self, position: usize, end: End) -> Finding<M::State> {
         let (id, kind, title) = {
-            let property = &self.judge.properties[place];
+            let property = &self.evaluator.properties[position];
             (property.id, property.kind, property.title)
         };
-        let witness = self.witnesses[place];
+        let witness = self.witnesses[position];
         let complete = end == End::Complete;
         let outcome = match kind {
-            PropertyKind::Eventually if complete => self.eventually(place),
+            PropertyKind::Eventually if complete => self.eventually(position),
             PropertyKind::Always => match witness {
                 Some(witness) => self.violated(witness),
                 None if complete => Outcome::Holds,
@@ -182,7 +179,7 @@ impl<M: Model> Search<'_, M> {
             PropertyKind::Eventually => Outcome::NotJudged,
         };
         let last = if outcome.is_broken() { outcome.path().map(Path::last) } else { None };
-        let why = last.and_then(|state| self.judge.model.why(state, place));
+        let why = last.and_then(|state| self.evaluator.model.why(state, position));
         Finding { id, kind, title, outcome, why }
     }
 
@@ -190,12 +187,12 @@ impl<M: Model> Search<'_, M> {
         self.path(witness).map_or(Outcome::NotJudged, |path| Outcome::Violated { path, trapped_among: None })
     }
 
-    fn eventually(&mut self, place: usize) -> Outcome<M::State> {
+    fn eventually(&mut self, position: usize) -> Outcome<M::State> {
         let Some(graph) = &mut self.graph else { return Outcome::NotJudged };
-        graph.settle(|| self.order.places(&self.shards));
-        let latched = !matches!(self.judge.properties[place].holds, Predicate::Mark(_));
-        let Some(trap) = graph.trap(1 << place, self.initial, latched) else { return Outcome::Holds };
-        let first = trap.states.first().map_or(0, |place| self.reached_by(*place).1);
+        graph.settle(|| self.order.positions(&self.shards));
+        let latched = !matches!(self.evaluator.properties[position].holds, Predicate::Mark(_));
+        let Some(trap) = graph.trap(1 << position, self.initial, latched) else { return Outcome::Holds };
+        let first = trap.states.first().map_or(0, |position| self.reached_by(*position).1);
         match self.replay(first, &trap.actions) {
             Some(path) => Outcome::Violated { path, trapped_among: Some(trap.size) },
             None => Outcome::NotJudged,

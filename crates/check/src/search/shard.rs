@@ -1,27 +1,26 @@
-//! States are shared out among shards by their fingerprints. What is known of a state belongs to its shard, so that
-//! threads that have different shards never wait for each other; and a shard hears of states in the order in which a
-//! single thread would, whoever found them, so that nothing depends on threads.
+//! Sharding of visited states by fingerprint. Threads on different shards never contend, and each shard receives states
+//! in sequential order, so results are deterministic.
 
 use super::Model;
 use super::expand::{Arrival, Next};
-use super::seen::{Found, Seen};
-use super::trail::Trail;
+use super::parent_log::ParentLog;
+use super::visited::{Found, VisitedSet};
 
-/// The fewest and the most bits that say which shard: [`Seen`] wants fingerprints without two of their 64.
+/// Bounds on the shard bits: [`VisitedSet`] takes at most 62 of a fingerprint's 64.
 const SHARD_BITS_MIN: u32 = 2;
 const SHARD_BITS_MAX: u32 = 5;
-/// The bits of a state's number in its shard; one of 32 is left, for whoever needs a mark.
+/// Bits of a state's index in its shard; one bit of 32 is left for a flag.
 const INDEX_BITS: u32 = 31 - SHARD_BITS_MAX;
-/// A shard is full when it has so few numbers left: more than any batch of states leads to.
+/// A shard is full with this many indices left, which is more than one batch can use.
 const INDICES_LEFT_MIN: u32 = 1 << 22;
 
-/// How fingerprints are shared out: so many of their low bits are the number of the shard.
+/// Maps fingerprints to shards by their low bits.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sharding {
     bits: u32,
 }
 
-/// Which state: its shard, and how many of that shard were found before it. Below two to the power of 31.
+/// A state's shard and its index there, in 31 bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct StateId(pub u32);
 
@@ -49,14 +48,13 @@ impl Sharding {
         1 << self.bits
     }
 
-    /// Empty shards for fingerprints of so many bits. `compares` says that whole states are compared, `numbered` that
-    /// states that are known already must be told by number.
+    /// Creates empty shards. If `compares`, full states are compared; if `numbered`, visited states' indices are kept.
     pub fn shards<S>(self, fingerprint_bits: u32, compares: bool, numbered: bool) -> Vec<Shard<S>> {
-        let shard = |place| Shard {
+        let shard = |position| Shard {
             sharding: self,
-            seen: Seen::new(fingerprint_bits.saturating_sub(self.bits), compares || numbered)
-                .in_turn(place, self.count()),
-            trail: Trail::default(),
+            visited: VisitedSet::new(fingerprint_bits.saturating_sub(self.bits), compares || numbered)
+                .staggered(position, self.count()),
+            parent_log: ParentLog::default(),
             len: 0,
             states: Vec::new(),
             compares,
@@ -70,30 +68,29 @@ impl Sharding {
         fingerprint as usize & (self.count() - 1)
     }
 
-    /// What tells fingerprints of one shard apart.
+    /// The fingerprint without its shard bits.
     fn rest(self, fingerprint: u64) -> u64 {
         fingerprint >> self.bits
     }
 }
 
-/// See the module's own words.
+/// The visited states of one shard.
 pub(super) struct Shard<S> {
     sharding: Sharding,
-    seen: Seen,
-    trail: Trail,
-    /// How many states it has.
+    visited: VisitedSet,
+    parent_log: ParentLog,
     len: u32,
-    /// Every state, where whole states are compared.
+    /// Every state, if full states are compared.
     states: Vec<S>,
     compares: bool,
-    /// What the states that it keeps hold beyond their own size.
+    /// Heap bytes owned by the stored states.
     state_bytes: u64,
 }
 
 impl<S: Clone + Eq> Shard<S> {
-    /// Enters a state; says whether it is new, and gives its number in this shard, where somebody asks for numbers. For
-    /// the state itself is asked only where whole states are compared.
-    pub fn enter<'a, M: Model<State = S> + 'a>(
+    /// Inserts a state. Returns whether it is new, and its index if indices are kept. Calls `next` only if full states
+    /// are compared.
+    pub fn insert<'a, M: Model<State = S> + 'a>(
         &mut self,
         model: &M,
         Arrival { fingerprint, parent, action }: Arrival,
@@ -105,11 +102,11 @@ impl<S: Clone + Eq> Shard<S> {
             let is_same = |state| model.is_same(&states[known as usize], state);
             !compares || matches!(next(), Next::Made(state) if is_same(state))
         };
-        if let Found::Known(known) = self.seen.insert(self.sharding.rest(fingerprint), number, same) {
+        if let Found::Known(known) = self.visited.insert(self.sharding.rest(fingerprint), number, same) {
             return (false, known);
         }
         self.len += 1;
-        self.trail.push(parent, action);
+        self.parent_log.push(parent, action);
         if compares && let Next::Made(state) = next() {
             let state = model.packed(S::clone(state));
             self.state_bytes += model.state_bytes(&state) as u64;
@@ -120,38 +117,38 @@ impl<S: Clone + Eq> Shard<S> {
 }
 
 impl<S> Shard<S> {
-    /// Brings what is known of a fingerprint of this shard close.
-    pub fn first_look(&self, fingerprint: u64) -> u8 {
-        self.seen.first_look(self.sharding.rest(fingerprint))
+    /// Brings the fingerprint's slot into the cache.
+    pub fn prefetch(&self, fingerprint: u64) -> u8 {
+        self.visited.prefetch(self.sharding.rest(fingerprint))
     }
 
-    /// Forgets its last state; only where the search is over.
+    /// Drops the last state. Only valid once the search is over.
     pub fn forget_last(&mut self) {
         self.len -= 1;
     }
 
-    /// The place of the parent in the order of expansion, none for an initial state; and of the action.
+    /// The parent's BFS position (none for an initial state) and the action's index.
     pub fn reached_by(&self, index: u32) -> (Option<u32>, u16) {
-        let (parent, action) = self.trail.get(index);
+        let (parent, action) = self.parent_log.get(index);
         (parent.checked_sub(1), action)
     }
 
-    pub fn trail(&self) -> &Trail {
-        &self.trail
+    pub fn parent_log(&self) -> &ParentLog {
+        &self.parent_log
     }
 
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    /// Whether it may have no numbers left for what another batch finds.
+    /// Whether another batch could exhaust its indices.
     pub fn is_full(&self) -> bool {
         self.len >= (1 << INDEX_BITS) - INDICES_LEFT_MIN
     }
 
-    /// What it holds, and what it may hold beyond that soon.
+    /// Current memory use, and the extra needed for imminent growth.
     pub fn bytes(&self) -> (u64, u64) {
         let states = (self.states.capacity() * size_of::<S>()) as u64 + self.state_bytes;
-        (self.seen.bytes() + self.trail.bytes() + states, self.seen.growth_bytes())
+        (self.visited.bytes() + self.parent_log.bytes() + states, self.visited.growth_bytes())
     }
 }

@@ -3,7 +3,7 @@ use crate::model::Predicate;
 use faultline_sim::fingerprint::mix;
 use std::collections::{HashSet, VecDeque};
 
-/// A counter modulo something, which goes up by one, by two or not at all, and can break for good.
+/// A modular counter that advances by 0, 1 or 2, and can fail permanently.
 struct Wheel {
     size: u64,
     /// Whether it can break.
@@ -44,10 +44,10 @@ impl Model for Wheel {
             StateProperty::always_step("no-jump", "It never passes zero without stopping there", |_, before, after| {
                 *after == BROKEN || *after == 0 || before <= after
             }),
-            StateProperty::sometimes("top", "It comes to 999", |_, state| *state == 999),
-            StateProperty::sometimes("beyond", "It comes to 1000", |_, state| *state == 1_000),
-            StateProperty::eventually("home", "It comes to 7", |_, state| *state == 7),
-            StateProperty::eventually("start", "It comes to 0", |_, state| *state == 0),
+            StateProperty::sometimes("top", "It reaches 999", |_, state| *state == 999),
+            StateProperty::sometimes("beyond", "It reaches 1000", |_, state| *state == 1_000),
+            StateProperty::eventually("home", "It reaches 7", |_, state| *state == 7),
+            StateProperty::eventually("start", "It reaches 0", |_, state| *state == 0),
         ]
     }
 
@@ -76,7 +76,7 @@ fn outcome<'a>(report: &'a Report<u64>, id: &str) -> &'a Outcome<u64> {
 fn it_counts_every_state_and_every_transition() {
     let report = Search::new(&WHEEL, Options::default()).run();
     assert_eq!((report.end, report.distinct, report.frontier), (End::Complete, 1_000, 0));
-    // The initial state; two transitions of each state; of every other one more, to itself.
+    // The initial state, two transitions per state, and a self-loop on every odd state.
     assert_eq!(report.generated, 1 + 2 * 1_000 + 500);
     assert_eq!(report.depth, 501);
     assert_eq!(report.identity, Identity::Exact);
@@ -93,20 +93,20 @@ fn counterexamples_are_the_shortest() {
     let Outcome::Seen(path) = outcome(&report, "top") else { panic!() };
     assert_eq!(path.steps.len(), 500);
     assert_eq!(*outcome(&report, "beyond"), Outcome::NotSeen);
-    // It need not come to 7, but from everywhere it can: whoever goes on fairly gets there.
+    // 7 can be skipped but is always reachable, so a fair run gets there.
     assert_eq!(*outcome(&report, "home"), Outcome::Holds);
 }
 
 #[test]
-fn a_fault_is_no_way_out_but_a_way_in() {
+fn a_fault_can_violate_liveness() {
     let report = Search::new(&Wheel { fragile: true, ..WHEEL }, Options::default()).run();
     let Outcome::Violated { path, trapped_among } = outcome(&report, "home") else { panic!() };
     assert_eq!((path.steps.len(), *path.last(), *trapped_among), (1, BROKEN, Some(1)));
-    assert_eq!(*outcome(&report, "start"), Outcome::Holds, "it was so at the start");
+    assert_eq!(*outcome(&report, "start"), Outcome::Holds, "it holds in the initial state");
 }
 
 #[test]
-fn a_search_that_is_cut_off_says_so() {
+fn a_truncated_search_reports_its_limit() {
     let cut = |options| Search::new(&WHEEL, options).run();
     let report = cut(Options { states_max: 100, ..Options::default() });
     assert_eq!((report.end, report.distinct), (End::States, 100));
@@ -124,7 +124,7 @@ fn a_search_that_is_cut_off_says_so() {
 }
 
 #[test]
-fn fingerprints_may_collide_and_whole_states_may_not() {
+fn exact_mode_is_immune_to_collisions() {
     let poor = Wheel { bits: 12, ..WHEEL };
     let report = Search::new(&poor, Options::default()).run();
     assert!(report.distinct < 1_000);
@@ -133,9 +133,9 @@ fn fingerprints_may_collide_and_whole_states_may_not() {
     assert_eq!((report.distinct, report.generated, report.identity), (1_000, 2_501, Identity::Exact));
 }
 
-/// Triples of numbers below 40, each of which can go up: wide enough for several threads.
+/// Three counters below 40: a state space wide enough for several threads.
 struct Cube {
-    /// Whether something is claimed that must come about, and does not.
+    /// Whether to add a liveness property that is violated.
     awaits: bool,
 }
 
@@ -172,9 +172,9 @@ impl Model for Cube {
                 "None goes beyond 30 beside a 25",
                 |_, before: &[u8; 3], after: &[u8; 3]| !before.contains(&25) || after.iter().all(|digit| *digit <= 30),
             ),
-            StateProperty::sometimes("all", "It comes to four of each", |_, state| *state == [4, 4, 4]),
+            StateProperty::sometimes("all", "It reaches four of each", |_, state| *state == [4, 4, 4]),
         ];
-        let wait = StateProperty::eventually("wait", "It comes to 30, 30, 30", |_, state| *state == [30; 3]);
+        let wait = StateProperty::eventually("wait", "It reaches 30, 30, 30", |_, state| *state == [30; 3]);
         properties.extend(Some(wait).filter(|_| self.awaits));
         properties
     }
@@ -188,13 +188,12 @@ impl Model for Cube {
     }
 }
 
-/// What a plain queue finds, one state after the other: the way to what first decides each property that is decided by a
-/// state or a transition.
-fn found_by_a_queue<M: Model>(model: &M) -> Vec<Option<Vec<String>>> {
+/// A reference BFS: the path to the first witness of each safety or reachability property.
+fn reference_bfs<M: Model>(model: &M) -> Vec<Option<Vec<String>>> {
     let properties = model.properties();
     let mut found = vec![None; properties.len()];
     let (mut seen, mut queue) = (HashSet::new(), VecDeque::new());
-    let mut arrive = |before: Option<&M::State>, state: M::State, way: Vec<String>, queue: &mut VecDeque<_>| {
+    let mut arrive = |before: Option<&M::State>, state: M::State, labels: Vec<String>, queue: &mut VecDeque<_>| {
         for (property, found) in properties.iter().zip(&mut found).filter(|(_, found)| found.is_none()) {
             let is_decided = match (property.holds, property.kind, before) {
                 (Predicate::State(holds), PropertyKind::Always, _) => !holds(model, &state),
@@ -202,28 +201,28 @@ fn found_by_a_queue<M: Model>(model: &M) -> Vec<Option<Vec<String>>> {
                 (Predicate::Step(holds), _, Some(before)) => !holds(model, before, &state),
                 _ => false,
             };
-            *found = is_decided.then(|| way.clone());
+            *found = is_decided.then(|| labels.clone());
         }
         if seen.insert(model.fingerprint(&state)) {
-            queue.push_back((state, way));
+            queue.push_back((state, labels));
         }
     };
     model.initial_states().into_iter().for_each(|state| arrive(None, state, Vec::new(), &mut queue));
-    while let Some((state, way)) = queue.pop_front() {
+    while let Some((state, labels)) = queue.pop_front() {
         let mut actions = Vec::new();
         model.actions(&state, &mut actions);
         for action in actions {
             let Some(next) = model.next_state(&state, &action) else { continue };
-            let way = [&way[..], &[model.action_name(&state, &action)]].concat();
-            arrive(Some(&state), next, way, &mut queue);
+            let labels = [&labels[..], &[model.action_name(&state, &action)]].concat();
+            arrive(Some(&state), next, labels, &mut queue);
         }
     }
     found
 }
 
 #[test]
-fn any_number_of_threads_and_shards_finds_what_a_queue_finds_first() {
-    let expected = found_by_a_queue(&CUBE);
+fn results_match_sequential_bfs_for_any_threads_and_shards() {
+    let expected = reference_bfs(&CUBE);
     assert!(expected.iter().all(Option::is_some));
     let all = Options::default();
     for (awaits, options) in [
@@ -237,12 +236,12 @@ fn any_number_of_threads_and_shards_finds_what_a_queue_finds_first() {
         let alone = Search::new(&model, options.clone()).run();
         for (finding, expected) in alone.findings.iter().zip(&expected) {
             let Some(path) = finding.outcome.path() else { continue };
-            let way: Vec<String> = path.steps.iter().map(|(name, _)| name.clone()).collect();
-            assert_eq!(Some(way), *expected, "{}", finding.id);
+            let labels: Vec<String> = path.steps.iter().map(|(name, _)| name.clone()).collect();
+            assert_eq!(Some(labels), *expected, "{}", finding.id);
         }
         for (threads, shard_bits) in [(1, 2), (1, 3), (2, 5), (4, 2), (4, 5), (8, 4), (8, 5)] {
             let options = Options { threads, ..options.clone() };
-            let other = Search::of(Held::Borrowed(&model), options, Sharding::new(shard_bits)).run();
+            let other = Search::of(ModelRef::Borrowed(&model), options, Sharding::new(shard_bits)).run();
             assert_eq!((other.end, other.distinct, other.frontier), (alone.end, alone.distinct, alone.frontier));
             assert_eq!((other.generated, other.depth), (alone.generated, alone.depth));
             assert_eq!(other.findings, alone.findings, "{threads} threads, {shard_bits} bits");

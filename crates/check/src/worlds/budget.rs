@@ -1,4 +1,4 @@
-//! How many faults of each kind a search without time may spend.
+//! Fault budgets for model checking.
 
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::trace::NodeId;
@@ -8,24 +8,24 @@ use faultline_sim::trace::NodeId;
 pub enum Allowed {
     Crash,
     PowerLoss,
-    /// No fault by itself: a node that is down starts again.
+    /// Not a fault in itself: a crashed node restarts.
     Restart,
     Drop,
     Duplicate,
-    /// A node does nothing for a while: others run out of patience with it.
+    /// A process pause, long enough for other nodes to time out.
     Pause,
-    /// Nothing passes between two sides for a while.
+    /// A temporary network partition.
     Partition,
     OneWayPartition,
-    /// What the protocol itself declares.
+    /// A protocol-specific fault, such as a failover.
     Intervention,
 }
 
-/// So many faults of one kind, anywhere or only where they touch one node.
+/// A limit on faults of one kind, optionally restricted to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Allowance {
     pub allowed: Allowed,
-    /// For a node fault the node struck, for a message fault either end, for a partition a node cut off alone.
+    /// The target of a node fault, either end of a message, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For interventions: only this one.
     pub intervention: Option<&'static str>,
@@ -38,21 +38,21 @@ pub const ALLOWANCES_MAX: usize = 14;
 /// Which faults a search may use, and how many in all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
-    /// The most particular first, so that they are spent first.
+    /// The most specific first, so that they are spent first.
     allowances: Vec<Allowance>,
     in_all: u8,
 }
 
-/// What is left of a budget: of each allowance, and in all.
+/// The remaining budget, per allowance and in total.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Left {
+pub(super) struct Remaining {
     each: [u8; ALLOWANCES_MAX],
     in_all: u8,
 }
 
-/// What a fault touches.
+/// The target of a fault.
 #[derive(Clone, Copy)]
-pub(super) enum Touched<'a> {
+pub(super) enum Target<'a> {
     Node(NodeId),
     Message(NodeId, NodeId),
     Sides(&'a [Vec<NodeId>]),
@@ -65,7 +65,7 @@ impl Budget {
         (allowances.len() <= ALLOWANCES_MAX).then_some(Budget { allowances, in_all })
     }
 
-    /// With this many more of a kind, anywhere; a budget that is full already stays as it is.
+    /// Adds an allowance for any node. Does nothing if the budget already has [`ALLOWANCES_MAX`].
     #[must_use]
     pub fn with(self, allowed: Allowed, most: u8) -> Budget {
         let more = Allowance { allowed, node: None, intervention: None, most };
@@ -77,51 +77,55 @@ impl Budget {
         &self.allowances
     }
 
-    /// The most faults together.
+    /// The limit on the total number of faults.
     pub fn in_all(&self) -> u8 {
         self.in_all
     }
 
-    /// All of it.
-    pub(super) fn left(&self) -> Left {
+    /// The unspent budget.
+    pub(super) fn remaining(&self) -> Remaining {
         let mut each = [0; ALLOWANCES_MAX];
-        for (left, allowance) in each.iter_mut().zip(&self.allowances) {
-            *left = allowance.most.min(self.in_all);
+        for (remaining, allowance) in each.iter_mut().zip(&self.allowances) {
+            *remaining = allowance.most.min(self.in_all);
         }
-        Left { each, in_all: self.in_all }
+        Remaining { each, in_all: self.in_all }
     }
 }
 
-impl Touched<'_> {
+impl Target<'_> {
     fn is_at(self, node: NodeId) -> bool {
         match self {
-            Touched::Node(struck) => struck == node,
-            Touched::Message(from, to) => from == node || to == node,
-            Touched::Sides(sides) => sides.iter().any(|side| side[..] == [node]),
+            Target::Node(victim) => victim == node,
+            Target::Message(from, to) => from == node || to == node,
+            Target::Sides(sides) => sides.iter().any(|side| side[..] == [node]),
         }
     }
 }
 
-impl Left {
+impl Remaining {
     /// Whether any fault of the kind is left.
     pub fn has(&self, allowed: Allowed, budget: &Budget) -> bool {
-        budget.allowances.iter().zip(self.each).any(|(allowance, left)| allowance.allowed == allowed && left > 0)
+        budget
+            .allowances
+            .iter()
+            .zip(self.each)
+            .any(|(allowance, remaining)| allowance.allowed == allowed && remaining > 0)
     }
 
-    /// What is left after a fault; none if it may not be used.
-    pub fn after(&self, allowed: Allowed, key: &str, touched: Touched, budget: &Budget) -> Option<Left> {
-        let fits = |(allowance, left): (&Allowance, u8)| {
+    /// The budget after a fault; none if the fault is not allowed.
+    pub fn after(&self, allowed: Allowed, key: &str, target: Target, budget: &Budget) -> Option<Remaining> {
+        let fits = |(allowance, remaining): (&Allowance, u8)| {
             allowance.allowed == allowed
-                && left > 0
-                && allowance.node.is_none_or(|node| touched.is_at(node))
+                && remaining > 0
+                && allowance.node.is_none_or(|node| target.is_at(node))
                 && allowance.intervention.is_none_or(|wanted| wanted == key)
         };
-        let place = budget.allowances.iter().zip(self.each).position(fits)?;
+        let index = budget.allowances.iter().zip(self.each).position(fits)?;
         let mut after = *self;
-        after.each[place] -= 1;
+        after.each[index] -= 1;
         after.in_all -= 1;
-        // What cannot be spent any more is as good as nothing.
-        after.each.iter_mut().for_each(|left| *left = (*left).min(after.in_all));
+        // Clamp to the total, so that equivalent budgets are equal.
+        after.each.iter_mut().for_each(|remaining| *remaining = (*remaining).min(after.in_all));
         Some(after)
     }
 

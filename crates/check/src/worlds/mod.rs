@@ -1,10 +1,10 @@
-//! A world of protocol nodes as a [`Model`]: every order in which things can happen, without time, with faults within a
-//! budget, judged by the protocol's own monitors.
+//! A protocol's nodes as a [`Model`]: all untimed interleavings, with faults from a budget, checked by the protocol's
+//! own monitors.
 
-mod asleep;
 mod budget;
 mod model;
 mod order;
+mod sleep_set;
 mod state;
 
 pub use budget::{ALLOWANCES_MAX, Allowance, Allowed, Budget};
@@ -13,7 +13,7 @@ pub use order::{Ordered, apart};
 pub use state::WorldState;
 
 use super::property::{Property, PropertyKind};
-use budget::Touched;
+use budget::Target;
 use faultline_sim::cuts::{self, Sides};
 use faultline_sim::network::NodeSet;
 use faultline_sim::recorder::Status;
@@ -21,25 +21,25 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::{FaultIndex, MessageIndex, NodeId};
 pub use faultline_sim::untimed::TimerRule;
 use faultline_sim::world::{Action, World};
-use state::{Open, Shelves, Watching};
+use state::{MonitorRecorder, StateStore, Unpacked};
 use std::borrow::Cow;
 
-/// All runs of a protocol's nodes, without time.
+/// The untimed state space of a protocol.
 pub struct Worlds {
     topology: Topology,
     seed: u64,
     properties: Vec<&'static Property>,
     rule: TimerRule,
     budget: Budget,
-    /// The partitions that may be tried, and whether they are one-way; a partition's number counts from 1.
+    /// The candidate partitions, numbered from 1, and whether each is one-way.
     cuts: Vec<(Sides, bool)>,
     interventions: Vec<Intervention>,
-    /// Whether orders that make no difference are left out.
-    in_part: bool,
-    shelves: Shelves,
+    /// Whether partial-order reduction is on.
+    uses_sleep_sets: bool,
+    store: StateStore,
 }
 
-/// Something that the protocol lets happen at a node, with its arguments.
+/// A protocol-specific fault at a node, with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Intervention {
     pub node: NodeId,
@@ -47,14 +47,14 @@ pub struct Intervention {
     pub arguments: Vec<u32>,
 }
 
-/// Something that can happen in a world.
+/// An action of the model: a protocol step, a fault or a recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// With all effects.
+    /// A step that runs to completion.
     Happens(Action),
-    /// The node dies after so many effects.
+    /// The node crashes after this many of the step's effects.
     CrashesIn(Action, u32),
-    /// The node pauses after so many effects.
+    /// The node pauses after this many of the step's effects.
     PausesIn(Action, u32),
     Crash(NodeId),
     PowerLoss {
@@ -63,21 +63,21 @@ pub enum Act {
     },
     Restart(NodeId),
     Pause(NodeId),
-    /// A pause is over.
+    /// A paused node resumes.
     Wake(NodeId),
     Drop(MessageIndex),
     Duplicate(MessageIndex),
-    /// The partition of this number begins.
+    /// The partition with this number starts.
     Cut(FaultIndex),
-    /// It is over.
+    /// The partition with this number heals.
     Heal(FaultIndex),
-    /// The intervention in this place of the list.
+    /// The intervention at this index.
     Intervene(u16),
 }
 
 impl Worlds {
-    /// All runs of these nodes under a timer rule, with faults within the budget, judged by these properties (at most
-    /// 32). The seed decides what the nodes themselves draw.
+    /// The state space of these nodes under a timer rule and a fault budget, with at most 32 properties. The seed fixes
+    /// the nodes' own random values.
     pub fn new(
         topology: Topology,
         seed: u64,
@@ -88,29 +88,39 @@ impl Worlds {
         let nodes = topology.nodes.len();
         let both_ways = cuts::both_ways(nodes).into_iter().map(|sides| (sides, false));
         let cuts = both_ways.chain(cuts::one_way(nodes).into_iter().map(|sides| (sides, true))).collect();
-        let shelves = Shelves::new(World::new(&topology, seed));
-        Worlds { topology, seed, properties, rule, budget, cuts, interventions: Vec::new(), in_part: false, shelves }
+        let store = StateStore::new(World::new(&topology, seed));
+        Worlds {
+            topology,
+            seed,
+            properties,
+            rule,
+            budget,
+            cuts,
+            interventions: Vec::new(),
+            uses_sleep_sets: false,
+            store,
+        }
     }
 
-    /// The same, in which these interventions may happen within the budget.
+    /// Enables these interventions, within the budget.
     #[must_use]
     pub fn with_interventions(self, interventions: Vec<Intervention>) -> Worlds {
         Worlds { interventions, ..self }
     }
 
-    /// The same by partial-order reduction, see [`asleep`]: states, depths and counterexamples are the same, transitions
-    /// are fewer. None if a property is an `eventually`, which is judged by all transitions.
+    /// Enables partial-order reduction with sleep sets: the same states, depths and counterexamples with fewer
+    /// transitions. None if there is a liveness property, which needs every transition.
     pub fn in_part(self) -> Option<Worlds> {
         let needs_all = self.properties.iter().any(|property| property.kind == PropertyKind::Eventually);
-        (!needs_all).then_some(Worlds { in_part: true, ..self })
+        (!needs_all).then_some(Worlds { uses_sleep_sets: true, ..self })
     }
 
     pub fn properties(&self) -> &[&'static Property] {
         &self.properties
     }
 
-    fn open<'a>(&self, state: &'a WorldState) -> Cow<'a, Open> {
-        self.shelves.open(state, self.properties.len())
+    fn unpack<'a>(&self, state: &'a WorldState) -> Cow<'a, Unpacked> {
+        self.store.unpack(state, self.properties.len())
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -118,7 +128,7 @@ impl Worlds {
     }
 
     /// "the partition of c from p1, p2".
-    fn cut_name(&self, number: FaultIndex) -> String {
+    fn partition_name(&self, number: FaultIndex) -> String {
         let (sides, one_way) = &self.cuts[usize::from(number) - 1];
         let names =
             |side: &Vec<NodeId>| side.iter().map(|node| self.topology.name(*node)).collect::<Vec<_>>().join(", ");
@@ -126,13 +136,13 @@ impl Worlds {
         format!("the {}partition of {}", if *one_way { "one-way " } else { "" }, sides.join(" from "))
     }
 
-    /// What an act costs: a kind of fault, an intervention's key, and what it touches. None for what is no fault.
-    fn cost(&self, world: &World, act: Act) -> Option<(Allowed, &'static str, Touched<'_>)> {
+    /// The fault kind, intervention key and target to charge to the budget. None if the action is free.
+    fn cost(&self, world: &World, act: Act) -> Option<(Allowed, &'static str, Target<'_>)> {
         let message = |index, allowed| {
             let name = world.message_under_way(index)?;
-            Some((allowed, "", Touched::Message(name.from, name.to)))
+            Some((allowed, "", Target::Message(name.from, name.to)))
         };
-        let at = |node, allowed| Some((allowed, "", Touched::Node(node)));
+        let at = |node, allowed| Some((allowed, "", Target::Node(node)));
         match act {
             Act::Happens(_) | Act::Wake(_) | Act::Heal(_) => None,
             Act::CrashesIn(action, _) => at(world.node_of(action)?, Allowed::Crash),
@@ -146,23 +156,23 @@ impl Worlds {
             Act::Cut(number) => {
                 let (sides, one_way) = &self.cuts[usize::from(number) - 1];
                 let allowed = if *one_way { Allowed::OneWayPartition } else { Allowed::Partition };
-                Some((allowed, "", Touched::Sides(sides)))
+                Some((allowed, "", Target::Sides(sides)))
             }
-            Act::Intervene(place) => {
-                let Intervention { node, key, .. } = &self.interventions[usize::from(place)];
-                Some((Allowed::Intervention, key, Touched::Node(*node)))
+            Act::Intervene(index) => {
+                let Intervention { node, key, .. } = &self.interventions[usize::from(index)];
+                Some((Allowed::Intervention, key, Target::Node(*node)))
             }
         }
     }
 
-    /// Gives the nodes that monitors looked at; none if it was no transition at all.
-    fn happen(&self, state: &mut Open, act: Act) -> Option<NodeSet> {
-        if let Some((allowed, key, touched)) = self.cost(&state.world, act) {
-            state.left = state.left.after(allowed, key, touched, &self.budget)?;
+    /// Applies an action and returns the nodes that monitors read; none if it is disabled.
+    fn apply(&self, state: &mut Unpacked, act: Act) -> Option<NodeSet> {
+        if let Some((allowed, key, target)) = self.cost(&state.world, act) {
+            state.remaining = state.remaining.after(allowed, key, target, &self.budget)?;
         }
-        let Open { world, names, watched, .. } = state;
-        let mut watching = Watching { names, watched, looked_at: 0 };
-        let recorder = &mut watching;
+        let Unpacked { world, names, watched, .. } = state;
+        let mut monitors = MonitorRecorder { names, watched, looked_at: 0 };
+        let recorder = &mut monitors;
         match act {
             Act::Happens(action) => drop(world.choose(action, self.rule, u32::MAX, recorder)),
             Act::CrashesIn(action, effects) => {
@@ -191,20 +201,20 @@ impl Worlds {
                 world.cut_now(number, sides, *one_way, recorder);
             }
             Act::Heal(number) => world.heal_now(number, &self.cuts[usize::from(number) - 1].0, recorder),
-            Act::Intervene(place) => {
-                let Intervention { node, key, arguments } = &self.interventions[usize::from(place)];
+            Act::Intervene(index) => {
+                let Intervention { node, key, arguments } = &self.interventions[usize::from(index)];
                 if !world.intervene_now(*node, key, arguments, recorder) {
                     return None;
                 }
             }
         }
-        Some(watching.looked_at)
+        Some(monitors.looked_at)
     }
 
-    /// The faults that may strike now, and the ends of those that last.
-    fn faults(&self, state: &Open, choices: &[Action], actions: &mut Vec<Act>) {
-        let (world, left) = (&state.world, &state.left);
-        let has = |allowed| left.has(allowed, &self.budget);
+    /// Appends the enabled faults and recoveries.
+    fn faults(&self, state: &Unpacked, choices: &[Action], actions: &mut Vec<Act>) {
+        let (world, remaining) = (&state.world, &state.remaining);
+        let has = |allowed| remaining.has(allowed, &self.budget);
         let (crash, pause) = (has(Allowed::Crash), has(Allowed::Pause));
         if crash || pause {
             for action in choices.iter().copied() {
@@ -227,11 +237,11 @@ impl Worlds {
                 actions.extend((0..=world.unsynced(node) as u32).map(|kept| Act::PowerLoss { node, kept }));
             }
         }
-        let (drop, double) = (has(Allowed::Drop), has(Allowed::Duplicate));
-        if drop || double {
+        let (drop, duplicate) = (has(Allowed::Drop), has(Allowed::Duplicate));
+        if drop || duplicate {
             for (message, copies) in world.datagrams() {
                 actions.extend(drop.then_some(Act::Drop(message)));
-                actions.extend((double && copies == 1).then_some(Act::Duplicate(message)));
+                actions.extend((duplicate && copies == 1).then_some(Act::Duplicate(message)));
             }
         }
         let in_force: Vec<FaultIndex> = world.network().cuts().collect();

@@ -1,7 +1,7 @@
-//! Worlds as a model: what can happen, where it leads, and what properties say of it.
+//! The [`Model`] implementation of [`Worlds`].
 
-use super::asleep::{Asleep, Footprint};
-use super::state::{BoxedMonitor, Open, Standing, Watched};
+use super::sleep_set::{Footprint, SleepSet};
+use super::state::{BoxedMonitor, MonitorStatus, Unpacked, Watched};
 use super::{Act, Intervention, WorldState, Worlds};
 use crate::model::{Model, Predicate, StateProperty};
 use crate::property::{Property, PropertyKind};
@@ -9,31 +9,33 @@ use faultline_sim::trace::{MessageIndex, NodeId, Trace};
 use faultline_sim::world::World;
 use std::sync::{Mutex, PoisonError};
 
-/// An act with what it leads to.
+/// An action with its precomputed successor.
 pub struct Transition {
     pub act: Act,
-    /// Taken out by whoever asks first.
+    /// Taken by the first call of `next_state`.
     next: Mutex<Option<WorldState>>,
 }
 
 impl Worlds {
-    fn identified(&self, open: Open, asleep: Asleep) -> WorldState {
+    fn identified(&self, unpacked: Unpacked, sleep_set: SleepSet) -> WorldState {
         let mut marks = 0;
-        for (place, (property, watched)) in self.properties.iter().zip(&open.watched).enumerate() {
-            let so = match property.kind {
-                PropertyKind::Always => !matches!(watched.standing, Standing::Broken(_)),
-                PropertyKind::Sometimes => watched.standing == Standing::Met,
-                PropertyKind::Eventually => !matches!(watched.standing, Standing::Pending(_) | Standing::Broken(_)),
+        for (index, (property, watched)) in self.properties.iter().zip(&unpacked.watched).enumerate() {
+            let holds = match property.kind {
+                PropertyKind::Always => !matches!(watched.status, MonitorStatus::Broken(_)),
+                PropertyKind::Sometimes => watched.status == MonitorStatus::Met,
+                PropertyKind::Eventually => {
+                    !matches!(watched.status, MonitorStatus::Pending(_) | MonitorStatus::Broken(_))
+                }
             };
-            marks |= u32::from(so) << place;
+            marks |= u32::from(holds) << index;
         }
-        open.identified(marks, asleep)
+        unpacked.identified(marks, sleep_set)
     }
 
-    /// Where an act is alone, and its name there, if that is asked; see [`World::alone_at`].
-    fn alone(&self, open: &Open, act: Act) -> Option<(NodeId, u64)> {
+    /// The node and ID of a single-node action, if partial-order reduction is on; see [`World::alone_at`].
+    fn alone(&self, unpacked: &Unpacked, act: Act) -> Option<(NodeId, u64)> {
         match act {
-            Act::Happens(action) if self.in_part => open.world.alone_at(action, self.rule),
+            Act::Happens(action) if self.uses_sleep_sets => unpacked.world.alone_at(action, self.rule),
             _ => None,
         }
     }
@@ -46,35 +48,35 @@ impl Model for Worlds {
     fn initial_states(&self) -> Vec<WorldState> {
         let monitor = |property: &&'static Property| Watched {
             monitor: BoxedMonitor((property.monitor)()),
-            standing: Standing::Nothing,
+            status: MonitorStatus::Nothing,
         };
-        let open = Open {
+        let unpacked = Unpacked {
             world: World::new(&self.topology, self.seed),
             names: Trace::default(),
             watched: self.properties.iter().map(monitor).collect(),
-            left: self.budget.left(),
+            remaining: self.budget.remaining(),
             nodes: Vec::new(),
         };
-        vec![self.identified(open, Asleep::default())]
+        vec![self.identified(unpacked, SleepSet::default())]
     }
 
     fn actions(&self, state: &WorldState, transitions: &mut Vec<Transition>) {
-        let open = self.open(state);
-        let choices = open.world.choices(self.rule);
+        let unpacked = self.unpack(state);
+        let choices = unpacked.world.choices(self.rule);
         let mut acts: Vec<Act> = choices.iter().map(|action| Act::Happens(*action)).collect();
-        self.faults(&open, &choices, &mut acts);
-        let remembered = self.in_part.then(|| open.remembered());
-        let mut tried = state.asleep.tried();
+        self.faults(&unpacked, &choices, &mut acts);
+        let monitor_hash = self.uses_sleep_sets.then(|| unpacked.monitor_hash());
+        let mut tried = state.sleep_set.tried();
         for act in acts {
-            let alone = self.alone(&open, act);
-            if alone.is_some_and(|(_, name)| state.asleep.has(name)) {
+            let alone = self.alone(&unpacked, act);
+            if alone.is_some_and(|(_, name)| state.sleep_set.has(name)) {
                 continue;
             }
-            let mut next = (*open).clone();
-            let Some(looked_at) = self.happen(&mut next, act) else { continue };
+            let mut next = (*unpacked).clone();
+            let Some(looked_at) = self.apply(&mut next, act) else { continue };
             let footprint = alone.map(|(node, name)| {
-                let is_seen = remembered != Some(next.remembered());
-                Footprint { name, node, looked_at, is_seen }
+                let is_visible = monitor_hash != Some(next.monitor_hash());
+                Footprint { name, node, looked_at, is_visible }
             });
             let next = self.identified(next, tried.then(footprint));
             transitions.push(Transition { act, next: Mutex::new(Some(next)) });
@@ -86,23 +88,23 @@ impl Model for Worlds {
     }
 
     fn packed(&self, state: WorldState) -> WorldState {
-        self.shelves.packed(state)
+        self.store.packed(state)
     }
 
     fn is_same(&self, one: &WorldState, other: &WorldState) -> bool {
-        self.shelves.is_same(one, other, self.properties.len())
+        self.store.is_same(one, other, self.properties.len())
     }
 
     fn shared_bytes(&self) -> u64 {
-        self.shelves.bytes()
+        self.store.bytes()
     }
 
     fn properties(&self) -> Vec<StateProperty<Worlds>> {
-        let marked = |(place, property): (usize, &&'static Property)| StateProperty {
+        let marked = |(index, property): (usize, &&'static Property)| StateProperty {
             id: property.id,
             kind: property.kind,
             title: property.title.en.as_ref(),
-            holds: Predicate::Mark(1 << place),
+            holds: Predicate::Mark(1 << index),
         };
         self.properties.iter().enumerate().map(marked).collect()
     }
@@ -123,14 +125,14 @@ impl Model for Worlds {
         !matches!(transition.act, Act::Happens(_) | Act::Restart(_) | Act::Wake(_) | Act::Heal(_))
     }
 
-    fn why(&self, state: &WorldState, place: usize) -> Option<String> {
-        let open = self.open(state);
-        open.watched.get(place)?.standing.why().map(|why| why.en.to_string())
+    fn why(&self, state: &WorldState, index: usize) -> Option<String> {
+        let unpacked = self.unpack(state);
+        unpacked.watched.get(index)?.status.why().map(|why| why.en.to_string())
     }
 
     fn action_name(&self, state: &WorldState, transition: &Transition) -> String {
-        let open = self.open(state);
-        let (world, topology) = (&open.world, &self.topology);
+        let unpacked = self.unpack(state);
+        let (world, topology) = (&unpacked.world, &self.topology);
         let message = |index: MessageIndex, verb: &str| match world.message_under_way(index) {
             Some(name) => {
                 let (from, to) = (topology.name(name.from), topology.name(name.to));
@@ -144,24 +146,24 @@ impl Model for Worlds {
             Act::CrashesIn(action, effects) | Act::PausesIn(action, effects) => {
                 let node = world.node_of(action).map_or("", |node| topology.name(node));
                 let does = if matches!(act, Act::CrashesIn(..)) { "crashes" } else { "pauses" };
-                format!("{}; {node} {does} after {effects} effects of it", world.described(action, topology))
+                format!("{}; {node} {does} after {effects} of its effects", world.described(action, topology))
             }
             Act::Pause(node) => format!("{} pauses", topology.name(node)),
-            Act::Wake(node) => format!("{} wakes", topology.name(node)),
-            Act::Cut(number) => format!("{} begins", self.cut_name(number)),
-            Act::Heal(number) => format!("{} is over", self.cut_name(number)),
-            Act::Intervene(place) => {
-                let Intervention { node, key, arguments } = &self.interventions[usize::from(place)];
+            Act::Wake(node) => format!("{} resumes", topology.name(node)),
+            Act::Cut(number) => format!("{} begins", self.partition_name(number)),
+            Act::Heal(number) => format!("{} heals", self.partition_name(number)),
+            Act::Intervene(index) => {
+                let Intervention { node, key, arguments } = &self.interventions[usize::from(index)];
                 let arguments: String = arguments.iter().map(|argument| format!(".{argument}")).collect();
-                format!("{key}{arguments} is done to {}", topology.name(*node))
+                format!("{key}{arguments} is injected at {}", topology.name(*node))
             }
             Act::Crash(node) => format!("{} crashes", topology.name(node)),
             Act::PowerLoss { node, kept } => {
                 format!("{} loses power; {kept} of its unsynced writes survive", topology.name(node))
             }
-            Act::Restart(node) => format!("{} is started again", topology.name(node)),
-            Act::Drop(index) => message(index, "is lost"),
-            Act::Duplicate(index) => message(index, "is doubled"),
+            Act::Restart(node) => format!("{} restarts", topology.name(node)),
+            Act::Drop(index) => message(index, "is dropped"),
+            Act::Duplicate(index) => message(index, "is duplicated"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A run of worlds in the words of links: which faults struck where, and in what order all else happened.
+//! Conversion of a counterexample into the faults and schedule of a link.
 
 use super::{Act, Intervention, Transition, WorldState, Worlds};
 use crate::model::Model;
@@ -9,18 +9,18 @@ use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 use faultline_sim::world::{Action, World};
 
-/// One step of a run without time.
+/// One step of an untimed run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ordered {
     Action(Scheduled),
-    /// A fault at its place: by name where it has one, else between the actions before and after it, if each takes its
-    /// time as [`Schedule::instant`] says.
+    /// A fault, anchored to a named event if possible, otherwise to an instant between its neighbouring actions (see
+    /// [`Schedule::instant`]).
     Fault(Fault),
-    /// The fault in this place among the run's faults is over.
+    /// The end of the run's fault with this index.
     End(usize),
 }
 
-/// The faults of a run, and its actions as a schedule.
+/// Splits a run into its faults and its schedule.
 pub fn apart(run: &[Ordered]) -> (Vec<Fault>, Schedule) {
     let (mut faults, mut actions) = (Vec::new(), Vec::new());
     for step in run {
@@ -34,7 +34,7 @@ pub fn apart(run: &[Ordered]) -> (Vec<Fault>, Schedule) {
 }
 
 impl Worlds {
-    /// A path that a search has found, in names. None if it is not a path of these worlds.
+    /// Converts a path into named steps. None if it is not a path of this model.
     pub fn ordered(&self, path: &Path<WorldState>) -> Option<Vec<Ordered>> {
         let mut run = Run { worlds: self, steps: Vec::new(), actions: 0, in_gap: 0, faults: 0, lasting: Vec::new() };
         let mut state = path.initial.clone();
@@ -46,26 +46,26 @@ impl Worlds {
                 let after = self.next_state(&state, transition)?;
                 (after == *next).then_some((transition.act, after))
             })?;
-            run.take(&self.open(&state).world, act);
+            run.take(&self.unpack(&state).world, act);
             state = after;
         }
         Some(run.finish())
     }
 }
 
-/// A run being put into names.
+/// A conversion in progress.
 struct Run<'a> {
     worlds: &'a Worlds,
     steps: Vec<Ordered>,
-    /// How many actions there are so far, and how many instants were used since the last.
+    /// The number of actions so far, and of instants used since the last.
     actions: usize,
     in_gap: u64,
-    /// How many faults there are so far, and which of them last: their steps, since when, and what will end them.
+    /// The number of faults so far, and those that are still active.
     faults: usize,
-    lasting: Vec<Lasting>,
+    lasting: Vec<ActiveFault>,
 }
 
-struct Lasting {
+struct ActiveFault {
     step: usize,
     fault: usize,
     since: Instant,
@@ -82,7 +82,7 @@ impl Run<'_> {
                 self.happens(world, action);
                 let Some(node) = world.node_of(action) else { return };
                 let place = place.unwrap_or_else(|| Place::At(self.now()));
-                self.strikes(Fault::Crash { node, place });
+                self.inject(Fault::Crash { node, place });
             }
             Act::PausesIn(action, effects) => {
                 let place = world.place_in_part(action, rule, effects);
@@ -96,19 +96,19 @@ impl Run<'_> {
                     None => self.pauses(node),
                 }
             }
-            Act::Crash(node) => self.strikes_now(|place| Fault::Crash { node, place }),
-            Act::PowerLoss { node, kept } => self.strikes_now(|place| Fault::PowerLoss { node, place, kept }),
-            Act::Restart(node) => self.strikes_now(|place| Fault::Restart { node, place }),
+            Act::Crash(node) => self.inject_now(|place| Fault::Crash { node, place }),
+            Act::PowerLoss { node, kept } => self.inject_now(|place| Fault::PowerLoss { node, place, kept }),
+            Act::Restart(node) => self.inject_now(|place| Fault::Restart { node, place }),
             Act::Pause(node) => self.pauses(node),
             Act::Drop(index) => {
                 if let Some(message) = world.message_under_way(index) {
-                    self.strikes(Fault::Drop { message });
+                    self.inject(Fault::Drop { message });
                 }
             }
             Act::Duplicate(index) => {
                 if let Some(message) = world.message_under_way(index) {
                     let after = self.pace();
-                    self.strikes(Fault::Duplicate { message, after });
+                    self.inject(Fault::Duplicate { message, after });
                 }
             }
             Act::Cut(number) => {
@@ -119,7 +119,7 @@ impl Run<'_> {
             Act::Wake(_) | Act::Heal(_) => self.ends(act),
             Act::Intervene(place) => {
                 let Intervention { node, key, arguments } = self.worlds.interventions[usize::from(place)].clone();
-                self.strikes_now(|place| Fault::Intervention { node, place, key, arguments });
+                self.inject_now(|place| Fault::Intervention { node, place, key, arguments });
             }
         }
     }
@@ -132,14 +132,14 @@ impl Run<'_> {
         }
     }
 
-    fn strikes(&mut self, fault: Fault) {
+    fn inject(&mut self, fault: Fault) {
         self.steps.push(Ordered::Fault(fault));
         self.faults += 1;
     }
 
-    fn strikes_now(&mut self, fault: impl FnOnce(Place) -> Fault) {
+    fn inject_now(&mut self, fault: impl FnOnce(Place) -> Fault) {
         let place = Place::At(self.now());
-        self.strikes(fault(place));
+        self.inject(fault(place));
     }
 
     fn pauses(&mut self, node: NodeId) {
@@ -148,14 +148,14 @@ impl Run<'_> {
     }
 
     fn lasts(&mut self, fault: Fault, since: Instant, ends_with: Act) {
-        self.lasting.push(Lasting { step: self.steps.len(), fault: self.faults, since, ends_with });
-        self.strikes(fault);
+        self.lasting.push(ActiveFault { step: self.steps.len(), fault: self.faults, since, ends_with });
+        self.inject(fault);
     }
 
-    /// The last fault of those that this ends is over.
+    /// Ends the most recent fault that this action recovers from.
     fn ends(&mut self, end: Act) {
         let Some(place) = self.lasting.iter().rposition(|lasting| lasting.ends_with == end) else { return };
-        let Lasting { step, fault, since, .. } = self.lasting.remove(place);
+        let ActiveFault { step, fault, since, .. } = self.lasting.remove(place);
         let lasted = self.now().since(since);
         self.end_after(step, lasted);
         self.steps.push(Ordered::End(fault));
@@ -169,10 +169,10 @@ impl Run<'_> {
         }
     }
 
-    /// What has not ended lasts beyond the run: a pause must say how long.
+    /// A pause needs a duration, so one that is still active is extended past the end of the run.
     fn finish(mut self) -> Vec<Ordered> {
         let after = self.now() + self.pace().times(2);
-        for Lasting { step, since, .. } in std::mem::take(&mut self.lasting) {
+        for ActiveFault { step, since, .. } in std::mem::take(&mut self.lasting) {
             if let Ordered::Fault(Fault::Pause { .. }) = self.steps[step] {
                 self.end_after(step, after.since(since));
             }

@@ -1,9 +1,9 @@
-//! A state of worlds: open while something happens in it, and packed into a short row of numbers while it waits. What
-//! worlds are made of is kept once for all of them, see [`faultline_sim::parts`].
+//! The model checker's state: unpacked while it is expanded, and a short vector of interned IDs in the frontier. See
+//! [`faultline_sim::parts`].
 
-use super::asleep::Asleep;
-use super::budget::Left;
-use crate::numbers::Numbered;
+use super::budget::Remaining;
+use super::sleep_set::SleepSet;
+use crate::intern::Interner;
 use crate::property::{Judgement, Monitor, View};
 use faultline_sim::fingerprint::{Hasher, encoded, hash_into};
 use faultline_sim::network::NodeSet;
@@ -18,39 +18,39 @@ use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// A world with what its monitors remember and which faults it may still meet.
+/// A world, its monitors' states and the remaining fault budget.
 #[derive(Clone)]
 pub struct WorldState {
-    held: Held,
+    repr: Repr,
     /// See [`crate::model::Model::marks`].
     pub(super) marks: u32,
     /// The hash of the state's identity.
     pub(super) fingerprint: u64,
-    pub(super) asleep: Asleep,
+    pub(super) sleep_set: SleepSet,
 }
 
 #[derive(Clone)]
-enum Held {
-    Open(Box<Open>),
+enum Repr {
+    Unpacked(Box<Unpacked>),
     Packed(Box<[u32]>),
 }
 
-/// A world in which something can happen.
+/// An executable state.
 #[derive(Clone)]
-pub(super) struct Open {
+pub(super) struct Unpacked {
     pub world: World,
-    /// The messages and records that can be spoken of: monitors look them up.
+    /// The messages and records that monitors can look up.
     pub names: Trace,
     pub watched: Vec<Watched>,
-    pub left: Left,
-    /// The numbers of the parts that its nodes were, if it was packed.
+    pub remaining: Remaining,
+    /// The interned IDs of its nodes, if it was unpacked from a row.
     pub nodes: Vec<u32>,
 }
 
 #[derive(Clone)]
 pub(super) struct Watched {
     pub monitor: BoxedMonitor,
-    pub standing: Standing,
+    pub status: MonitorStatus,
 }
 
 pub(super) struct BoxedMonitor(pub Box<dyn Monitor>);
@@ -62,14 +62,14 @@ impl Clone for BoxedMonitor {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Standing {
+pub(super) enum MonitorStatus {
     Nothing,
     Broken(Text),
     Met,
     Pending(Text),
 }
 
-/// By the fingerprints. [`Shelves::is_same`] knows for certain.
+/// Compares fingerprints; [`StateStore::is_same`] is exact.
 impl PartialEq for WorldState {
     fn eq(&self, other: &WorldState) -> bool {
         self.fingerprint == other.fingerprint
@@ -85,101 +85,102 @@ impl fmt::Debug for WorldState {
 }
 
 impl WorldState {
-    /// What the state holds beyond its own size, in bytes.
+    /// Heap bytes owned by the state.
     pub(super) fn bytes(&self) -> usize {
-        let held = match &self.held {
-            Held::Open(_) => size_of::<Open>(),
-            Held::Packed(row) => size_of_val(&row[..]),
+        let repr = match &self.repr {
+            Repr::Unpacked(_) => size_of::<Unpacked>(),
+            Repr::Packed(row) => size_of_val(&row[..]),
         };
-        held + self.asleep.bytes()
+        repr + self.sleep_set.bytes()
     }
 }
 
-impl Open {
-    pub fn identified(self, marks: u32, asleep: Asleep) -> WorldState {
+impl Unpacked {
+    pub fn identified(self, marks: u32, sleep_set: SleepSet) -> WorldState {
         let mut hasher = Hasher::keyed(0);
         self.hash_into(&mut hasher);
-        WorldState { held: Held::Open(Box::new(self)), marks, fingerprint: hasher.finish(), asleep }
+        WorldState { repr: Repr::Unpacked(Box::new(self)), marks, fingerprint: hasher.finish(), sleep_set }
     }
 
     /// Feeds the state's identity to `hasher`.
     fn hash_into(&self, hasher: &mut Hasher) {
         self.world.hash_into(hasher);
-        self.left.hash_into(hasher);
+        self.remaining.hash_into(hasher);
         self.hash_watched(hasher);
     }
 
-    /// The hash of what monitors remember.
-    pub fn remembered(&self) -> u64 {
+    /// The hash of the monitors' states.
+    pub fn monitor_hash(&self) -> u64 {
         let mut hasher = Hasher::keyed(0);
         self.hash_watched(&mut hasher);
         hasher.finish()
     }
 
     fn hash_watched(&self, hasher: &mut Hasher) {
-        for Watched { monitor, standing } in &self.watched {
+        for Watched { monitor, status } in &self.watched {
             monitor.0.hash_into(hasher);
-            hasher.number(standing.code());
+            hasher.number(status.code());
         }
     }
 }
 
-impl Standing {
+impl MonitorStatus {
     fn code(&self) -> u64 {
         match self {
-            Standing::Nothing => 0,
-            Standing::Broken(_) => 1,
-            Standing::Met => 2,
-            Standing::Pending(_) => 3,
+            MonitorStatus::Nothing => 0,
+            MonitorStatus::Broken(_) => 1,
+            MonitorStatus::Met => 2,
+            MonitorStatus::Pending(_) => 3,
         }
     }
 
-    /// Why, in a sentence.
+    /// The reason, if violated or pending.
     pub fn why(&self) -> Option<&Text> {
         match self {
-            Standing::Broken(why) | Standing::Pending(why) => Some(why),
-            Standing::Nothing | Standing::Met => None,
+            MonitorStatus::Broken(why) | MonitorStatus::Pending(why) => Some(why),
+            MonitorStatus::Nothing | MonitorStatus::Met => None,
         }
     }
 }
 
-/// Where all that states are made of is kept, each once.
-pub(super) struct Shelves {
-    /// A world of the same nodes.
-    pattern: World,
-    parts: Numbered<Part>,
-    watched: Numbered<Watched>,
-    left: Numbered<Left>,
+/// The interned components of all states.
+pub(super) struct StateStore {
+    /// A template world with the same nodes.
+    template: World,
+    parts: Interner<Part>,
+    watched: Interner<Watched>,
+    remaining: Interner<Remaining>,
     bytes: AtomicU64,
 }
 
-impl Shelves {
-    pub fn new(pattern: World) -> Shelves {
-        let (parts, watched, left) = (Numbered::default(), Numbered::default(), Numbered::default());
-        Shelves { pattern, parts, watched, left, bytes: 0.into() }
+impl StateStore {
+    pub fn new(template: World) -> StateStore {
+        let (parts, watched, remaining) = (Interner::default(), Interner::default(), Interner::default());
+        StateStore { template, parts, watched, remaining, bytes: 0.into() }
     }
 
-    /// The state as a row of numbers: what is left of the budget, the monitors, and the world's own row.
+    /// Packs a state into IDs: the remaining budget, the monitors, then the world's own row.
     pub fn packed(&self, state: WorldState) -> WorldState {
-        let WorldState { held, marks, fingerprint, asleep } = state;
-        let Held::Open(open) = held else { return WorldState { held, marks, fingerprint, asleep } };
-        let left = encoded(|hasher| open.left.hash_into(hasher));
-        let mut row = vec![self.left.number(&left, || self.keep(&left, open.left))];
-        for watched in &open.watched {
+        let WorldState { repr, marks, fingerprint, sleep_set } = state;
+        let Repr::Unpacked(unpacked) = repr else { return WorldState { repr, marks, fingerprint, sleep_set } };
+        let remaining = encoded(|hasher| unpacked.remaining.hash_into(hasher));
+        let mut row = vec![self.remaining.intern(&remaining, || self.keep(&remaining, unpacked.remaining))];
+        for watched in &unpacked.watched {
             let encoding = encoded(|hasher| {
-                watched.monitor.0.hash_into(hasher.number(watched.standing.code()));
-                hash_into(&watched.standing.why(), hasher);
+                watched.monitor.0.hash_into(hasher.number(watched.status.code()));
+                hash_into(&watched.status.why(), hasher);
             });
-            // Monitors of different properties may look alike.
+            // Monitors of different properties may have the same encoding.
             let encoding = [&[row.len() as u8][..], &encoding].concat();
-            row.push(self.watched.number(&encoding, || self.keep(&encoding, watched.clone())));
+            row.push(self.watched.intern(&encoding, || self.keep(&encoding, watched.clone())));
         }
         let mut number = |encoding: &[u8], make: &mut dyn FnMut() -> Part| {
-            self.parts.number(encoding, || self.keep(encoding, make()))
+            self.parts.intern(encoding, || self.keep(encoding, make()))
         };
-        let before: Vec<(u32, &Part)> = open.nodes.iter().map(|number| (*number, self.parts.get(*number))).collect();
-        open.world.take_apart(&open.names, &before, &mut number, &mut row);
-        WorldState { held: Held::Packed(row.into()), marks, fingerprint, asleep }
+        let before: Vec<(u32, &Part)> =
+            unpacked.nodes.iter().map(|number| (*number, self.parts.get(*number))).collect();
+        unpacked.world.take_apart(&unpacked.names, &before, &mut number, &mut row);
+        WorldState { repr: Repr::Packed(row.into()), marks, fingerprint, sleep_set }
     }
 
     fn keep<T>(&self, encoding: &[u8], thing: T) -> T {
@@ -187,43 +188,43 @@ impl Shelves {
         thing
     }
 
-    /// The world of a state, with all that belongs to it.
-    pub fn open<'a>(&self, state: &'a WorldState, properties: usize) -> Cow<'a, Open> {
-        let row = match &state.held {
-            Held::Open(open) => return Cow::Borrowed(open),
-            Held::Packed(row) => row,
+    /// Unpacks a state.
+    pub fn unpack<'a>(&self, state: &'a WorldState, properties: usize) -> Cow<'a, Unpacked> {
+        let row = match &state.repr {
+            Repr::Unpacked(unpacked) => return Cow::Borrowed(unpacked),
+            Repr::Packed(row) => row,
         };
         let of_world = &row[1 + properties..];
-        let (world, names) = self.pattern.put_together(of_world, |number| self.parts.get(number));
+        let (world, names) = self.template.put_together(of_world, |number| self.parts.get(number));
         let nodes = nodes_of(of_world, world.nodes().len()).to_vec();
         let watched = row[1..=properties].iter().map(|number| self.watched.get(*number).clone()).collect();
-        Cow::Owned(Open { world, names, watched, left: *self.left.get(row[0]), nodes })
+        Cow::Owned(Unpacked { world, names, watched, remaining: *self.remaining.get(row[0]), nodes })
     }
 
-    /// Whether two states are the same, by their whole identities.
+    /// Compares two states by their full encodings.
     pub fn is_same(&self, one: &WorldState, other: &WorldState, properties: usize) -> bool {
         let [one, other] = [one, other].map(|state| {
-            let open = self.open(state, properties);
-            encoded(|hasher| open.hash_into(hasher))
+            let unpacked = self.unpack(state, properties);
+            encoded(|hasher| unpacked.hash_into(hasher))
         });
         one == other
     }
 
-    /// About how many bytes all of it takes.
+    /// Approximate memory use.
     pub fn bytes(&self) -> u64 {
         self.bytes.load(Ordering::Relaxed)
     }
 }
 
-/// Shows each step to the monitors, and keeps what they look up.
-pub(super) struct Watching<'a> {
+/// Feeds each step to the monitors, and records what they may look up.
+pub(super) struct MonitorRecorder<'a> {
     pub names: &'a mut Trace,
     pub watched: &'a mut [Watched],
-    /// The nodes that monitors have looked at.
+    /// The nodes that monitors have read.
     pub looked_at: NodeSet,
 }
 
-impl Recorder for Watching<'_> {
+impl Recorder for MonitorRecorder<'_> {
     fn message(&mut self, _index: MessageIndex, message: Message) {
         self.names.messages.push(message);
     }
@@ -234,15 +235,15 @@ impl Recorder for Watching<'_> {
 
     fn step(&mut self, step: Step, nodes: &[Arc<dyn Node>]) {
         let view = View::new(step, self.names, nodes);
-        for Watched { monitor, standing } in &mut *self.watched {
-            if matches!(standing, Standing::Broken(_)) {
+        for Watched { monitor, status } in &mut *self.watched {
+            if matches!(status, MonitorStatus::Broken(_)) {
                 continue;
             }
-            *standing = match monitor.0.observe(&view) {
+            *status = match monitor.0.observe(&view) {
                 Judgement::Unchanged => continue,
-                Judgement::Broken(why) => Standing::Broken(why),
-                Judgement::Met => Standing::Met,
-                Judgement::Pending(why) => Standing::Pending(why),
+                Judgement::Broken(why) => MonitorStatus::Broken(why),
+                Judgement::Met => MonitorStatus::Met,
+                Judgement::Pending(why) => MonitorStatus::Pending(why),
             };
         }
         self.looked_at |= view.looked_at();

@@ -1,6 +1,6 @@
-//! What properties say of states and of transitions.
+//! Evaluation of properties on states and transitions.
 
-use super::held::Held;
+use super::model_ref::ModelRef;
 use crate::model::{Model, Predicate, StateProperty};
 use crate::property::PropertyKind;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -8,46 +8,46 @@ use std::sync::atomic::{AtomicU32, Ordering};
 /// The most properties that a model can have.
 const PROPERTIES_MAX: usize = 32;
 
-/// A model with its properties. Sets of properties are bits, by their places.
-pub(super) struct Judge<'m, M: Model> {
-    pub model: Held<'m, M>,
+/// A model and its properties. Sets of properties are bit sets by index.
+pub(super) struct Evaluator<'m, M: Model> {
+    pub model: ModelRef<'m, M>,
     pub properties: Vec<StateProperty<M>>,
-    /// Those that a state or a transition can still decide.
+    /// Properties that are still undecided.
     open: AtomicU32,
-    /// Those of transitions.
+    /// Transition properties.
     steps: u32,
-    /// Those that something decides by being as they say, and by not being so.
-    decided_if_so: u32,
-    decided_if_not: u32,
+    /// Properties decided by a true predicate (`sometimes`), and by a false one (`always`).
+    decided_if_true: u32,
+    decided_if_false: u32,
 }
 
-impl<'m, M: Model> Judge<'m, M> {
+impl<'m, M: Model> Evaluator<'m, M> {
     /// # Panics
-    /// If the model has more than 32 properties: a mistake in the model.
-    pub fn new(model: Held<'m, M>) -> Judge<'m, M> {
+    /// If the model has more than 32 properties.
+    pub fn new(model: ModelRef<'m, M>) -> Evaluator<'m, M> {
         let properties = model.properties();
         assert!(properties.len() <= PROPERTIES_MAX, "a model has at most {PROPERTIES_MAX} properties");
-        Judge {
+        Evaluator {
             model,
             open: (((1u64 << properties.len()) - 1) as u32).into(),
             steps: bits(&properties, |property| matches!(property.holds, Predicate::Step(_))),
-            decided_if_so: bits(&properties, |property| property.kind == PropertyKind::Sometimes),
-            decided_if_not: bits(&properties, |property| property.kind == PropertyKind::Always),
+            decided_if_true: bits(&properties, |property| property.kind == PropertyKind::Sometimes),
+            decided_if_false: bits(&properties, |property| property.kind == PropertyKind::Always),
             properties,
         }
     }
 
-    /// The properties that a state or a transition can still decide.
+    /// The undecided properties.
     pub fn open(&self) -> u32 {
         self.open.load(Ordering::Relaxed)
     }
 
-    /// Nothing decides these any more. Only between two batches: what threads see must not depend on when they look.
+    /// Marks properties as decided. Call only between batches, or results would depend on thread timing.
     pub fn close(&self, decided: u32) {
         self.open.fetch_and(!decided, Ordering::Relaxed);
     }
 
-    /// The open properties that are so in a state.
+    /// The undecided properties that are true in a state.
     pub fn truths(&self, state: &M::State) -> u32 {
         let marks = self.model.marks(state);
         self.open_bits(|predicate| match predicate {
@@ -57,13 +57,13 @@ impl<'m, M: Model> Judge<'m, M> {
         })
     }
 
-    /// The properties that a state decides in which these are so.
+    /// The properties decided by a state with these truth values.
     pub fn decided(&self, truths: u32) -> u32 {
-        self.open() & !self.steps & (truths & self.decided_if_so | !truths & self.decided_if_not)
+        self.open() & !self.steps & (truths & self.decided_if_true | !truths & self.decided_if_false)
     }
 
-    /// Whether transitions are looked at too.
-    pub fn looks_at_steps(&self) -> bool {
+    /// Whether any transition property is undecided.
+    pub fn has_step_properties(&self) -> bool {
         self.open() & self.steps != 0
     }
 
@@ -81,7 +81,7 @@ impl<'m, M: Model> Judge<'m, M> {
     }
 }
 
-/// The properties of which something is so.
+/// The bit set of properties that match.
 fn bits<M: Model>(properties: &[StateProperty<M>], is: impl Fn(&StateProperty<M>) -> bool) -> u32 {
-    properties.iter().enumerate().fold(0, |bits, (place, property)| bits | u32::from(is(property)) << place)
+    properties.iter().enumerate().fold(0, |bits, (position, property)| bits | u32::from(is(property)) << position)
 }

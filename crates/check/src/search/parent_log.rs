@@ -1,23 +1,22 @@
-//! From which state and by which action each state was first reached, in about two bytes a state: parents come in the
-//! order in which states are expanded, so that each is kept as its distance from the one before.
+//! Parent pointers for reconstructing counterexamples, in about two bytes per state. Parents arrive in BFS order, so
+//! they are delta-encoded.
 
-/// So many states lie between two places from which reading can begin.
+/// States between two seek points.
 const MARK_EVERY: u32 = 256;
 
-/// See the module's own words.
+/// The parent and action that first reached each state.
 #[derive(Default)]
-pub(super) struct Trail {
-    /// For each state the distance of its parent and the action, seven bits a byte, low ones first; the eighth says that
-    /// more follow.
+pub(super) struct ParentLog {
+    /// For each state, the parent delta and the action as LEB128 varints.
     bytes: Vec<u8>,
-    /// Where every 256th state begins, and the parent of the one before.
+    /// The offset of every 256th state, and the preceding state's parent.
     marks: Vec<(usize, u32)>,
     len: u32,
     parent: u32,
 }
 
-impl Trail {
-    /// Adds a state. Parents never go down.
+impl ParentLog {
+    /// Adds a state. Parents must not decrease.
     pub fn push(&mut self, parent: u32, action: u16) {
         if self.len.is_multiple_of(MARK_EVERY) {
             self.marks.push((self.bytes.len(), self.parent));
@@ -30,7 +29,7 @@ impl Trail {
 
     fn write(&mut self, mut number: u32) {
         if self.bytes.capacity() - self.bytes.len() < 5 {
-            // Twice as large, as vectors grow by themselves, would cost more than it saves.
+            // The default doubling would waste too much memory.
             self.bytes.reserve_exact(64 + self.bytes.len() / 8);
         }
         while number >= 0x80 {
@@ -47,9 +46,9 @@ impl Trail {
 
     /// Reads from a state on.
     pub fn read_from(&self, state: u32) -> Reader<'_> {
-        // Behind the last state there may be no mark.
-        let (place, parent) = self.marks.get((state / MARK_EVERY) as usize).copied().unwrap_or_default();
-        let mut reader = Reader { bytes: &self.bytes, place, parent };
+        // There may be no seek point after the last state.
+        let (position, parent) = self.marks.get((state / MARK_EVERY) as usize).copied().unwrap_or_default();
+        let mut reader = Reader { bytes: &self.bytes, position, parent };
         for _ in (0..state % MARK_EVERY).filter(|_| state < self.len) {
             reader.read();
         }
@@ -61,18 +60,18 @@ impl Trail {
     }
 }
 
-/// Reads states one after the other.
+/// A sequential decoder.
 pub(super) struct Reader<'a> {
     bytes: &'a [u8],
-    place: usize,
+    position: usize,
     parent: u32,
 }
 
 impl Reader<'_> {
-    /// The parent of the next state, and the action.
+    /// The next state's parent and action.
     ///
     /// # Panics
-    /// If there is none: a mistake of the search.
+    /// At the end of the log.
     pub fn read(&mut self) -> (u32, u16) {
         self.parent += self.number();
         (self.parent, self.number() as u16)
@@ -81,8 +80,8 @@ impl Reader<'_> {
     fn number(&mut self) -> u32 {
         let (mut number, mut shift) = (0, 0);
         loop {
-            let byte = self.bytes[self.place];
-            self.place += 1;
+            let byte = self.bytes[self.position];
+            self.position += 1;
             number |= u32::from(byte & 0x7f) << shift;
             if byte < 0x80 {
                 return number;
@@ -97,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_written_is_read() {
+    fn entries_round_trip() {
         let steps = [0, 0, 1, 127, 128, 300, 20_000, 3_000_000, 0, 7];
         let states: Vec<(u32, u16)> = (0..2_000u32)
             .scan(0, |parent, number| {
@@ -105,13 +104,13 @@ mod tests {
                 Some((*parent, (number * 37 % 65_536) as u16))
             })
             .collect();
-        let mut trail = Trail::default();
-        states.iter().for_each(|(parent, action)| trail.push(*parent, *action));
+        let mut parent_log = ParentLog::default();
+        states.iter().for_each(|(parent, action)| parent_log.push(*parent, *action));
         for (number, state) in states.iter().enumerate() {
-            assert_eq!(trail.get(number as u32), *state);
+            assert_eq!(parent_log.get(number as u32), *state);
         }
-        let mut reader = trail.read_from(300);
+        let mut reader = parent_log.read_from(300);
         assert!(states[300..].iter().all(|state| reader.read() == *state));
-        assert!(trail.bytes() < 2_000 * 8);
+        assert!(parent_log.bytes() < 2_000 * 8);
     }
 }

@@ -1,0 +1,128 @@
+//! Interning and memoisation tables with lock-free reads.
+
+use std::collections::HashMap;
+use std::hash::{BuildHasherDefault, DefaultHasher};
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+/// Capacity of the first segment; each further one doubles.
+const FIRST: usize = 1 << 8;
+/// Enough segments for every `u32` ID.
+const SEGMENTS: usize = 25;
+
+/// Assigns dense IDs to values, keyed by their full encoding.
+pub(super) struct Interner<T> {
+    ids: Mutex<HashMap<Box<[u8]>, u32, BuildHasherDefault<DefaultHasher>>>,
+    segments: [OnceLock<Box<[OnceLock<T>]>>; SEGMENTS],
+}
+
+impl<T> Default for Interner<T> {
+    fn default() -> Self {
+        Interner { ids: Mutex::default(), segments: [const { OnceLock::new() }; SEGMENTS] }
+    }
+}
+
+impl<T> Interner<T> {
+    /// The ID for this encoding; calls `make` if it is new.
+    pub fn intern(&self, encoding: &[u8], make: impl FnOnce() -> T) -> u32 {
+        // Poisoning is harmless: an entry is either complete or absent.
+        let mut ids = self.ids.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(id) = ids.get(encoding) {
+            return *id;
+        }
+        let id = ids.len() as u32;
+        let (segment, offset) = locate(id, FIRST);
+        let values = self.segments[segment].get_or_init(|| (0..FIRST << segment).map(|_| OnceLock::new()).collect());
+        values[offset].get_or_init(make);
+        ids.insert(encoding.into(), id);
+        id
+    }
+
+    /// # Panics
+    /// If the ID was never assigned.
+    pub fn get(&self, id: u32) -> &T {
+        let (segment, offset) = locate(id, FIRST);
+        let values = self.segments[segment].get().expect("the ID was assigned");
+        values[offset].get().expect("the ID was assigned")
+    }
+
+    pub fn len(&self) -> usize {
+        self.ids.lock().unwrap_or_else(PoisonError::into_inner).len()
+    }
+}
+
+/// The segment and offset of an ID. The first segment holds `first` (a power of two); each further one doubles.
+fn locate(id: u32, first: usize) -> (usize, usize) {
+    let offset = id as usize + first;
+    let segment = (offset / first).ilog2() as usize;
+    (segment, offset - (first << segment))
+}
+
+/// Capacity of a [`Memo`]'s first segment: most stay small.
+const MEMO_FIRST: usize = 32;
+/// Enough segments for two million keys.
+const MEMO_SEGMENTS: usize = 16;
+/// Marks a result that has not been computed.
+pub(super) const UNKNOWN: u32 = u32::MAX - 1;
+
+/// A lock-free memo table for dense integer keys.
+#[derive(Default)]
+pub(super) struct Memo {
+    segments: [OnceLock<Box<[AtomicU32]>>; MEMO_SEGMENTS],
+}
+
+impl Memo {
+    /// The cached result, or [`UNKNOWN`].
+    pub fn known(&self, key: u32) -> u32 {
+        let (segment, offset) = locate(key, MEMO_FIRST);
+        let memo = self.segments.get(segment).and_then(OnceLock::get);
+        memo.map_or(UNKNOWN, |memo| memo[offset].load(Ordering::Acquire))
+    }
+
+    /// The cached result, computed by `find` on first use. Keys above two million are not cached.
+    pub fn get(&self, key: u32, find: impl FnOnce() -> u32) -> u32 {
+        let (segment, offset) = locate(key, MEMO_FIRST);
+        let Some(segment) = self
+            .segments
+            .get(segment)
+            .map(|memo| memo.get_or_init(|| (0..MEMO_FIRST << segment).map(|_| AtomicU32::new(UNKNOWN)).collect()))
+        else {
+            return find();
+        };
+        let known = segment[offset].load(Ordering::Acquire);
+        if known != UNKNOWN {
+            return known;
+        }
+        // A benign race: both threads compute the same result.
+        let found = find();
+        segment[offset].store(found, Ordering::Release);
+        found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_get_stable_sequential_ids() {
+        let ids = Interner::default();
+        for round in 0..2 {
+            for value in 0..5_000u32 {
+                let id = ids.intern(&value.to_le_bytes(), || value * (round + 1));
+                assert_eq!((id, *ids.get(id)), (value, value));
+            }
+        }
+        assert_eq!(ids.len(), 5_000);
+    }
+
+    #[test]
+    fn a_result_is_computed_once() {
+        let memo = Memo::default();
+        for key in [0, 31, 32, 95, 96, 100_000, 2_000_000] {
+            assert_eq!(memo.get(key, || key + 1), key + 1);
+            assert_eq!(memo.get(key, || unreachable!()), key + 1);
+        }
+        assert_eq!(memo.get(u32::MAX - 5, || 7), 7);
+    }
+}
