@@ -143,9 +143,7 @@ fn card(number: usize, subject: &Subject, edition: Edition) -> Markup {
                 span.name { (edition.words(&subject.name)) }
                 span.asks { (edition.words(&subject.question)) }
             }
-            @if !subject.is_the_shop() {
-                button.unfold data-for={ "unfold-" (number) } aria-label=(edition.words(&texts::runs_of(subject))) {}
-            }
+            button.unfold data-for={ "unfold-" (number) } aria-label=(edition.words(&texts::runs_of(subject))) {}
         }
     }
 }

@@ -101,11 +101,11 @@ fn a_chapter_is_written_alone_with_all_its_pictures() {
 }
 
 #[test]
-fn a_chapter_links_to_the_subjects_before_the_next_chapter() {
+fn the_high_concurrency_chapter_links_to_the_shop_and_the_next_chapter() {
     let built = Built::new("following");
     write_page(ALL, &built.0, "index").unwrap();
-    write_page(ALL, &built.0, "learn/ordering").unwrap();
-    let page = built.read("learn/ordering/zh/index.html");
+    write_page(ALL, &built.0, "learn/one-shop").unwrap();
+    let page = built.read("learn/one-shop/zh/index.html");
     let (_, footer) = page.split_once("<footer>").unwrap();
     let links: Vec<_> = footer.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     assert_eq!(links, ["../../../#1/shop?lang=zh", "../../../learn/cache-consistency/zh/", "./"]);

@@ -75,7 +75,7 @@ fn card(contents: &ContentsProps, visited: &Visited, number: usize, subject: &'s
     html! {
         <li class={classes!(is_here.then_some("here"), (is_read && !is_here).then_some("read"))}>
             <a class="subject" href={beginning(subject, contents.language)} aria-current={current}>{ content }</a>
-            <button class="unfold" id={format!("unfold-{number}")} hidden={subject.is_the_shop()} aria-expanded={is_open.to_string()}
+            <button class="unfold" id={format!("unfold-{number}")} aria-expanded={is_open.to_string()}
                 aria-label={translate(&runs_of(subject))} {onclick} />
             if is_open && contents.has_all_chunks { <SubjectScenarios contents={contents.clone()} {number} /> }
         </li>

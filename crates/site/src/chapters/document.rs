@@ -4,7 +4,7 @@ use super::page::Page;
 use crate::edition::alternates;
 use crate::files::{CHAPTERS_FOLDER, FIRST_SHEET};
 use faultline_chapters::{Chapter, FollowUp};
-use faultline_index::subjects::numbered;
+use faultline_index::subjects::{SHOP, numbered};
 use faultline_picture::thumbnail::Thumbnail;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
@@ -35,6 +35,7 @@ impl Page<'_> {
                     main.page.chapter {
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
+                        (self.shop_link())
                         (self.contents())
                         (self.calm())
                         (self.guess())
@@ -138,6 +139,21 @@ impl Page<'_> {
         }
     }
 
+    /// A link to the shop, if this is the chapter of its subject.
+    fn shop_link(&self) -> Markup {
+        let is_shop = numbered().any(|(place, subject)| place == number(self.chapter) && subject.is_the_shop());
+        html! {
+            @if is_shop {
+                p.following {
+                    span { (self.say("Raise the load, find the bottleneck and scale it.", "加大流量，找到瓶颈，动手扩容。")) }
+                    a.button href=(self.address(&format!("1/{SHOP}"))) {
+                        (self.say("Open the shop simulator", "打开商店模拟器"))
+                    }
+                }
+            }
+        }
+    }
+
     /// The front page's rows between this chapter and the next. They have no chapter, so they open in the app.
     fn subjects_before_next_chapter(&self) -> Markup {
         let later = numbered().skip(number(self.chapter));
@@ -158,6 +174,7 @@ impl Page<'_> {
         let up = self.edition.up();
         html! {
             footer {
+                (self.shop_link())
                 (self.subjects_before_next_chapter())
                 p.following {
                     @if let Some(next) = next {

@@ -5,7 +5,7 @@ use crate::ui::environment;
 use crate::ui::page::contents::ContentsProps;
 use crate::ui::page::visited::Visited;
 use faultline::protocols::COMPARISONS;
-use faultline::protocols::subjects::numbered;
+use faultline::protocols::subjects::{SHOP, numbered};
 use faultline::say;
 use faultline::state::address::{self, CATALOGUE};
 use faultline::state::{Action, Unfolded};
@@ -50,6 +50,9 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
             { for compared.map(|comparison| html! {
                 <li><a href={address::of_comparison(comparison.id)}>{ translate(&comparison.question) }</a></li>
             }) }
+            if subject.is_the_shop() {
+                <li><a href={address::of_entry(SHOP)}>{ translate(&Text::new("Open the shop simulator", "打开商店模拟器")) }</a></li>
+            }
             { for all }
         </ul>
     }
