@@ -18,40 +18,40 @@ use serde::{Deserialize, Serialize};
 pub use list::{CHAPTERS, Chapters};
 
 pub struct Chapter {
-    /// The folder of its page, and the subject's English name in small letters, joined by hyphens.
+    /// Its page's folder: the subject's English name in lower case, with hyphens.
     pub id: &'static str,
     pub name: Text,
-    /// As an interviewer or a reviewer asks.
+    /// The question, as an interviewer would ask it.
     pub question: Text,
-    /// What one must know before the first run.
+    /// The introduction.
     pub begins: Text,
-    /// Nothing fails.
+    /// The normal case, without faults.
     pub calm: Story,
     pub guess: Guess,
     pub cure: Cure,
     pub table: Option<Table>,
-    /// Whether the cured protocol can still go wrong.
+    /// A search for violations that remain after the fix.
     pub search: Search<'static>,
-    /// A harder question after that, whose search finds something.
+    /// A harder follow-up search that finds a counterexample.
     pub further: Option<(Text, Search<'static>)>,
     pub task: Task,
-    /// All of it in half a minute.
+    /// The thirty-second answer.
     pub answer: Text,
     pub follow_ups: &'static [FollowUp],
 }
 
-/// A run, told in steps.
+/// A run, narrated in steps.
 pub struct Story {
-    /// As links write it; with `only=panel` its frame is taller and includes its charts or history.
+    /// A link; with `only=panel` its frame is taller and includes its charts or history.
     pub run: &'static str,
     pub steps: &'static [Step],
 }
 
-/// What a reader should see once this event has happened.
+/// The narration for one event.
 pub struct Step {
     pub event: u32,
     pub words: Text,
-    /// What the button says that leads here, if more than “Next step”.
+    /// The label of the button that leads here, if not “Next step”.
     pub button: Option<Text>,
 }
 
@@ -59,28 +59,30 @@ pub struct Step {
 pub struct Guess {
     pub question: Text,
     pub options: [Text; 3],
-    /// The place of the right one.
+    /// The index of the correct option.
     pub right: usize,
-    /// Why that is so.
+    /// The explanation.
     pub because: Text,
     /// The question is asked at its first step.
     pub story: Story,
-    /// The property that decides it, and how it ends in that run.
+    /// The property that decides it, and its expected verdict.
     pub shown_by: (&'static str, Expected),
 }
 
-/// The same with one thing changed: the guess's property holds then.
+/// The fix: the same run with one change, under which the guess's property holds.
 pub struct Cure {
     pub title: Text,
     pub words: Text,
-    /// Beside each other: what comes of it without the cure, and with it.
+    /// The labels of the variants without and with the fix.
     pub without: Text,
     pub with: Text,
-    /// It is shown where it comes to rest, or at the instant that the link names.
+    /// Shown at its decisive event, or at the time that the link names.
     pub run: &'static str,
+    /// Whether both variants are valid designs, so that neither is marked as right or wrong.
+    pub is_trade_off: bool,
 }
 
-/// A search for faults that break one property. The reader's browser carries it out.
+/// A search for faults that violate one property. It runs in the reader's browser.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct Search<'a> {
     pub run: &'a str,
@@ -90,12 +92,12 @@ pub struct Search<'a> {
     pub at_most: u8,
 }
 
-/// What can happen to each of several ways: every cell is a search.
+/// A matrix of strategies and properties; every cell is a search.
 pub struct Table {
     pub title: Text,
     /// Names the faults that are tried.
     pub words: Text,
-    /// What may go wrong, with the property that it breaks.
+    /// Each anomaly, with the property that it violates.
     pub columns: &'static [(Text, &'static str)],
     pub rows: &'static [Row],
     /// As in [`Search`].
@@ -103,34 +105,34 @@ pub struct Table {
     pub at_most: u8,
 }
 
-/// One way in a [`Table`].
+/// One strategy in a [`Table`].
 pub struct Row {
     pub name: Text,
     pub run: &'static str,
-    /// The properties that its searches break: for readers without scripts.
+    /// The properties that its searches violate, for readers without JavaScript.
     pub breaks: &'static [&'static str],
 }
 
-/// Something that the reader shall bring about with one fault, and restarts; the run judges.
+/// An exercise: violate a property with one fault and any number of restarts.
 pub struct Task {
     pub asks: Text,
-    /// Where the reader begins and what is to break; the search that solves it for whoever gives up.
+    /// The initial run and target property, and the search that finds a solution.
     pub search: Search<'static>,
     /// The faults that do not count, by their keys in links.
     pub barred: &'static [&'static str],
     pub hint: Text,
-    /// Offered for one press each: one of them solves it.
+    /// One-click attempts, exactly one of which solves it.
     pub attempts: [Attempt; 3],
 }
 
 /// Faults that a reader may try.
 pub struct Attempt {
     pub name: Text,
-    /// As links write them.
+    /// In link notation.
     pub faults: &'static [&'static str],
 }
 
-/// What is asked next.
+/// A follow-up question.
 pub struct FollowUp {
     pub question: Text,
     /// A popular answer that is imprecise, if there is one.
@@ -148,7 +150,7 @@ impl Table {
 }
 
 impl Task {
-    /// The task's run with an attempt's faults, watched until they have had their effect.
+    /// The task's run with an attempt's faults, extended until they take effect.
     pub fn attempted(&self, attempt: &Attempt, catalogue: Catalogue) -> Read<Link> {
         let mut link = asking(self.search.run, self.search.property, catalogue)?;
         let topology = link.scenario.protocol.topology(&link.scenario.values);
@@ -159,7 +161,7 @@ impl Task {
     }
 }
 
-/// A link whose paper tears for this property alone.
+/// A link in which only this property gets the violation marker.
 pub fn asking(link: &str, property: &str, catalogue: Catalogue) -> Read<Link> {
     let mark = if link.contains('?') { '&' } else { '?' };
     Link::read(&format!("{link}{mark}about={property}"), catalogue)

@@ -1,5 +1,5 @@
-//! What a chapter has computed while it is read: its searches, and the judgement of its task. The worker takes an [`Order`]
-//! as JSON and answers with [`Report`]s; `static/chapter/worker.js` is the other side.
+//! A chapter's in-browser computations: searches and task checking. The worker takes an [`Order`] as JSON and responds
+//! with [`Report`]s; `static/chapter/worker.js` is the client.
 
 use super::{Search, asking};
 use faultline_check::Verdict;
@@ -12,6 +12,7 @@ use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
+use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
 use faultline_sim::driver::Limits;
@@ -23,30 +24,30 @@ use serde::{Deserialize, Serialize};
 /// A search draws at most this many of the runs that it tries.
 pub const PICTURES_MAX: u64 = 36;
 
-/// So many events of a tried run are drawn: a thumbnail has no room for more.
+/// A thumbnail has room for this many events.
 const DRAWN_EVENTS_MAX: u32 = 600;
 
-/// What a chapter asks for.
+/// A request to the worker.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Order<'a> {
-    /// Carries a search out, and draws one of every so many runs that it tries; none if that is 0.
+    /// Runs a search and draws one run in every `draw_every`; none if that is 0.
     Search {
         #[serde(borrow)]
         search: Search<'a>,
         draw_every: u64,
     },
-    /// Says whether the run of a link solves a task; see [`super::Task`].
+    /// Checks whether the run of a link solves a task; see [`super::Task`].
     Judge { task: Search<'a>, barred: Vec<&'a str>, link: &'a str },
 }
 
-/// What a chapter is told. All but `Tried` end an order.
+/// A response from the worker. All but `Tried` are final.
 #[derive(Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Report {
     Tried(Tried),
     Outcome(Outcome),
-    /// The order cannot be read.
+    /// The request is invalid.
     Refused(Text),
 }
 
@@ -57,19 +58,19 @@ pub struct Tried {
     pub faults: Text,
     /// An SVG element.
     pub picture: String,
-    /// How far the search is.
+    /// The search's progress.
     pub progress: Text,
 }
 
-/// What came of a search, or of an attempt at a task.
+/// The result of a search, or of an attempt at a task.
 #[derive(Serialize)]
 pub struct Outcome {
-    /// Whether the property is broken; of a task, within its rules.
+    /// Whether the property is violated; for a task, within its rules.
     pub broken: bool,
     pub headline: Text,
-    /// The faults that did it, or what was covered.
+    /// The counterexample's faults, or what was covered.
     pub detail: Text,
-    /// The run that was found or judged, paused where that is decided.
+    /// The run that was found or checked, paused at the deciding event.
     pub link: Option<String>,
     pub runs: u64,
     /// Whether the result must not reassure: the search was cut off, or it found only lesser violations.
@@ -80,7 +81,7 @@ pub struct Outcome {
 
 type Section = (Text, Vec<(Text, Text)>);
 
-/// Carries out an order that came as JSON, and hands on each report as JSON.
+/// Executes a JSON request and posts each report as JSON.
 pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
     let mut report = |report: Report| post(serde_json::to_string(&report).expect("a report is plain data"));
     let outcome = match serde_json::from_str(order) {
@@ -163,10 +164,10 @@ impl Outcome {
         let (ask, counted, grouped) = (search.ask(), counted(runs, "run"), grouped(runs));
         let says = &ask.properties[0].says;
         let Some(found) = breaks.into_iter().next() else {
-            let (headline, held) = (say!("Undecided after {counted}", "试了 {grouped} 次，尚无结论"), &says.held);
+            let (headline, held) = (say!("Undecided after {counted}", "已运行 {grouped} 次，尚无结论"), &says.held);
             let is_decided = standing == Standing::Covered && open.is_empty();
             let headline = if is_decided {
-                say!("{counted} tried. {held}", "试了 {grouped} 次：{}", held.zh)
+                say!("{counted} checked. {held}", "已检查 {grouped} 次运行：{}", held.zh)
             } else {
                 headline
             };
@@ -181,7 +182,7 @@ impl Outcome {
             };
         };
         let (broken, detail) = (&says.broken, explained(&found, &ask.scenario));
-        let headline = say!("Found in run {grouped}. {broken}", "第 {grouped} 次找到了：{}", broken.zh);
+        let headline = say!("Found in run {grouped}. {broken}", "第 {grouped} 次运行找到反例：{}", broken.zh);
         Outcome { broken: true, headline, detail, link: Some(found.link), runs, inconclusive: false, coverage: None }
     }
 }
@@ -198,10 +199,21 @@ fn explained(found: &Break, scenario: &Scenario) -> Text {
 /// Faults in one sentence.
 fn joined(faults: impl Iterator<Item = Text>) -> Text {
     let all = faults.reduce(|all, next| say!("{all}. {next}", "{}；{}", all.zh, next.zh));
-    all.unwrap_or(Text::new("Without a further fault", "不加任何故障"))
+    all.unwrap_or(Text::new("No additional faults", "未注入其他故障"))
 }
 
-/// Whether the run of a link solves a task, and why.
+/// The title of a property that an attempt violates and the task's own run does not.
+fn other_violation(attempt: &Run, given: &Scenario) -> Option<&'static Text> {
+    let violated = |run: &Run| {
+        let verdicts = run.verdicts.iter().filter(|judged| matches!(judged.verdict, Verdict::Violated { .. }));
+        verdicts.map(|judged| judged.property).collect::<Vec<_>>()
+    };
+    let before = violated(&Run::of(given.clone()));
+    let new = violated(attempt).into_iter().find(|property| before.iter().all(|known| known.id != property.id));
+    new.map(|property| &property.title)
+}
+
+/// Checks whether the run of a link solves a task. If not, the headline says why.
 pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) -> Read<Outcome> {
     let given = asking(task.run, task.property, catalogue)?.scenario;
     let mut link = Link::read(link, catalogue)?;
@@ -218,17 +230,35 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
     let counts = |fault: &&Fault| !given.faults.contains(fault) && !matches!(fault, Fault::Restart { .. });
     let added: Vec<String> = run.scenario.faults.iter().filter(counts).map(|fault| notation.write(fault)).collect();
     let is_barred = |fault: &str| fault.split_once('=').is_some_and(|(key, _)| barred.contains(&key));
-    let (solved, headline) = match &added[..] {
-        _ if !breaks => (false, Text::new("Not yet", "还没有")),
-        [fault] if is_barred(fault) => (false, Text::new("Now try it with another kind of fault", "再换一种故障试试")),
-        [_] => (true, Text::new("Solved", "完成")),
-        _ => (false, Text::new("Now try it with a single fault", "再试试只用一次故障")),
+    let missed = untriggered(&run).find(counts).filter(|_| !breaks);
+    let title = &judged.property.title;
+    let failure = match &added[..] {
+        _ if missed.is_some() => Some(Text::new("a fault never triggered", "有故障未触发")),
+        _ if !breaks => Some(say!("“{title}” still holds", "“{title:#}”仍然成立")),
+        [fault] if is_barred(fault) => {
+            Some(Text::new("this task needs another kind of fault", "本题不允许用这种故障，请换一种"))
+        }
+        [_] => None,
+        _ => Some(Text::new("the violation must come from a single fault", "本题要求只注入一个故障")),
     };
+    let solved = failure.is_none();
+    let headline = failure.map_or(Text::new("Solved", "完成"), |why| say!("Not yet: {why}", "未完成：{why:#}"));
     let (faults, says) = (joined(in_words(&added, &given).into_iter()), run.says(judged, last));
     let says = say!("{faults}. {says}", "{}。{}", faults.zh, says.zh);
     let detail = match told(&run).filter(|_| at == last) {
         Some(window) => say!("{says}. {window}", "{}。{}", says.zh, window.zh),
         None => says,
+    };
+    let detail = match (missed, other_violation(&run, &given).filter(|_| !breaks)) {
+        (Some(fault), _) => warning(&run, fault),
+        (None, Some(other)) => {
+            let detail = Text {
+                en: detail.en.trim_end_matches('.').to_owned().into(),
+                zh: detail.zh.trim_end_matches('。').to_owned().into(),
+            };
+            say!("{detail}. The run violates “{other}” instead.", "{detail:#}。被违反的是另一条性质：“{other:#}”。")
+        }
+        (None, None) => detail,
     };
     let link = link.sharing(&run, Some(run.trace.event(at).at)).to_string();
     Ok(Outcome { broken: solved, headline, detail, link: Some(link), runs: 1, inconclusive: false, coverage: None })

@@ -1,4 +1,4 @@
-//! Every beat of every chapter is a claim about a run, and is held to it.
+//! Tests that every chapter matches its runs.
 
 use super::live::{Order, Outcome, PICTURES_MAX, answer, judge};
 use super::*;
@@ -25,7 +25,7 @@ fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
     &judged.unwrap_or_else(|| panic!("no property {property}")).verdict
 }
 
-fn is_told(story: &Story) -> Run {
+fn checked_run(story: &Story) -> Run {
     let run = run(story.run);
     assert!((3..=7).contains(&story.steps.len()), "{}: {} steps", story.run, story.steps.len());
     assert!(story.steps.is_sorted_by_key(|step| step.event), "{}: the steps go back", story.run);
@@ -35,10 +35,10 @@ fn is_told(story: &Story) -> Run {
 }
 
 #[test]
-fn what_a_chapter_says_of_its_runs_is_so() {
+fn every_chapter_matches_its_runs() {
     for chapter in CHAPTERS {
         let id = chapter.id;
-        let calm = is_told(&chapter.calm);
+        let calm = checked_run(&chapter.calm);
         assert!(chapter.calm.steps.len() >= 5, "{id}: the normal run has five steps at least");
         let broken: Vec<&str> = calm
             .verdicts
@@ -49,7 +49,7 @@ fn what_a_chapter_says_of_its_runs_is_so() {
         assert!(broken.is_empty(), "{id}: the calm run breaks {broken:?}");
 
         let (property, expected) = chapter.guess.shown_by;
-        let told = is_told(&chapter.guess.story);
+        let told = checked_run(&chapter.guess.story);
         assert_eq!(ends(&told, property).word(), expected.word(), "{id}: the guess");
         if let Verdict::Violated { at, .. } = ends(&told, property) {
             let steps = chapter.guess.story.steps;
@@ -57,7 +57,11 @@ fn what_a_chapter_says_of_its_runs_is_so() {
             assert!(steps.iter().any(|step| step.event >= *at), "{id}: the steps end before event {at}");
         }
         assert!(chapter.guess.right < chapter.guess.options.len(), "{id}");
-        assert_eq!(ends(&run(chapter.cure.run), property).word(), "holds", "{id}: the cure mends nothing");
+        assert_eq!(
+            ends(&run(chapter.cure.run), property).word(),
+            "holds",
+            "{id}: the fix does not restore the property"
+        );
     }
 }
 
@@ -70,13 +74,13 @@ fn judged(task: &Task, link: &str) -> Outcome {
 }
 
 #[test]
-fn a_task_is_open_and_one_of_its_attempts_solves_it() {
+fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
     for Chapter { id, task, .. } in CHAPTERS {
         assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
         let solves = |attempt: &&Attempt| {
             let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
             let struck = Run::of(link.scenario.clone()).trace.struck;
-            assert!(struck.iter().all(|steps| !steps.is_empty()), "{id}: “{}” meets nothing", attempt.name);
+            assert!(struck.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
             judged(task, &link.to_string()).broken
         };
         assert_eq!(task.attempts.iter().filter(solves).count(), 1, "{id}");
@@ -92,12 +96,19 @@ fn the_search_solves_every_task_by_its_rules() {
 }
 
 #[test]
-fn a_second_fault_or_a_barred_one_solves_nothing() {
+fn a_second_or_barred_fault_does_not_solve_a_task() {
     let task = &chapter("zookeeper-lock").task;
     let headline = |faults| judged(task, &format!("1/zookeeper-lock-cut-off?{faults}")).headline.en;
     assert_eq!(headline("cut=c1/z1@1s+60s"), "Solved");
     assert!(headline("pause=c1@1s+60s").contains("another kind"));
     assert!(headline("cut=c1/z1@1s+60s&crash=r@1s").contains("a single fault"));
+}
+
+#[test]
+fn a_failed_attempt_says_why() {
+    let task = &chapter("zookeeper-lock").task;
+    let links = task.attempts.iter().map(|attempt| task.attempted(attempt, KNOWN).expect("a link").to_string());
+    assert!(links.map(|link| judged(task, &link)).any(|outcome| outcome.headline.en.ends_with("” still holds")));
 }
 
 #[test]
@@ -126,7 +137,7 @@ fn the_first_search_is_the_default_one_and_the_further_one_finds_something() {
 }
 
 #[test]
-fn an_order_is_answered_by_runs_that_open_and_then_by_its_outcome() {
+fn a_search_streams_valid_runs_and_then_its_outcome() {
     let reports = |order: &str| {
         let mut reports: Vec<serde_json::Value> = Vec::new();
         answer(order, KNOWN, &mut |report| reports.push(serde_json::from_str(&report).expect("JSON")));
@@ -147,7 +158,7 @@ mod full {
     use super::*;
 
     #[test]
-    fn every_cell_of_a_table_is_what_its_search_finds() {
+    fn every_table_cell_matches_its_search() {
         for table in CHAPTERS.iter().filter_map(|chapter| chapter.table.as_ref()) {
             for row in table.rows {
                 for (_, property) in table.columns {

@@ -94,11 +94,12 @@ fn guess(tree: &Tree, node: Node) -> Result<String> {
 }
 
 fn cure(tree: &Tree, node: Node) -> Result<String> {
-    node.with_keys(&["title", "words", "without", "with", "run"])?;
+    node.with_keys(&["title", "words", "without", "with", "run", "trade-off"])?;
     Ok(format!(
-        "Cure {{ {}, run: {} }}",
+        "Cure {{ {}, run: {}, is_trade_off: {} }}",
         texts(node, &["title", "words", "without", "with"])?,
-        tree.link(node.get("run")?)?
+        tree.link(node.get("run")?)?,
+        node.optional("trade-off").is_some()
     ))
 }
 

@@ -53,17 +53,17 @@ pub const HISTORY_INVITATION: Text = Text::new(
 );
 pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 
-/// Words that one may search for, as examples.
+/// The placeholder of the search box.
 pub const SOUGHT: Text = Text::new("failover, split brain, virtual nodes", "主从切换、空回滚、虚拟节点");
 
 /// Where a first-time visitor begins.
 pub fn start(subject: &Subject) -> Text {
     let (count, name) = (numbered().count(), &subject.name);
-    say!("{count} topics. Start with {name}.", "{count} 个专题，从 {} 开始。", name.zh)
+    say!("{count} topics. Start with {name}.", "{count} 个专题，从{name:#}开始。")
 }
 
 pub fn scenario_count() -> Text {
-    say!("{SCENARIO_COUNT} runs to replay, break and fix.", "{SCENARIO_COUNT} 个场景，可重放、可修复。")
+    say!("{SCENARIO_COUNT} scenarios to replay, break and fix.", "{SCENARIO_COUNT} 个场景，可重放、可修复。")
 }
 
 pub fn topic_count(count: usize) -> Text {
@@ -74,5 +74,5 @@ pub fn topic_count(count: usize) -> Text {
 /// The name of the button that unfolds a subject's scenarios.
 pub fn runs_of(subject: &Subject) -> Text {
     let name = &subject.name;
-    say!("Runs: {name}", "运行：{}", name.zh)
+    say!("Scenarios: {name}", "场景：{name:#}")
 }

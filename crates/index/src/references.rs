@@ -1,9 +1,9 @@
-//! What defaults, properties and verdicts cite, each with an address at which a reader can open it.
+//! The references that defaults, properties and verdicts cite, with their URLs.
 
 /// A book, paper, manual or source that texts name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reference {
-    /// How texts name it, in either language. The part behind it says where: a section, a setting, a file.
+    /// Its names in citations, in either language. A section, setting or file may follow the name.
     pub names: &'static [&'static str],
     pub title: &'static str,
     pub address: &'static str,
@@ -16,14 +16,14 @@ pub fn all() -> impl Iterator<Item = &'static Reference> {
     REFERENCES.iter()
 }
 
-/// A stretch of a text, and the reference that it names, if it names one.
+/// A span of text, and the reference that it cites, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Piece<'a> {
     pub text: &'a str,
     pub reference: Option<&'static Reference>,
 }
 
-/// A text cut at the references that it names. Where names begin at one place, the longest counts.
+/// Splits a text at its citations. The longest match wins.
 pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     let (mut pieces, mut rest) = (Vec::new(), text);
     while let Some((start, name, reference)) = first(rest) {
@@ -37,15 +37,15 @@ pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     pieces
 }
 
-/// The first reference that a text names: where, by which name, and which it is.
+/// The first citation in a text: its offset, name and reference.
 fn first(text: &str) -> Option<(usize, &'static str, &'static Reference)> {
     let names = all().flat_map(|reference| reference.names.iter().map(move |name| (*name, reference)));
-    let found = names.filter_map(|(name, reference)| Some((whole(text, name)?, name, reference)));
+    let found = names.filter_map(|(name, reference)| Some((find_whole_word(text, name)?, name, reference)));
     found.min_by_key(|(start, name, _)| (*start, std::cmp::Reverse(name.len())))
 }
 
-/// Where a name stands that is no part of a longer word.
-fn whole(text: &str, name: &str) -> Option<usize> {
+/// The offset of the first whole-word match.
+fn find_whole_word(text: &str, name: &str) -> Option<usize> {
     let is_word = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii_alphanumeric());
     let (begins, ends) = (is_word(name.chars().next()), is_word(name.chars().next_back()));
     let goes_on = |start: usize| is_word(text[start + name.len()..].chars().next());

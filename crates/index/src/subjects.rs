@@ -1,5 +1,5 @@
-//! The subjects of the field in the order in which they are usually studied, each with a question that people ask, and the
-//! scenarios that answer it. Ids only: who lists the subjects need not know the protocols.
+//! The subjects in study order, each with a question and its scenarios. They hold only IDs, so listing them does not
+//! load the protocols.
 
 use faultline_text::Text;
 
@@ -15,36 +15,35 @@ pub struct Group {
     pub subjects: &'static [Subject],
 }
 
-/// One thing to learn.
+/// A topic on the front page.
 pub struct Subject {
-    /// Short: it stands on a button.
+    /// Short enough for a button.
     pub name: Text,
     pub question: Text,
     /// The name of its stock picture in `static/topics.css`.
     pub picture: &'static str,
-    /// Ids of scenarios: first the one that answers the question, then others that tell much. None where a comparison
-    /// or the shop answers it.
+    /// Scenario IDs, starting with the one that answers the question. Empty if a comparison or the shop answers it.
     pub scenarios: &'static [&'static str],
-    /// The protocol's id: all its other scenarios belong to the subject too.
+    /// The protocol's ID: all its other scenarios belong to the subject too.
     pub protocol: Option<&'static str>,
-    /// The id of a comparison.
+    /// The ID of a comparison.
     pub comparison: Option<&'static str>,
 }
 
-/// How links name the shop.
+/// The shop's ID in links.
 pub const SHOP: &str = "shop";
 
-/// What links to comparisons have before the id.
+/// The prefix of a comparison's ID in links.
 const COMPARISON: &str = "compare/";
 
 impl Subject {
-    /// The folder of its chapter, if it has one: its English name in small letters, joined by hyphens.
+    /// Its chapter's folder, if any: the English name in lower case, with hyphens.
     pub fn chapter(&self) -> Option<String> {
         let id = self.name.en.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
         CHAPTERS.contains(&&*id).then_some(id)
     }
 
-    /// What answers the question, as links name it behind their version: a scenario's id, `compare/` and a comparison's, or the shop.
+    /// The link path that answers the question: a scenario ID, `compare/<id>` or the shop.
     pub fn answer(&self) -> String {
         match (self.scenarios.first(), self.comparison) {
             (Some(id), _) => (*id).to_owned(),
@@ -57,7 +56,7 @@ impl Subject {
         self.protocol.is_none() && self.comparison.is_none()
     }
 
-    /// Whether it names what a link shows, as [`Subject::answer`] writes it.
+    /// Whether it lists a link path, in the form of [`Subject::answer`].
     fn names(&self, shown: &str) -> bool {
         self.answer() == shown
             || self.scenarios.contains(&shown)
@@ -70,8 +69,7 @@ pub fn numbered() -> impl Iterator<Item = (usize, &'static Subject)> {
     SUBJECTS.iter().flat_map(|group| group.subjects).enumerate().map(|(place, subject)| (place + 1, subject))
 }
 
-/// The subject to which belongs what a link shows, with its number: the one that names it, else the first of its protocol,
-/// after which scenarios are named.
+/// The numbered subject of a link path: the one that lists it, or else the first whose protocol ID prefixes it.
 pub fn subject_of(shown: &str) -> Option<(usize, &'static Subject)> {
     let named = numbered().find(|(_, subject)| subject.names(shown));
     named.or_else(|| numbered().find(|(_, subject)| subject.protocol.is_some_and(|id| shown.starts_with(id))))

@@ -1,15 +1,13 @@
-//! The words by which people look for something, and the scenarios that answer them, the most telling first.
-//!
-//! Names that protocols, parameters and scenarios bear are found without this list ([`crate::lookup`]). Here stand
-//! the others: products, abbreviations, what a problem is called in interviews, and usual misspellings.
+//! Search keywords and their scenarios: products, abbreviations, interview terms and common misspellings. The names of
+//! protocols, parameters and scenarios are indexed without this list ([`crate::lookup`]).
 
-/// One thing that people look for.
+/// A group of synonymous keywords.
 pub struct Topic {
     /// Its names, in either language. The scenarios cover each of them.
     pub words: &'static [&'static str],
-    /// What these scenarios do not cover, although they come closest. A search for it says so.
+    /// Related terms that these scenarios come closest to but do not cover. A search for one says so.
     pub related: &'static [&'static str],
-    /// Ids of scenarios, the most telling first.
+    /// Scenario IDs, most relevant first.
     pub scenarios: &'static [&'static str],
 }
 

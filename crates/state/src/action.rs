@@ -1,4 +1,4 @@
-//! What can happen to the page's state.
+//! Actions on the app state.
 
 use super::embedding::Order;
 use super::exploring::command::Command;
@@ -18,11 +18,11 @@ use std::rc::Rc;
 /// One change of the page's state.
 #[derive(Clone)]
 pub enum Action {
-    /// The visitor goes to an event: a click in a table, a verdict, the scrubber. Playing stops.
+    /// Seeks to an event and stops playback.
     Go(EventIndex),
-    /// The visitor drags the pen to an event. Playing stops.
+    /// Drags the playhead to an event and stops playback.
     Drag(EventIndex),
-    /// The pen got to an event by itself, and rests there or passes. Playing goes on.
+    /// Playback reached an event, and either dwells on it or passes it.
     Reach {
         event: EventIndex,
         rests: bool,
@@ -32,32 +32,32 @@ pub enum Action {
     Pause,
     Speed(Speed),
     Select(Selection),
-    /// Pointing at something that can be broken opens the popover of verbs; several targets are listed there.
+    /// Opens the fault menu for one or more targets.
     Point(Pointing),
-    /// A span was marked by dragging: the popover offers what can fill it.
+    /// Opens the fault menu for a time span selected by dragging.
     Swept(Sweep, Anchor),
     /// Closes the popover.
     Leave,
-    /// The verb under the pointer or the focus: its run appears as a ghost. None when it is left.
+    /// Previews the hovered or focused menu item as a ghost run; `None` ends the preview.
     Preview(Option<Change>),
     /// An edit of the scenario.
     Change(Change),
     /// An edit of the faults; the run then plays on to its consequence.
     Inject(Change),
-    /// An edit that was offered under this name, of which one wants to see what comes of it: the run goes on.
+    /// Applies the suggestion with this name and continues playback.
     Try(Text, Change),
     Undo,
     Redo,
-    /// A run of which only the beginning was there is whole now; it took so many real microseconds.
+    /// The worker finished a partial run, in this much wall-clock time.
     Arrived {
         whole: Shared<Run>,
         took_micros: u64,
     },
-    /// What can be seen just after an event is known now.
+    /// The scene after an event has been computed.
     Shown(Shared<Scene>),
-    /// Asks whether the run can still go wrong, hears what is known of it, looks at what was found.
+    /// Starts, updates or inspects a search.
     Explore(Command),
-    /// Asks what may come next, and chooses.
+    /// Lists the possible next events, or picks one.
     Choose(choosing::Command),
     /// Opens an earlier run again.
     Reopen(Shared<Run>),
@@ -65,7 +65,7 @@ pub enum Action {
     Compare(Option<&'static dyn Protocol>),
     /// Puts an earlier run beside this one.
     CompareEarlier(Shared<Run>),
-    /// Folds the axis, or shows it true to scale.
+    /// Compresses the time axis, or shows it to scale.
     Scale(Scale),
     /// Opens a section below the run, or closes it.
     Open(Option<Section>),
@@ -79,33 +79,33 @@ pub enum Action {
     Sheet(bool),
     /// Opens or closes the legend.
     Legend(bool),
-    /// By touch, dragging draws only while this is on.
+    /// On touch screens, dragging injects faults only while this is on.
     Break(bool),
     Language(Language),
     Theme(Theme),
     Help(bool),
-    /// Opens or closes the panel in which the run is handed to others.
+    /// Opens or closes the share panel.
     Share(bool),
-    /// What a speaker does on the stage, and before.
+    /// A presentation command.
     Present(presenting::Command),
-    /// Says a sentence in the live region and on the line of notices.
+    /// Announces a message in the live region and as a toast.
     Say(Text),
     /// The address changed: the text after the `#`.
     Visit(String),
-    /// The page around this frame asks for something.
+    /// A command from the host page.
     Obey(Rc<Order>),
     /// Back to the run as its author shared it.
     Restore,
 }
 
 impl Action {
-    /// Whether it does no more than move the pen or let it go, or show what stands there.
+    /// Whether it only moves the playhead, starts playback or delivers a scene.
     pub fn moves_only(&self) -> bool {
         matches!(self, Action::Drag(_) | Action::Reach { .. } | Action::Play | Action::Shown(_))
     }
 }
 
-/// One step of the pen by hand.
+/// A manual step of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
     Next,
@@ -114,12 +114,12 @@ pub enum Move {
     PreviousBeat,
     First,
     Last,
-    /// To the same instant, one lane up or down: the selection moves, the pen stays.
+    /// Moves the selection one lane up or down; the playhead stays.
     NodeAbove,
     NodeBelow,
 }
 
-/// What the visitor pointed at and where that is on the screen.
+/// The targets under the pointer, and their screen position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pointing {
     /// The nearest first, never empty.
@@ -127,13 +127,13 @@ pub struct Pointing {
     pub anchor: Anchor,
 }
 
-/// An edit of the scenario. Faults are meant by their place in the list.
+/// An edit of the scenario. Faults are identified by index.
 #[derive(Clone)]
 pub enum Change {
     Add(Vec<Fault>),
     Replace(usize, Fault),
     Remove(usize),
-    /// These in place of all others.
+    /// Replaces all faults.
     Faults(Vec<Fault>),
     Set(&'static str, Value),
     Seed(u64),

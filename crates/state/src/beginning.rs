@@ -1,4 +1,4 @@
-//! How much of a run the page makes itself: all of a short one, and of a long one the beginning until the worker has the whole.
+//! Partial runs: the main thread simulates only the start of a long run, and the worker computes the rest.
 
 use super::shared::Shared;
 use faultline_scenario::Scenario;
@@ -6,15 +6,15 @@ use faultline_scenario::run::Run;
 use faultline_sim::driver::Limits;
 use faultline_sim::trace::Ending;
 
-/// The most events that are made at once on the page.
+/// The most events simulated on the main thread.
 const EVENTS_AT_ONCE: u32 = 20_000;
 
-/// A scenario, run: to its end if it is short, otherwise its beginning.
+/// Runs a scenario, up to the event limit.
 pub fn begin(scenario: Scenario) -> Shared<Run> {
     Shared::new(Run::within(scenario, Limits { events_max: EVENTS_AT_ONCE, ..Limits::default() }))
 }
 
-/// Whether a run is only the beginning of one.
+/// Whether a run is partial.
 pub fn is_begun(run: &Run) -> bool {
     run.ending == Ending::TooManyEvents && run.len() <= EVENTS_AT_ONCE
 }

@@ -1,4 +1,4 @@
-//! The run on the screen and everything that belongs to it.
+//! The player state: the current run, the playhead and the open panels.
 
 use super::address::CATALOGUE;
 use super::exploring::beside::Beside;
@@ -22,7 +22,7 @@ use faultline_text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// How fast the pen goes, in percent of 96 px a second.
+/// Playback speed, in percent of 96 px per second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(pub u16);
 
@@ -31,7 +31,7 @@ impl Speed {
     pub const ALL: [Speed; 5] = [Speed(25), Speed(50), Speed(100), Speed(200), Speed(400)];
 }
 
-/// How the pen stands, wherever that is.
+/// The playback state, apart from the playhead's position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
     pub playing: bool,
@@ -39,20 +39,20 @@ pub struct Standing {
     pub at_end: bool,
 }
 
-/// What the open popover is about.
+/// The target of the open popover.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Popover {
     Verbs(Pointing),
     Swept(Sweep, Anchor),
 }
 
-/// What a verb would lead to.
+/// The preview of a menu item.
 #[derive(Clone, PartialEq)]
 pub struct Preview {
     pub run: Shared<Run>,
-    /// What the verb does, in full: "Crash c just after it sends commit 1 to p1".
+    /// The full description of the edit.
     pub what: Text,
-    /// The first event of the previewed run that differs from the run on the bench; none if nothing would change.
+    /// The first event at which the preview differs from the current run, if any.
     pub differs_at: Option<EventIndex>,
 }
 
@@ -63,36 +63,36 @@ pub struct Bench {
     pub entry: Option<EntryHandle>,
     /// Whether the link opened with exactly that scenario.
     pub as_written: bool,
-    /// The scenario that the link opened with, whatever became of it.
+    /// The link's original scenario, before any edit.
     pub author: Shared<Scenario>,
     pub run: Shared<Run>,
     pub axis: Shared<Axis>,
-    /// What can be seen at the pen, or could be where it stood before.
+    /// The scene at the playhead, or the previous one until that is computed.
     pub scene: Shared<Scene>,
-    /// Whether the pen has left the place of the scene: what can be seen at the pen is on its way.
+    /// Whether the scene is stale and its replacement is pending.
     pub behind: bool,
     /// Where the run was last replayed to.
     pub replay: Shared<RefCell<Replay>>,
-    /// The event at the pen.
+    /// The event at the playhead.
     pub cursor: EventIndex,
-    /// The pen goes there before one's eyes: somebody beside the run has sent it.
+    /// Whether to animate the seek, as for one that the host page requests.
     pub glides: bool,
     /// The run before the last edit, until the next action.
     pub ghost: Option<Shared<Run>>,
-    /// The same until the next edit: what the edit mended is told by it.
+    /// The same run, kept until the next edit to report what the edit fixed.
     pub before: Option<Shared<Run>>,
     pub preview: Option<Preview>,
     /// The run beside this one in a comparison.
     pub compared: Option<Shared<Run>>,
-    /// Whether that one has settings of its own, so that its protocol does not say it all.
+    /// Whether the compared run has its own settings, not just another protocol.
     pub has_settings: bool,
-    /// The run on the screen was found by a search: the visitor's own, beside it.
+    /// The user's own run, while a counterexample is shown.
     pub beside: Option<Shared<Beside>>,
     pub playing: bool,
-    /// While playing: the pen passes what happens there, too fast to be read.
+    /// Whether playback passes the current event too fast for its narration to be read.
     pub passes: bool,
     pub speed: Speed,
-    /// Whether the visitor has placed the playhead. If not, the run plays or rests on its decisive event, and its link
+    /// Whether the user has placed the playhead. If not, the run plays or rests on its decisive event, and its link
     /// needs no time.
     pub touched: bool,
     pub selection: Selection,
@@ -102,28 +102,28 @@ pub struct Bench {
     pub sheet: bool,
     /// Whether the legend is open beside the picture.
     pub legend: bool,
-    /// While the visitor chooses what comes next: what the scenario was before.
+    /// The original scenario, while the user picks the next events.
     pub choosing: Option<Before>,
     /// The part of the run that plays, if not all of it.
     pub range: link::Range,
-    /// By touch, dragging draws.
+    /// Whether dragging injects faults on a touch screen.
     pub breaking: bool,
     pub history: History,
     /// Earlier runs with their pictures, the latest first, at most [`EARLIER_MAX`].
     pub earlier: Vec<(Shared<Run>, Rc<Thumbnail>)>,
-    /// What to tell of an old link that no longer replays to the same end.
+    /// The warning for an old link that no longer reproduces its run.
     pub warning: Option<Text>,
     /// How long the worker took to make the run, in real microseconds, if it made it.
     pub took_micros: Option<u64>,
-    /// The digest that the link promised for the whole run, in case only its beginning is there.
+    /// The link's digest, to check once a partial run is complete.
     pub expected: Option<u32>,
 }
 
-/// How many earlier runs stand as small pictures.
+/// How many earlier runs are kept as thumbnails.
 pub const EARLIER_MAX: usize = 6;
 
 impl Bench {
-    /// A scenario, run and laid out, with the pen at its start.
+    /// Runs and lays out a scenario, with the playhead at its start.
     pub fn open(scenario: Scenario, entry: Option<EntryHandle>) -> Bench {
         let run = beginning::begin(scenario.clone());
         Bench {
@@ -163,14 +163,13 @@ impl Bench {
         }
     }
 
-    /// The catalogue scenario whose question and answer belong to the run on the screen, to the last fault.
+    /// The catalogue scenario, if the current run matches it exactly.
     pub fn written(&self) -> Option<EntryHandle> {
         let changed = self.history.is_edited() || self.beside.is_some();
         self.entry.filter(|_| self.as_written && (!changed || *self.author == self.run.scenario))
     }
 
-    /// The catalogue scenario whose question still fits: all that it begins with is so, and what has been changed besides are
-    /// faults that were added and settings that it suggests itself.
+    /// The catalogue scenario, if its question still applies: the only edits are added faults and suggested settings.
     pub fn asks(&self) -> Option<EntryHandle> {
         let entry = self.entry.filter(|_| self.beside.is_none())?;
         let (now, base) = (&self.run.scenario, CATALOGUE.scenario_of(entry.0)?);
@@ -194,19 +193,19 @@ impl Bench {
         fits.then_some(entry)
     }
 
-    /// What is asked of the run; the protocol's name if it is another by now.
+    /// The run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
         self.asks().map_or_else(|| self.run.scenario.protocol.name(), |entry| entry.0.question.clone())
     }
 
-    /// The pen at an event, with what can be seen there.
+    /// Moves the playhead and updates the scene.
     pub fn seek(&mut self, event: EventIndex) {
         self.place(event, |bench| {
             bench.run.approach(&mut bench.replay.borrow_mut(), bench.cursor, SNAPSHOT_EVERY_EVENTS)
         });
     }
 
-    /// The pen at an event that a hand passes: what only a replay can tell has frames of its own.
+    /// Moves the playhead during a drag; work that needs a replay is deferred to later frames.
     pub fn pass(&mut self, event: EventIndex) {
         self.place(event, |_| None);
     }
@@ -220,26 +219,26 @@ impl Bench {
         self.cursor = event;
         let near = near(self);
         self.behind = near.is_none();
-        // Until it is known what can be seen there, what was seen before stands: nothing flickers.
+        // Keep the previous scene until the new one is computed, to avoid flicker.
         let fits = self.scene.nodes.len() == self.run.topology.nodes.len();
         if let Some(scene) = near.or_else(|| (!fits).then(|| self.run.sketch(event))) {
             self.scene = Shared::new(scene);
         }
     }
 
-    /// The pen at an event, on a way that one sees.
+    /// Moves the playhead with an animation.
     pub fn glide(&mut self, to: EventIndex) {
         self.seek(to);
         self.glides = true;
     }
 
-    /// Whether a hand that takes the pen along moves the pen and does nothing else.
+    /// Whether a drag only moves the playhead.
     pub fn is_calm(&self) -> bool {
         let shows_more = self.ghost.is_some() || self.preview.is_some() || self.popover.is_some();
         self.touched && !self.playing && !self.glides && !shows_more && self.selection == Selection::None
     }
 
-    /// How the pen stands.
+    /// The playback state.
     pub fn standing(&self) -> Standing {
         Standing { playing: self.playing, at_start: self.cursor == 0, at_end: self.cursor + 1 >= self.run.len() }
     }
@@ -292,7 +291,7 @@ impl Bench {
         self.section = self.section.filter(|section| !section.is_settings());
     }
 
-    /// The instant at the pen.
+    /// The time at the playhead.
     pub fn at(&self) -> Instant {
         self.run.trace.event(self.cursor).at
     }
@@ -311,12 +310,12 @@ impl Bench {
         }
     }
 
-    /// The axis folded, or true to scale.
+    /// Compresses the time axis, or shows it to scale.
     pub fn rescale(&mut self, scale: Scale) {
         self.axis = self.axis_of(&self.run, scale);
     }
 
-    /// The axis of a run on the screen: one with the run that stands beside it.
+    /// A run's time axis, shared with any run beside it.
     fn axis_of(&self, run: &Run, scale: Scale) -> Shared<Axis> {
         match &self.beside {
             Some(beside) => beside.axis_with(run, scale),
@@ -324,7 +323,7 @@ impl Bench {
         }
     }
 
-    /// The whole of a run of which the beginning is on the screen. A playhead that the visitor has placed stays.
+    /// Replaces a partial run with the complete one. A playhead that the user has placed stays.
     pub fn complete(&mut self, whole: Shared<Run>, took_micros: u64) {
         let cursor = self.cursor;
         self.replace_run(whole);
@@ -339,7 +338,7 @@ impl Bench {
         }
     }
 
-    /// Another run in place of this one; the pen is placed by the caller.
+    /// Replaces the run; the caller places the playhead.
     pub fn replace_run(&mut self, run: Shared<Run>) {
         self.axis = self.axis_of(&run, self.axis.scale());
         self.run = run;

@@ -1,5 +1,5 @@
-//! "What may come next?": at a paused instant the visitor sees all that could happen, and chooses. A choice is an edit of
-//! the list of faults like any other; the pen then stands where it has come to pass.
+//! Manual scheduling: the user picks the next event of a paused run. A choice is stored as a fault, like any other
+//! edit.
 
 use super::{Bench, Move, State};
 use faultline_scenario::next::{Before, Trail, struck_at};
@@ -8,19 +8,19 @@ use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::trace::{EventIndex, FaultIndex};
 use faultline_text::Text;
 
-/// What can be done with the list.
+/// A manual scheduling command.
 #[derive(Clone)]
 pub enum Command {
     /// Pauses the run and shows what may come next.
     Open,
     Close,
-    /// This comes next; without a fault what the run does by itself.
+    /// Picks the next event; without a fault, the default one.
     Choose(Option<Fault>),
-    /// Takes the last choice back.
+    /// Undoes the last choice.
     TakeBack,
 }
 
-/// Does it.
+/// Applies the command.
 pub fn act(state: &mut State, command: Command) {
     let bench = &mut state.bench;
     match command {
@@ -42,31 +42,30 @@ pub fn act(state: &mut State, command: Command) {
             let scenario = trail.and_then(fault);
             let last = (scenario.faults.len() - 1) as FaultIndex;
             state.put(scenario, what);
-            // A message is lost when it would arrive: until then nothing is to be seen.
+            // A drop only becomes visible when the message would have arrived.
             let comes_next = struck_at(&state.bench.run, last) == Some(next);
             go_to(state, if comes_next { next } else { next - 1 });
         }
         Command::TakeBack => {
             let cursor = bench.cursor;
             if let Some((scenario, before)) = trail(bench).without_last() {
-                state.put(scenario, TAKEN_BACK);
+                state.put(scenario, UNDO_CHOICE);
                 go_to(state, before.min(cursor));
             }
         }
     }
 }
 
-/// What was chosen up to the pen.
+/// The choices up to the playhead.
 pub fn trail(bench: &Bench) -> Trail<'_> {
     let before = bench.choosing.unwrap_or_else(|| Before::of(&bench.run.scenario));
     Trail { run: &bench.run, before, event: bench.cursor }
 }
 
-const TAKEN_BACK: Text = Text::new("Take a choice back", "收回一个选择");
-const TOO_MANY: Text = Text::new("The list of faults is full.", "故障列表已满。");
+const UNDO_CHOICE: Text = Text::new("Undo a choice", "撤销一次选择");
+const TOO_MANY: Text = Text::new("The fault list is full.", "故障列表已满。");
 
-/// The pen at an event of the run that a choice led to. Nothing before the pen has changed: the run that was there before
-/// needs no ghost.
+/// Seeks in the run that a choice produced. The past is unchanged, so no ghost is needed.
 fn go_to(state: &mut State, event: EventIndex) {
     state.bench.ghost = None;
     state.bench.seek(event);

@@ -1,4 +1,4 @@
-//! Edits of a scenario: each gives the scenario that it leads to, and a phrase that says what it did.
+//! Scenario edits and their descriptions.
 
 use super::Change;
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
@@ -11,16 +11,16 @@ use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_text::Text;
 use faultline_text::say;
 
-/// What an edit leads to.
+/// The result of an edit.
 pub struct Edited {
     pub scenario: Scenario,
-    /// "Crash c just after it sends commit 1 to p1", "Seed 8".
+    /// The description, such as "Seed 8".
     pub what: Text,
-    /// Whether the instant on screen still means the same: it does after an edit of faults.
+    /// Whether the run up to the edit is unchanged, as it is after a fault edit.
     pub keeps_past: bool,
 }
 
-/// Makes an edit, or says why it cannot be made.
+/// Applies an edit, or returns why it is invalid.
 pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
     let before = &run.scenario;
     let mut scenario = before.clone();
@@ -36,16 +36,16 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
             listed(&words, faults)
         }
         Change::Replace(index, fault) => {
-            *scenario.faults.get_mut(*index).ok_or_else(gone)? = fault.clone();
+            *scenario.faults.get_mut(*index).ok_or_else(missing_fault)? = fault.clone();
             let new = words.fault(fault);
             say!("Change to: {new}", "改为：{}", new.zh)
         }
         Change::Remove(index) => {
             if *index >= scenario.faults.len() {
-                return Err(gone());
+                return Err(missing_fault());
             }
             let old = words.fault(&scenario.faults.remove(*index));
-            say!("Without: {old}", "删除：{}", old.zh)
+            say!("Remove: {old}", "删除：{}", old.zh)
         }
         Change::Set(key, value) => {
             scenario.set(key, *value);
@@ -74,26 +74,26 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
             scenario = carry(run, *protocol).scenario;
             keeps_past = false;
             let name = protocol.name();
-            say!("The same faults under {name}", "换成{}，故障不变", name.zh)
+            say!("Switch to {name}, same faults", "换成{name:#}，故障不变")
         }
     };
     if scenario.faults.len() > FAULTS_MAX {
-        return Err(say!("A scenario holds at most {FAULTS_MAX} faults.", "一个场景最多有 {FAULTS_MAX} 个故障。"));
+        return Err(say!("A scenario can have at most {FAULTS_MAX} faults.", "一个场景最多有 {FAULTS_MAX} 个故障。"));
     }
     match scenario.protocol.conflict(&scenario.values) {
-        Some(why) => Err(in_words(scenario.protocol, &why)),
+        Some(why) => Err(with_labels(scenario.protocol, &why)),
         None => {
-            // A window is for the run that it was written for; one that the visitor sets holds.
+            // Extend the time limit to fit the edited run, unless the user has just set it.
             let scenario = if matches!(change, Change::Until(_)) { scenario } else { long_enough(scenario) };
             Ok(Edited { scenario, what, keeps_past })
         }
     }
 }
 
-/// Faults in a phrase.
+/// A short description of a list of faults.
 fn listed(words: &Words, faults: &[Fault]) -> Text {
     match faults {
-        [] => Text::new("Without faults", "没有故障"),
+        [] => Text::new("No faults", "无故障"),
         [one] => words.fault(one),
         [one, then] => {
             let (one, then) = (words.fault(one), words.fault(then));
@@ -106,7 +106,7 @@ fn listed(words: &Words, faults: &[Fault]) -> Text {
     }
 }
 
-/// A parameter with a value, as the form has them: “Lease: 60 s”.
+/// A parameter with a value, as the settings form shows them: “Lease: 60 s”.
 pub fn setting(protocol: &dyn Protocol, key: &str, value: &str) -> Text {
     let Some(parameter) = protocol.parameters().iter().find(|parameter| parameter.key == key) else {
         return say!("{key}={value}", "{key}={value}");
@@ -138,7 +138,7 @@ pub fn why_disabled(scenario: &Scenario, parameter: &Parameter) -> Option<Text> 
             refusal = refusal.or(Some(protocol.conflict(&changed)?));
         }
     }
-    refusal.map(|why| in_words(*protocol, &why))
+    refusal.map(|why| with_labels(*protocol, &why))
 }
 
 fn choice_name(parameter: &Parameter, key: &'static str) -> Text {
@@ -146,8 +146,8 @@ fn choice_name(parameter: &Parameter, key: &'static str) -> Text {
     choices.iter().find(|choice| choice.key == key).map_or(Text::same(key), |choice| choice.name.clone())
 }
 
-/// A reason in which settings stand as links write them, `style=orchestrated`, in the form's own words.
-fn in_words(protocol: &dyn Protocol, why: &Text) -> Text {
+/// Replaces link notation in a reason (`style=orchestrated`) with the form's labels.
+fn with_labels(protocol: &dyn Protocol, why: &Text) -> Text {
     let is_written = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-=".contains(letter);
     let mut said = why.clone();
     for written in why.en.split(|letter| !is_written(letter)) {
@@ -159,6 +159,6 @@ fn in_words(protocol: &dyn Protocol, why: &Text) -> Text {
     said
 }
 
-fn gone() -> Text {
+fn missing_fault() -> Text {
     Text::new("That fault is no longer in the list.", "该故障已不在列表中。")
 }

@@ -1,14 +1,14 @@
-//! What each order does to the page's state.
+//! Commands from an embed's host page.
 
 use super::{Place, State, Theme, address, words};
 use faultline_scenario::link::{Link, Range};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 
-/// What the page around a frame can ask of it.
+/// A command from the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Order {
-    /// The host wants to hear how the run goes.
+    /// Subscribes the host to playback updates.
     Hello,
     /// Plays on, or from one instant to another.
     Play(Range),
@@ -18,12 +18,12 @@ pub enum Order {
     SeekEvent(EventIndex),
     /// Opens another link.
     Load(String),
-    /// Brings back what a reader had made of the run when the frame was closed: an edit of the author's run.
+    /// Restores a reader's edit of the author's run after the embed was unloaded.
     Return(String),
     Theme(Theme),
 }
 
-/// Whether playing came to its end by itself.
+/// Whether playback reached its end.
 pub fn has_played(state: &State) -> bool {
     let bench = &state.bench;
     let rests = !bench.touched && bench.is_played();
@@ -31,10 +31,10 @@ pub fn has_played(state: &State) -> bool {
 }
 
 impl State {
-    /// Does what the page around the frame asks.
+    /// Applies a host command.
     pub fn obey(&mut self, order: &Order) {
         match order {
-            // Whoever answers says so elsewhere.
+            // The reply is sent elsewhere.
             Order::Hello => {}
             Order::Play(range) => self.play(*range),
             Order::Pause => self.bench.pause(),
@@ -50,7 +50,7 @@ impl State {
         }
     }
 
-    /// Plays on; from the beginning of what plays if that is asked for, or if all of it was played.
+    /// Resumes playback, or restarts it if requested or finished.
     fn play(&mut self, range: Range) {
         let bench = &mut self.bench;
         if range != Range::default() {
@@ -60,7 +60,7 @@ impl State {
         bench.play();
     }
 
-    /// Puts the run of a reader who has come back on the screen, over its author's, at the instant where it was left.
+    /// Restores a reader's run and playhead on top of the author's run.
     fn bring_back(&mut self, link: &str) {
         let Ok(link) = Link::read(link, address::CATALOGUE) else { return };
         if self.place != Place::Scenario {

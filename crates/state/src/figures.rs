@@ -5,7 +5,7 @@ use faultline_scenario::run::Run;
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 
-/// An amount with its unit, set apart, a time to three digits: "12 ms", "1.5".
+/// An amount with its unit; times have three significant digits: "12 ms", "1.5".
 pub fn amount(value: u64, unit: Unit) -> String {
     match unit {
         Unit::Micros => Span::micros(value).short(),
@@ -13,14 +13,14 @@ pub fn amount(value: u64, unit: Unit) -> String {
     }
 }
 
-/// A cost as words: "12ms", "1.5", "for ever", "still going on: 3s".
+/// A measured value as text: "12 ms", "1.5", "forever", "3 s, ongoing".
 pub fn value(measure: &Measure) -> Text {
     let plain = |value: u64| amount(value, measure.unit);
     match (measure.extent, measure.value) {
-        (Extent::ForEver, _) => Text::new("for ever", "永远"),
+        (Extent::ForEver, _) => Text::new("forever", "永久"),
         (Extent::GoesOn, Some(value)) => {
             let value = plain(value);
-            say!("{value}, going on", "{value}，仍在继续")
+            say!("{value}, ongoing", "{value}，仍在持续")
         }
         (Extent::Over, Some(value)) => {
             let value = plain(value);
@@ -38,7 +38,7 @@ pub fn answering(run: &Run) -> Vec<Text> {
     }
     let line = |measure: &Measure| {
         let (name, value) = (&measure.name, value(measure));
-        say!("{name}: {value}", "{}：{}", name.zh, value.zh)
+        say!("{name}: {value}", "{name:#}：{value:#}")
     };
     run.measures().iter().filter(|measure| wanted.contains(&&*measure.id)).map(line).collect()
 }

@@ -1,19 +1,19 @@
-//! Which piece of waiting work a frame does next, so that no frame takes long. All times are real milliseconds.
+//! The frame scheduler: picks the next task so that no frame runs long. Times are wall-clock milliseconds.
 
-/// What work is for, the most urgent first.
+/// Task priorities, highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Priority {
-    /// The pen follows the visitor's hand.
+    /// The playhead follows the pointer.
     Input,
     /// The marks that are in view.
     Picture,
-    /// The words on them, the sentence and the panels.
+    /// Labels, narration and panels.
     Detail,
     /// What may come into view next.
     Idle,
 }
 
-/// What a piece leaves for the browser to do, the least first.
+/// The rendering cost that a task leaves to the browser, lowest first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cost {
     /// Nothing: it leaves the document alone.
@@ -21,14 +21,14 @@ pub enum Cost {
     Computes,
     /// About as much again as it takes itself.
     Writes,
-    /// Components are drawn again.
+    /// Components re-render.
     Renders,
-    /// More than is known before: it ends its frame.
+    /// Unpredictable, so it ends the frame.
     FillsFrame,
 }
 
 impl Cost {
-    /// How early in a frame such a piece may begin, and any piece directly after it.
+    /// The latest time in a frame at which such a task, or the one after it, may start.
     fn budget_ms(self) -> f64 {
         match self {
             Cost::Computes => 5.0,
@@ -38,13 +38,13 @@ impl Cost {
     }
 }
 
-/// What has waited longer than this is late, and takes turns with more urgent work.
+/// A task that has waited longer than this is starved, and alternates with higher-priority work.
 pub const WAIT_MS_MAX: f64 = 100.0;
-/// Late details get one frame of so many, and one of so many while the picture waits too.
+/// Starved detail tasks get one frame in this many; fewer while the picture is waiting too.
 const TURN: u32 = 2;
 const TURN_BESIDE_PICTURE: u32 = 8;
 
-/// Work that waits.
+/// A pending task.
 #[derive(Clone, Copy, Debug)]
 pub struct Waiting {
     pub priority: Priority,
@@ -52,7 +52,7 @@ pub struct Waiting {
     pub since_ms: f64,
 }
 
-/// What a frame has done so far, and what it needs to know of those before.
+/// The current frame's progress, and state carried over from earlier frames.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Frame {
     start_ms: f64,
@@ -60,7 +60,7 @@ pub struct Frame {
     has_written: bool,
     has_input: bool,
     follows_input: bool,
-    /// So many frames ago a late detail had its turn.
+    /// Frames since a starved detail task last ran.
     since_turn: u32,
 }
 
@@ -72,12 +72,12 @@ impl Frame {
         Frame { start_ms, follows_input: self.has_input, since_turn, ..Frame::default() }
     }
 
-    /// The place of what to do now, and the frame with that done; none if the frame is over. `waiting` is sorted by priority,
+    /// The index of the next task and the updated frame; `None` if the frame is over. `waiting` is sorted by priority,
     /// then by cost.
     pub fn next(self, waiting: &[Waiting], now_ms: f64) -> Option<(usize, Frame)> {
         let picture = waiting.iter().find(|work| work.priority == Priority::Picture);
         let late = self.late(waiting, if picture.is_some() { TURN_BESIDE_PICTURE } else { TURN });
-        // Marks for a place that the hand leaves are drawn in vain, so the hand goes first for a while.
+        // Marks for a position that the pointer is leaving are wasted, so input goes first for a while.
         let presses = |work: &Waiting| work.cost > Cost::Computes || self.waited_ms(work) > WAIT_MS_MAX / 2.0;
         let input_waits = self.follows_input && picture.is_some_and(presses);
         let place =
@@ -97,7 +97,7 @@ impl Frame {
         self.start_ms - work.since_ms
     }
 
-    /// The detail that has waited longest, if it is late and it is its turn.
+    /// The oldest detail task, if it is starved and its turn has come.
     fn late(self, waiting: &[Waiting], turn: u32) -> Option<usize> {
         let details = waiting.iter().enumerate().filter(|(_, work)| work.priority == Priority::Detail);
         let (place, oldest) = details.min_by(|(_, a), (_, b)| a.since_ms.total_cmp(&b.since_ms))?;
@@ -117,7 +117,7 @@ impl Frame {
 mod tests {
     use super::{Cost::*, Priority::*, *};
 
-    /// What each of 40 frames does of work that never ends, where every piece takes so long.
+    /// The tasks that each of 40 frames runs from an endless queue, given a task's duration.
     fn frames(work: &[(Priority, Cost)], piece_ms: f64) -> Vec<Vec<Priority>> {
         let waiting: Vec<_> = work.iter().map(|&(priority, cost)| Waiting { priority, cost, since_ms: 0.0 }).collect();
         let mut frame = Frame::default();

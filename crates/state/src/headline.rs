@@ -26,7 +26,7 @@ impl Line<'_> {
     }
 }
 
-/// What is said of a run at a glance.
+/// A run's verdicts at a glance.
 pub struct Headline<'a> {
     /// The property that the question is about.
     pub asked: Line<'a>,

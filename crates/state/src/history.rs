@@ -1,4 +1,4 @@
-//! Undo and redo: of faults, parameters and seed. Each step keeps the instant it was made at and what it did.
+//! Undo and redo of scenario edits. Each entry keeps its playhead and description.
 
 use faultline_scenario::Scenario;
 use faultline_sim::time::Instant;
@@ -12,19 +12,19 @@ const UNDO_MAX: usize = 100;
 #[derive(Clone)]
 pub struct Past {
     pub scenario: Scenario,
-    /// Where the pen stood.
+    /// The playhead at the time of the edit.
     pub at: Instant,
     pub event: EventIndex,
-    /// What the edit did, as a noun phrase: "crash c at 12ms".
+    /// The edit's description.
     pub edit: Text,
 }
 
-/// What can be undone and redone, the latest last.
+/// The undo and redo stacks.
 #[derive(Clone, Default)]
 pub struct History {
     undo: Vec<Past>,
     redo: Vec<Past>,
-    /// Raised at every change, so that two histories compare in one step.
+    /// Incremented on every change, for cheap comparison.
     version: u32,
 }
 
@@ -35,7 +35,7 @@ impl PartialEq for History {
 }
 
 impl History {
-    /// An edit is about to be made.
+    /// Records the state before an edit.
     pub fn edited(&mut self, before: Past) {
         self.version += 1;
         self.redo.clear();
@@ -45,7 +45,7 @@ impl History {
         }
     }
 
-    /// Takes the last edit back: gives the scenario before it, and keeps `now` for redoing.
+    /// Undoes the last edit: returns the previous scenario and saves `now` for redo.
     pub fn undo(&mut self, now: Past) -> Option<Past> {
         let past = self.undo.pop()?;
         self.version += 1;
@@ -53,7 +53,7 @@ impl History {
         Some(past)
     }
 
-    /// Makes the last edit that was taken back again.
+    /// Redoes the last undone edit.
     pub fn redo(&mut self, now: Past) -> Option<Past> {
         let past = self.redo.pop()?;
         self.version += 1;
@@ -71,17 +71,17 @@ impl History {
         self.undo.last()
     }
 
-    /// Whether an edit of this name was made and not taken back.
+    /// Whether an edit with this name is on the undo stack.
     pub fn has(&self, edit: &Text) -> bool {
         self.undo.iter().any(|past| past.edit == *edit)
     }
 
-    /// What undoing would undo.
+    /// The description of the next undo.
     pub fn next_undo(&self) -> Option<&Text> {
         self.undo.last().map(|past| &past.edit)
     }
 
-    /// What redoing would redo.
+    /// The description of the next redo.
     pub fn next_redo(&self) -> Option<&Text> {
         self.redo.last().map(|past| &past.edit)
     }

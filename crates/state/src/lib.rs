@@ -1,4 +1,4 @@
-//! The page's one state, and the actions that change it: all that the page decides, without the DOM.
+//! The app's state and the actions that change it, independent of the DOM.
 
 pub mod action;
 pub mod address;
@@ -46,45 +46,45 @@ use std::rc::Rc;
 pub enum Place {
     /// A live run and the table of contents.
     Front,
-    /// One scenario with everything around it.
+    /// A scenario's page.
     Scenario,
-    /// Ways to do one thing, side by side.
+    /// A side-by-side comparison of strategies.
     Comparison(ComparisonHandle),
     /// A design of the shop under a load.
     Shop(Shared<Design>),
-    /// A history that somebody brings: what the address has of it, which is nothing of a file.
+    /// The history checker, with the history packed in the URL; empty for an uploaded file.
     History(Rc<str>),
-    /// A link that cannot be opened, its text after the `#` kept, with what is wrong.
+    /// An invalid link: its URL fragment and the parse error.
     Trouble { text: Rc<str>, problem: Rc<ParseError> },
 }
 
-/// Ink on paper, or the other way round.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the system setting.
     #[default]
     Auto,
     Light,
     Dark,
 }
 
-/// How much stands around the flow, and what the reader may do: part of the link.
+/// Embedding options; part of the link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Frame {
-    /// Caption, flow, one row.
+    /// Shows only the caption, the flow and one row of controls.
     pub embedded: bool,
     pub read_only: bool,
-    /// Begins again after its end.
+    /// Loops playback.
     pub repeats: bool,
-    /// Nothing but this picture.
+    /// Shows only this picture.
     pub only: Option<Picture>,
 }
 
-/// What opens below or beside the picture, one at a time; what is open is part of the link.
+/// A panel below or beside the picture. One is open at a time, and it is part of the link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     Events,
-    /// The messages, where something else stands in their place.
+    /// The message flow, when another picture takes its place.
     Messages,
     Faults,
     Parameters,
@@ -108,7 +108,7 @@ impl Section {
         Section::Modelled,
     ];
 
-    /// Those that can show something of a run.
+    /// The sections that apply to a run.
     pub fn of(run: &Run) -> impl Iterator<Item = Section> {
         let has_charts = run.has_charts();
         Section::ALL.into_iter().filter(move |section| has_charts || *section != Section::Charts)
@@ -149,21 +149,21 @@ impl Section {
     }
 }
 
-/// What stands unfolded on the front page: it is found so by whoever comes back.
+/// The expanded rows of the front page, kept across navigation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unfolded {
     /// The number of a subject.
     pub subject: Option<usize>,
-    /// The id of a protocol, in the list of all scenarios.
+    /// The ID of a protocol, in the list of all scenarios.
     pub protocol: Option<&'static str>,
 }
 
-/// A sentence for the live region; the number tells two equal sentences apart.
+/// An announcement for the live region; the number distinguishes repeats.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Saying {
     pub number: u32,
     pub text: Text,
-    /// Shown for a moment too: what an edit did, what was undone.
+    /// Whether it is also shown as a toast.
     pub notice: bool,
 }
 
@@ -173,42 +173,42 @@ impl Default for Saying {
     }
 }
 
-/// Everything that can change.
+/// The whole app state.
 #[derive(Clone)]
 pub struct State {
     pub language: Language,
     pub theme: Theme,
     pub frame: Frame,
     pub place: Place,
-    /// The run on the screen, with all that belongs to it. The front page has one too.
+    /// The player state. The front page has one too.
     pub bench: Bench,
     pub unfolded: Unfolded,
     pub saying: Saying,
-    /// What happened at the pen is said when it is known.
+    /// Announce the event at the playhead once its scene is computed.
     pub says_when_shown: bool,
-    /// What was last searched for.
+    /// The latest search.
     pub inquiry: Option<Shared<Inquiry>>,
-    /// What was last searched for the strip under the scrubber, while that is open.
+    /// The latest search for the strip under the scrubber, while that is open.
     pub strip: Option<Shared<Inquiry>>,
-    /// The panel is open in which the run is handed to others.
+    /// Whether the share panel is open.
     pub shares: bool,
-    /// The run is on the stage.
+    /// Set in presentation mode.
     pub stage: Option<Presented>,
-    /// What was collected for a talk, or came with its link.
+    /// The talk being assembled, or the one from the link.
     pub talk: Rc<Talk>,
     /// The help sheet is open.
     pub help: bool,
-    /// Raised by everything that does more than move the pen: where it stands, what is around the flow may follow.
+    /// Incremented by every action that does more than move the playhead.
     pub acts: u32,
-    /// Raised by every act that adds to the browser's history.
+    /// Incremented by every action that adds a browser history entry.
     pub visits: u32,
-    /// Less motion is wanted: runs do not play by themselves.
+    /// `prefers-reduced-motion`: runs do not autoplay.
     pub still: bool,
-    /// The page stands in a frame of another page.
+    /// Whether the app is in an iframe.
     pub framed: bool,
 }
 
-/// What the browser says when the page is opened; see the fields of [`State`].
+/// The browser environment at startup; see the fields of [`State`].
 #[derive(Clone, Copy)]
 pub struct Browser {
     pub language: Language,
@@ -217,7 +217,7 @@ pub struct Browser {
     pub framed: bool,
 }
 
-/// A comparison; equal only to itself.
+/// A comparison, compared by identity.
 #[derive(Clone, Copy)]
 pub struct ComparisonHandle(pub &'static Comparison);
 
@@ -227,7 +227,7 @@ impl PartialEq for ComparisonHandle {
     }
 }
 
-/// A catalogue entry; equal only to itself.
+/// A catalogue scenario, compared by identity.
 #[derive(Clone, Copy)]
 pub struct EntryHandle(pub &'static Entry);
 

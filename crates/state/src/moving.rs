@@ -1,4 +1,4 @@
-//! Where the playhead goes: by events, by key steps, and after an edit.
+//! Playhead movement: by event, by key event, and after an edit.
 
 use super::action::Move;
 use super::verdict::{decided_at, outcome};
@@ -54,8 +54,7 @@ pub fn first_difference(old: &Run, new: &Run) -> Option<EventIndex> {
     Some(new.trace.event_of(step))
 }
 
-/// Where the pen stands in the new run after an edit of faults: at its instant, or at the first step that differs if
-/// that lies before it.
+/// The playhead after a fault edit: the same time, or the first differing event if that is earlier.
 pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
     match first_difference(old, new) {
         Some(differs) if differs <= cursor => differs,
@@ -63,8 +62,8 @@ pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
     }
 }
 
-/// Where a changed run begins to tell what the change did: at the key step before its verdict was decided in the old run, and not
-/// before the two part.
+/// Where an edited run's replay starts: the key event before the old verdict was decided, but not before the runs
+/// diverge.
 pub fn telling(old: &Run, new: &Run) -> EventIndex {
     let decided =
         old.asked().map(|judged| decided_at(old, judged)).map_or(Instant::START, |event| old.trace.event(event).at);
@@ -72,18 +71,18 @@ pub fn telling(old: &Run, new: &Run) -> EventIndex {
     first_difference(old, new).unwrap_or(0).max(step)
 }
 
-/// How a changed run ends in what it is asked about, if the old one ended otherwise.
+/// The edited run's headline verdict, if it changed.
 pub fn news(old: &Run, new: &Run) -> Option<&'static Text> {
     let says = |run: &Run| run.asked().map(|judged| outcome(run, judged).1);
     says(new).filter(|says_new| says(old) != Some(says_new))
 }
 
-/// Where the pen stands after a change of parameters or seed: at its instant, or at the end of a shorter run.
+/// The playhead after a parameter or seed change: the same time, or the end of a shorter run.
 pub fn at_instant(new: &Run, at: Instant) -> EventIndex {
     new.trace.event_at(at)
 }
 
-/// The event, if it still stands at its instant; else the last one at that instant.
+/// The event if its time is unchanged, or else the last event at that time.
 pub fn at_event(run: &Run, event: EventIndex, at: Instant) -> EventIndex {
     let same = event < run.len() && run.trace.event(event).at == at;
     if same { event } else { at_instant(run, at) }

@@ -1,4 +1,4 @@
-//! What a speaker does: a press, a sentence. The run is the page's own, and so is its state.
+//! Presentation mode: one sentence per key press, on the app's own run and state.
 
 use super::{State, address};
 use faultline_scenario::link::Link;
@@ -7,39 +7,39 @@ use faultline_scenario::talk::Talk;
 use faultline_sim::trace::EventIndex;
 use std::rc::Rc;
 
-/// One thing that a speaker does.
+/// A presentation command.
 #[derive(Clone)]
 pub enum Command {
-    /// Puts the run on the stage. The page will be left as it is now.
+    /// Presents the current run.
     Begin(Before),
-    /// Puts the first scene of the collected talk on the stage.
+    /// Presents the talk from its first scene.
     Talk(Before),
     Onward,
     Back,
     Leave,
-    /// Changes what is collected for a talk.
+    /// Replaces the talk being assembled.
     Collect(Rc<Talk>),
 }
 
-/// What is lost of a page that leaves the document for a while.
+/// DOM state to restore when the presentation ends.
 #[derive(Clone, Default, PartialEq)]
 pub struct Before {
-    /// The id of what had the focus.
+    /// The ID of what had the focus.
     pub focused: String,
     /// How far it was scrolled, in pixels.
     pub scrolled_px: f64,
 }
 
-/// How it stands on the stage.
+/// The state of a presentation.
 #[derive(Clone, PartialEq)]
 pub struct Presented {
-    /// The scene of the talk, by its place; none if one run is shown by itself.
+    /// The index of the talk's scene; `None` for a single run.
     pub scene: Option<usize>,
-    /// The question stands there, and the run waits.
+    /// Whether the question is shown and the run has not started.
     pub asks: bool,
     /// Where the run begins.
     pub from: EventIndex,
-    /// Where the pen stood before: whoever leaves at the question finds it there.
+    /// The playhead before the presentation, restored on leaving at the question.
     pub stood: EventIndex,
     /// The page as it was before.
     pub before: Before,
@@ -48,7 +48,7 @@ pub struct Presented {
 /// The event of the next sentence, if there is one.
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
     let bench = &state.bench;
-    // What is told of the very beginning comes after the question.
+    // The first event is narrated after the question.
     let opens = presented.asks && bench.run.story().is_step(bench.cursor);
     let next = if opens { Some(bench.cursor) } else { bench.run.story().next_step(bench.cursor) };
     next.filter(|event| *event <= bench.plays_to())
@@ -59,7 +59,7 @@ fn previous(run: &Run, from: EventIndex, event: EventIndex) -> Option<EventIndex
     run.story().previous_step(event).filter(|step| *step >= from)
 }
 
-/// Does it.
+/// Applies the command.
 pub fn act(state: &mut State, command: &Command) {
     match (command, state.stage.clone()) {
         (Command::Begin(before), _) => begin(state, before),
@@ -84,7 +84,7 @@ fn begin(state: &mut State, before: &Before) {
     state.stage = Some(Presented { scene: None, asks: true, from, stood, before: before.clone() });
 }
 
-/// Puts a scene of the talk on the stage: its question, or its last sentence for whoever comes back to it.
+/// Shows a scene of the talk: its question, or its last sentence when stepping back.
 pub fn show(state: &mut State, scene: usize, before: &Before, at_end: bool) {
     let talk = state.talk.clone();
     let Some(shown) = talk.scenes.get(scene) else { return };
@@ -136,7 +136,7 @@ fn back(state: &mut State, stage: Presented) {
     }
 }
 
-/// Back to the page: at the instant on the stage, or where the pen was if nothing was shown yet.
+/// Ends the presentation, and restores the playhead if the run has not started.
 fn leave(state: &mut State, stage: &Presented) {
     if stage.asks {
         state.bench.seek(stage.stood);

@@ -1,4 +1,4 @@
-//! What each action does to the state.
+//! The reducer.
 
 use super::action::{Action, Move};
 use super::bench::{Bench, EARLIER_MAX, Popover, Preview};
@@ -31,7 +31,7 @@ impl State {
         Some(state)
     }
 
-    /// Whether an action changes nothing: then nothing is drawn again.
+    /// Whether an action is a no-op, which skips rendering.
     fn ignores(&self, action: &Action) -> bool {
         let bench = &self.bench;
         match action {
@@ -144,7 +144,7 @@ impl State {
             Action::Redo => self.travel(true),
             Action::Reopen(run) => {
                 self.visits += 1;
-                let past = self.past(Text::new("Opening an earlier run", "打开之前的运行"));
+                let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));
                 self.bench.history.edited(past);
                 let at = self.bench.at();
                 self.bench.install(run, |new, _| moving::at_instant(new, at));
@@ -200,19 +200,19 @@ impl State {
         }
     }
 
-    /// Puts a sentence into the live region.
+    /// Announces a message in the live region.
     pub fn say(&mut self, text: Text) {
         self.saying = Saying { number: self.saying.number.wrapping_add(1), text, notice: false };
         self.says_when_shown = false;
     }
 
-    /// Says a sentence, and shows it for a moment.
+    /// Announces a message and shows it as a toast.
     pub fn notify(&mut self, text: Text) {
         self.say(text);
         self.saying.notice = true;
     }
 
-    /// Says what happened at the pen, as soon as it is known.
+    /// Announces the event at the playhead once its scene is computed.
     pub fn say_scene(&mut self) {
         if self.bench.behind {
             self.says_when_shown = true;
@@ -222,7 +222,7 @@ impl State {
         self.say(text);
     }
 
-    /// The pen got to an event while playing.
+    /// Playback reached an event.
     fn reach(&mut self, event: EventIndex) {
         let bench = &mut self.bench;
         bench.seek(event);
@@ -235,7 +235,7 @@ impl State {
         }
     }
 
-    /// One step of the pen by hand.
+    /// A manual step of the playhead.
     pub fn step(&mut self, by: Move) {
         let bench = &mut self.bench;
         bench.touch();
@@ -271,8 +271,8 @@ impl State {
         Past { scenario: self.bench.run.scenario.clone(), at: self.bench.at(), event: self.bench.cursor, edit }
     }
 
-    /// Plays on, or shows what that leads to where nothing may move by itself. What is over already plays again from where the
-    /// change tells.
+    /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
+    /// takes effect.
     fn go_on(&mut self) {
         let bench = &mut self.bench;
         // A bare frame has no pause button.
@@ -287,8 +287,8 @@ impl State {
         bench.playing = !bench.is_played();
     }
 
-    /// An edit: the future is computed anew at once, the old one stays as a ghost, what played goes on. What was offered under
-    /// a name stands there with a way back, and needs no notice. Says whether it was made.
+    /// Applies an edit and reruns the scenario; the old run stays as a ghost. A named suggestion has its own undo
+    /// button, so it gets no toast. Returns whether the edit was valid.
     fn change(&mut self, change: &Change, name: Option<Text>) -> bool {
         match edit(&self.bench.run, change) {
             Err(why) => {
@@ -296,7 +296,7 @@ impl State {
                 return false;
             }
             Ok(Edited { scenario, what, keeps_past }) => {
-                // Whoever breaks the front page's run goes on with it on a page of its own.
+                // An edit on the front page continues on the scenario's page.
                 if self.place == Place::Front {
                     self.place = Place::Scenario;
                     self.visits += 1;
@@ -320,13 +320,13 @@ impl State {
         true
     }
 
-    /// Puts the run that the link opened with back on the screen; undoing leads from it to the visitor's.
+    /// Restores the link's original run, as an undoable edit.
     fn restore(&mut self) {
         self.put((*self.bench.author).clone(), words::AUTHORS_RUN);
         self.notify(words::RESTORED);
     }
 
-    /// Another scenario in place of the one on the bench, as an edit: the pen keeps its instant.
+    /// Replaces the scenario as an edit; the playhead keeps its time.
     pub fn put(&mut self, scenario: Scenario, edit: Text) {
         let past = self.past(edit);
         let at = past.at;
@@ -334,7 +334,7 @@ impl State {
         self.bench.install(beginning::begin(scenario), |new, _| moving::at_instant(new, at));
     }
 
-    /// Takes an edit back, or makes it again; the instant comes back with it.
+    /// Undoes or redoes an edit, and restores its playhead.
     fn travel(&mut self, forward: bool) {
         let now = self.past(Text::same(""));
         let history = &mut self.bench.history;
@@ -346,21 +346,21 @@ impl State {
         self.bench.install(run, |new, _| moving::at_event(new, past.event, past.at));
         let edit = past.edit;
         self.say(match forward {
-            true => say!("Done again: {edit}", "已重做：{}", edit.zh),
+            true => say!("Redone: {edit}", "已重做：{}", edit.zh),
             false => say!("Undone: {edit}", "已撤销：{}", edit.zh),
         });
     }
 }
 
 impl Bench {
-    /// The visitor acts: the ghost and the popover go.
+    /// Clears the ghost and the popover on user input.
     pub fn touch(&mut self) {
         self.touched = true;
         self.ghost = None;
         self.leave();
     }
 
-    /// The pen stands where it is.
+    /// Stops at the current playhead.
     pub fn pause(&mut self) {
         self.playing = false;
         self.touched = true;
@@ -375,7 +375,7 @@ impl Bench {
         }
     }
 
-    /// Puts another run on the screen, the old one as its ghost and among the earlier ones.
+    /// Shows another run; the old one becomes its ghost and an earlier run.
     fn install(&mut self, run: Shared<Run>, place: impl FnOnce(&Run, &Run) -> EventIndex) {
         self.touch();
         let old = self.run.clone();
@@ -392,14 +392,14 @@ impl Bench {
         self.seek(event);
     }
 
-    /// A run that leaves the screen stands among the earlier ones.
+    /// Adds a run to the earlier runs.
     pub fn remember(&mut self, run: &Shared<Run>) {
         self.earlier.retain(|(earlier, _)| earlier.digest != run.digest);
         self.earlier.insert(0, (run.clone(), Rc::new(Thumbnail::of(run))));
         self.earlier.truncate(EARLIER_MAX);
     }
 
-    /// A comparison goes with the run: the same edit under the other protocol. A run of the same protocol stays as it is.
+    /// Applies the same edit to the compared protocol. A compared run of the same protocol is unchanged.
     fn follow(&mut self, old: &Run) {
         let id = |run: &Run| run.scenario.protocol.id();
         let Some(compared) = &self.compared else { return };

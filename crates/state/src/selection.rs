@@ -1,12 +1,12 @@
-//! What the visitor points at. One selection serves flow, table, narration and verdicts.
+//! The selection, shared by the flow, the table, the narration and the verdicts.
 
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
 
-/// The one thing selected; indices are of the run on the bench.
+/// The selected item; indices refer to the current run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Selection {
-    /// Nothing: the step at the pen is what everything speaks of.
+    /// No selection: views follow the playhead.
     #[default]
     None,
     Event(EventIndex),
@@ -19,11 +19,11 @@ pub enum Selection {
     Sweep(Sweep),
 }
 
-/// Something that can be broken.
+/// A fault target.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Target {
     Message(MessageIndex),
-    /// A node at the step nearest to where the visitor pointed on its lifeline: the verbs say "before" and "after" it.
+    /// A node at the event nearest to the pointer; faults go before or after that event.
     Node {
         node: NodeId,
         event: EventIndex,
@@ -39,16 +39,16 @@ impl From<Target> for Selection {
     }
 }
 
-/// What dragging marks.
+/// A time span selected by dragging.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sweep {
-    /// Along a lifeline, from one instant to another: a pause, a time down.
+    /// Along a lifeline: a pause or an outage.
     Along { node: NodeId, from: Instant, to: Instant },
-    /// Across the gap between lanes: nothing passes between the two sides.
+    /// Across lanes: a partition.
     Across { sides: [Vec<NodeId>; 2], from: Instant, to: Instant },
 }
 
-/// Where a popover stands: a rectangle in pixels of the viewport, which it must not cover.
+/// The popover's anchor: a rectangle in viewport pixels that it must not cover.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Anchor {
     pub left: f64,

@@ -1,9 +1,9 @@
-//! Values that are shared and never change, so that "the same" is a comparison of addresses.
+//! Immutable shared values, compared by pointer.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A shared value; equal only to itself, so that a view with the same run is not drawn again.
+/// A shared value, compared by identity so that views skip needless renders.
 pub struct Shared<T: ?Sized>(Rc<T>);
 
 impl<T> Shared<T> {

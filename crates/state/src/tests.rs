@@ -1,4 +1,4 @@
-//! What visitors do, as actions on the state.
+//! Tests of user actions on the state.
 
 use super::breaking::offers::offers;
 use super::breaking::purpose::{self, Purpose};
@@ -35,7 +35,7 @@ fn add(state: &State, fault: &str) -> Action {
 }
 
 #[test]
-fn an_address_is_written_as_it_was_read() {
+fn an_address_round_trips() {
     for link in ["1/", "1/2pc-all-yes", "1/2pc?seed=7&t=1ms&view=faults", "1/compare/locks", "1/nonsense?x"] {
         assert_eq!(address::of(&page(link)), link);
     }
@@ -75,7 +75,7 @@ fn a_resting_run_follows_a_setting_to_its_new_decisive_event() {
 }
 
 #[test]
-fn one_thing_is_open_beside_the_picture() {
+fn only_one_drawer_is_open_at_a_time() {
     let open = |State { bench, .. }: &State| (bench.section, bench.sheet, bench.legend);
     let legend = after(&page("1/2pc-all-yes?view=parameters"), Action::Legend(true));
     assert_eq!(open(&legend), (None, false, true));
@@ -85,7 +85,7 @@ fn one_thing_is_open_beside_the_picture() {
 }
 
 #[test]
-fn an_answer_goes_with_an_edit_and_comes_back_when_that_is_undone() {
+fn an_edit_hides_the_answer_and_undo_restores_it() {
     let opened = page("1/2pc-all-yes");
     let broken = after(&opened, add(&opened, "crash=c@3.7ms"));
     assert!(broken.bench.written().is_none() && address::of(&broken).contains("crash=c@3.7ms"));
@@ -96,13 +96,13 @@ fn an_answer_goes_with_an_edit_and_comes_back_when_that_is_undone() {
 }
 
 #[test]
-fn a_question_goes_with_the_fault_that_it_asks_about() {
+fn removing_its_fault_hides_the_question() {
     let calm = after(&page("1/redis-lock-pause"), Action::Change(Change::Remove(0)));
     assert_eq!(calm.bench.title(), calm.bench.run.scenario.protocol.name());
 }
 
 #[test]
-fn another_protocol_is_watched_until_it_has_acted() {
+fn switching_protocol_extends_the_time_limit() {
     let three_phase = address::CATALOGUE.protocol("3pc").expect("it is in the catalogue");
     let changed = after(&page("1/"), Action::Change(Change::Protocol(three_phase)));
     assert!(changed.place == Place::Scenario);
@@ -110,7 +110,7 @@ fn another_protocol_is_watched_until_it_has_acted() {
 }
 
 #[test]
-fn a_cure_is_offered_as_one_and_stands_as_done_once_it_is_taken() {
+fn a_fix_is_grouped_as_a_fix_and_marked_once_applied() {
     let opened = page("1/redis-lock-pause");
     purpose::find_out(&opened.bench);
     let purposes = purpose::known(&opened.bench).expect("they were found out");
@@ -226,11 +226,13 @@ fn a_setting_is_disabled_if_it_has_no_effect_or_no_other_value() {
 }
 
 #[test]
-fn the_users_are_not_the_first_thing_to_break() {
+fn default_faults_target_servers_before_clients() {
     let opened = page("1/service-chain-nine-calls?t=0ms");
     let names: Vec<Text> = offers(&opened.bench, &[]).into_iter().map(|offer| offer.name).collect();
-    assert_eq!(names[0].en, "Crash a");
-    assert!(names.iter().all(|name| name.en != "Cut u off"));
+    let topology = &opened.bench.run.topology;
+    let name = |id: &str| topology.display_name(topology.named(id).expect(id));
+    assert_eq!(names[0].en, format!("Crash {}", name("a")));
+    assert!(names.iter().all(|offered| offered.en != format!("Isolate {}", name("u"))));
 }
 
 #[test]
@@ -248,7 +250,7 @@ fn the_live_region_is_cleared_on_another_page() {
 }
 
 #[test]
-fn a_node_is_broken_after_what_it_has_just_done() {
+fn a_node_fault_is_injected_after_its_latest_event() {
     let bench = page("1/redis-lock-calm?retry=2s&seed=18&think=0ms&t=2ms").bench;
     let holder = bench.run.trace.event(bench.cursor - 1).node;
     assert_ne!(holder, bench.run.trace.event(bench.cursor).node);
@@ -256,7 +258,7 @@ fn a_node_is_broken_after_what_it_has_just_done() {
 }
 
 #[test]
-fn a_frame_stays_read_only_wherever_its_host_leads_it() {
+fn an_embed_stays_read_only_across_navigation() {
     let load = Action::Obey(Rc::new(Order::Load("1/3pc-all-yes".to_owned())));
     let led = after(&frame("1/2pc-all-yes?embed=1&readonly=1"), load);
     assert!(led.frame.embedded && led.bench.run.scenario.protocol.id() == "3pc");
@@ -264,7 +266,7 @@ fn a_frame_stays_read_only_wherever_its_host_leads_it() {
 }
 
 #[test]
-fn a_speaker_goes_back_over_the_same_sentences_and_leaves_the_pen_where_it_was() {
+fn presentation_steps_are_reversible_and_restore_the_playhead() {
     use presenting::Command::{Back, Begin, Leave, Onward};
     let opened = page("1/2pc-coordinator-dies?t=2ms");
     let mut state = opened.clone();
@@ -288,7 +290,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
 }
 
 #[test]
-fn a_link_may_ask_about_one_property_whatever_else_breaks() {
+fn a_link_selects_the_headline_property() {
     let opened = page("1/2pc-all-yes?about=agreement");
     let blocked = after(&opened, add(&opened, "crash=c@3.7ms"));
     assert_eq!(blocked.bench.run.asked().map(|judged| judged.property.id), Some("agreement"));

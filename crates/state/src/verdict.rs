@@ -1,4 +1,4 @@
-//! Verdicts as a reader at the pen may know them: before its step a violated property is "not broken yet".
+//! Verdicts relative to the playhead: before its violation, a property is "not violated yet".
 
 use super::{beginning, words};
 use faultline_check::{PropertyKind, Verdict};
@@ -7,20 +7,20 @@ use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
-/// How a property stands.
+/// The status of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
     Violated,
-    /// Awaited and not there by the end of the run.
+    /// A liveness property that is unmet at the end of the run.
     Open,
-    /// Not decided yet, or a possibility that did not show.
+    /// Not decided yet, or a reachability property that was not seen.
     Undecided,
-    /// A possibility that showed: neither good nor bad.
+    /// A reachability property that was seen: neither good nor bad.
     Seen,
     Holds,
 }
 
-/// How a property stands at the end of its run.
+/// A property's status at the end of its run.
 pub fn at_end(judged: &Judged) -> Standing {
     match judged.verdict {
         Verdict::Violated { .. } => Standing::Violated,
@@ -40,12 +40,12 @@ fn is_untested(run: &Run, judged: &Judged) -> bool {
     at_end(judged) == Standing::Holds && untriggered(run).next().is_some()
 }
 
-/// What has come true: a promise that holds, or a possibility.
+/// The status of a satisfied property, by its kind.
 fn held(judged: &Judged) -> Standing {
     if judged.property.kind == PropertyKind::Sometimes { Standing::Seen } else { Standing::Holds }
 }
 
-/// How a property stands after an event, in a word, and why.
+/// A property's status after an event, with its label and reason.
 pub fn at(run: &Run, judged: &Judged, cursor: EventIndex) -> (Standing, Text, Option<Text>) {
     let ended = cursor + 1 >= run.len();
     match &judged.verdict {
@@ -73,7 +73,7 @@ pub fn asked(run: &Run, judged: &Judged, _cursor: EventIndex) -> (Standing, &'st
     outcome(run, judged)
 }
 
-/// The step that decided a verdict, to go to.
+/// The event that decided a verdict.
 pub fn decided_at(run: &Run, judged: &Judged) -> EventIndex {
     match judged.verdict {
         Verdict::Violated { at, .. } => at,
@@ -81,7 +81,7 @@ pub fn decided_at(run: &Run, judged: &Judged) -> EventIndex {
     }
 }
 
-/// The verdict in a word, as it ends.
+/// The label of the final verdict.
 pub fn word(judged: &Judged) -> Text {
     match judged.verdict {
         Verdict::Holds if held(judged) == Standing::Seen => words::SEEN,
@@ -92,7 +92,7 @@ pub fn word(judged: &Judged) -> Text {
     }
 }
 
-/// The properties that both of two runs of one protocol are judged by and whose verdicts differ: how each ends here, and how there.
+/// The pairs of verdicts that differ between two runs of a protocol.
 pub fn changes<'a>(from: &'a Run, to: &'a Run) -> Vec<(&'a Judged, &'a Judged)> {
     let there = |judged: &Judged| to.verdicts.iter().find(|other| other.property.id == judged.property.id);
     let pairs = from.verdicts.iter().filter_map(|judged| Some((judged, there(judged)?)));

@@ -1,4 +1,4 @@
-//! What is indexed: every searchable text, with the scenarios that it leads to.
+//! The indexed passages: every searchable text, with the scenarios that it leads to.
 
 use crate::subjects::{Subject, numbered};
 use crate::topics::topics;

@@ -44,11 +44,11 @@ impl Page<'_> {
                         (self.search())
                         (self.task())
                         section.said id="answer" {
-                            h2 { (self.say("In thirty seconds", "三十秒讲清楚")) }
+                            h2 { (self.say("Thirty-second answer", "三十秒讲清楚")) }
                             p.narration.prose { (self.words(answer)) }
                         }
                         section.said id="follow-ups" {
-                            h2 { (self.say("What they ask next", "接着会问")) }
+                            h2 { (self.say("Follow-up questions", "常见追问")) }
                             div {
                                 @for (asked, thumbnail) in follow_ups.iter().zip(&self.runs.follow_ups) {
                                     (self.follow_up(asked, thumbnail))
@@ -95,16 +95,16 @@ impl Page<'_> {
     /// Links to the sections. They are named by kind, since their titles would give away the guess.
     fn contents(&self) -> Markup {
         let table = self.chapter.table.as_ref().map(|_| ("table", self.say("Compare", "对比")));
-        let before = [
-            ("calm", self.say("How it goes", "正常流程")),
-            ("guess", self.say("The failure", "故障")),
-            ("cure", self.say("The fix", "修复")),
-        ];
+        let (guess, cure) = match self.chapter.cure.is_trade_off {
+            true => (self.say("The partition", "网络分区"), self.say("The trade-off", "取舍")),
+            false => (self.say("The failure", "故障"), self.say("The fix", "修复")),
+        };
+        let before = [("calm", self.say("Normal case", "正常流程")), ("guess", guess), ("cure", cure)];
         let after = [
             ("search", self.say("Counterexamples", "搜索反例")),
             ("task", self.say("Your turn", "轮到你了")),
-            ("answer", self.say("In thirty seconds", "三十秒讲清楚")),
-            ("follow-ups", self.say("What they ask next", "接着会问")),
+            ("answer", self.say("Thirty-second answer", "三十秒讲清楚")),
+            ("follow-ups", self.say("Follow-up questions", "常见追问")),
         ];
         html! {
             nav.chapter-contents aria-label=(self.say("Contents", "目录")) {
@@ -121,9 +121,9 @@ impl Page<'_> {
                 summary { (self.words(&asked.question)) }
                 @if let Some(heard) = &asked.often_heard {
                     dl {
-                        dt { (self.say("Often heard", "常听到")) }
+                        dt { (self.say("Common answer", "常见回答")) }
                         dd.muted { (self.words(heard)) }
-                        dt { (self.say("Better", "更准确")) }
+                        dt { (self.say("Better answer", "更好的回答")) }
                         dd { (self.words(&asked.better)) }
                     }
                 } @else {
@@ -132,7 +132,7 @@ impl Page<'_> {
                 p {
                     a.proof href=(self.address(&format!("1/{}", asked.run))) {
                         (PreEscaped(thumbnail.svg()))
-                        (self.say("See it happen", "看这次运行"))
+                        (self.say("Watch the run", "查看运行过程"))
                     }
                 }
             }
@@ -162,7 +162,7 @@ impl Page<'_> {
                 p.following {
                     span { b { (number) " " (self.words(&subject.name)) } br; (self.words(&subject.question)) }
                     a.button href=(self.address(&format!("1/{}", subject.answer()))) {
-                        (self.say("Open in the app", "在实验室里打开"))
+                        (self.say("Open in the simulator", "在模拟器中打开"))
                     }
                 }
             }
@@ -187,8 +187,8 @@ impl Page<'_> {
                     }
                 }
                 details.scripted id="embed" {
-                    summary { (self.say("Put this chapter in your post", "把这一章放进你的文章")) }
-                    select.field aria-label=(self.say("Which part", "哪一部分")) {
+                    summary { (self.say("Embed this chapter", "嵌入本章")) }
+                    select.field aria-label=(self.say("Section to embed", "嵌入范围")) {
                         option value="" { (self.say("The whole chapter", "整章")) }
                     }
                     " "

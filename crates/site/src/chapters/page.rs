@@ -31,7 +31,7 @@ impl Page<'_> {
     }
 
     /// Text beside the run that it describes, embedded as `framed` with the playhead at `event`.
-    pub fn stage(&self, staged: &Staged, title: &str, told: &Markup, framed: &Link, event: EventIndex) -> Markup {
+    pub fn stage(&self, staged: &Staged, title: &str, content: &Markup, framed: &Link, event: EventIndex) -> Markup {
         let [source, whole] = [framed, &framed.clone().unframed()].map(|link| self.address(&link.to_string()));
         html! {
             section.with-run id=(staged.id) data-nodes=(staged.run.topology.nodes.len()) {
@@ -39,7 +39,7 @@ impl Page<'_> {
                 fault-line src=(source) theme="host" data-step=(event + 1) {
                     a href=(whole) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }
                 }
-                div.telling { (told) }
+                div.telling { (content) }
             }
         }
     }

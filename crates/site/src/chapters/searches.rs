@@ -6,7 +6,7 @@ use faultline_chapters::{Search, Table};
 use faultline_text::Text;
 use maud::{Markup, html};
 
-/// Where `static/chapter/worker.js` shows the outcome of an order.
+/// The element in which `static/chapter/worker.js` shows a result.
 fn status() -> Markup {
     html! { div.outcome role="status" { p.headline {} p.detail.small.muted {} } }
 }
@@ -20,15 +20,15 @@ fn without_pictures(search: Search) -> String {
 }
 
 impl Page<'_> {
-    /// Where a run that a search found is shown, with a link to it in the app.
+    /// The container for a counterexample, with a link to it in the app.
     fn finding(&self) -> Markup {
-        let open = self.say("Open this run in the laboratory", "在实验室里打开这次运行");
+        let open = self.say("Open this run in the simulator", "在模拟器中打开这次运行");
         html! { div.finding hidden { a.onward.small { (open) } } }
     }
 
     pub(super) fn table(&self, table: &Table) -> Markup {
         let (broken, held) = (self.say("can happen", "会发生"), self.say("none found", "未发现"));
-        let press = self.say("Press a cell to see what its search found.", "点任意一格，看它的搜索结果。");
+        let press = self.say("Select a cell to see its search result.", "点任意一格，看它的搜索结果。");
         let rows = html! {
             @for row in table.rows.iter() {
                 tr {
@@ -59,8 +59,7 @@ impl Page<'_> {
 
     pub(super) fn search(&self) -> Markup {
         let further = self.chapter.further.as_ref().zip(self.runs.further.as_ref());
-        let each =
-            self.say("Each small picture is a run that the search has tried.", "每张小图都是搜索试过的一次运行。");
+        let each = self.say("Each thumbnail is one run that the search tried.", "每张缩略图是搜索尝试过的一次运行。");
         html! {
             section.with-run id="search" data-nodes=(self.runs.cure.run.topology.nodes.len()) {
                 h2 { (self.say("Can it still go wrong?", "还会出错吗？")) }
@@ -70,7 +69,7 @@ impl Page<'_> {
                     @if let Some(((name, search), outcome)) = further { (self.searching(name, *search, outcome)) }
                     p {
                         a.onward.small href={ (self.address(self.chapter.search.run)) "&view=explore" } {
-                            (self.say("Search for other faults", "换别的故障再搜"))
+                            (self.say("Search with other faults", "搜索其他故障"))
                         }
                     }
                 }
@@ -83,7 +82,7 @@ impl Page<'_> {
         let search = self.chapter.search;
         html! {
             div.searching data-order=(json(&Order::Search { search, draw_every: 1 })) {
-                p.go.scripted { button.button.first { (self.say("Try the faults, one by one", "把故障逐个试一遍")) } }
+                p.go.scripted { button.button.first { (self.say("Search for a counterexample", "搜索反例")) } }
                 (status())
                 noscript {
                     p { (self.say("The search needs JavaScript, or the command line:", "搜索需要 JavaScript，或使用命令行：")) }
@@ -113,11 +112,11 @@ impl Page<'_> {
         let (task, staged) = (&self.chapter.task, &self.runs.task);
         let judge = Order::Judge { task: task.search, barred: task.barred.to_vec(), link: "" };
         let point = self.say(
-            "Or press a line or an arrow of the run, and choose what fails there.",
-            "也可以点图中的线或箭头，自己选那里出什么故障。",
+            "Or select a lifeline or an arrow and inject your own fault.",
+            "也可以点击图中的生命线或箭头，自己注入故障。",
         );
-        let (send, copied) = (self.say("Send your solution", "分享你的解法"), self.say("Link copied", "链接已复制"));
-        let told = html! {
+        let (send, copied) = (self.say("Share your solution", "分享你的解法"), self.say("Link copied", "链接已复制"));
+        let content = html! {
             p.narration { (self.words(&task.asks)) }
             ul.options {
                 @for (attempt, link) in task.attempts.iter().zip(&self.runs.attempts) {
@@ -129,10 +128,10 @@ impl Page<'_> {
             details { summary { (self.say("Hint", "提示")) } p { (self.words(&task.hint)) } }
             p.scripted {
                 button.quiet data-give-up data-order=(without_pictures(task.search)) {
-                    (self.say("Let the search solve it", "让搜索来解"))
+                    (self.say("Find a solution for me", "自动求解"))
                 }
             }
         };
-        self.stage(staged, &self.say("Your turn", "轮到你了"), &told, &staged.link, 0)
+        self.stage(staged, &self.say("Your turn", "轮到你了"), &content, &staged.link, 0)
     }
 }

@@ -1,4 +1,4 @@
-//! The stages that narrate a run: the normal case, the guess and the cure.
+//! The stages that narrate a run: the normal case, the guess and the fix.
 
 use super::page::Page;
 use super::runs::Staged;
@@ -11,8 +11,8 @@ use maud::{Markup, html};
 impl Page<'_> {
     pub(super) fn calm(&self) -> Markup {
         let (staged, story) = (&self.runs.calm, &self.chapter.calm);
-        let told = self.steps(story, &html! {}, &self.say("What can go wrong?", "它会出什么错？"));
-        self.stage(staged, &self.say("How it goes", "正常流程"), &told, &staged.bare(), story.steps[0].event)
+        let content = self.steps(story, &html! {}, &self.say("What can go wrong?", "哪里会出错？"));
+        self.stage(staged, &self.say("Normal case", "正常流程"), &content, &staged.bare(), story.steps[0].event)
     }
 
     /// The steps of a story, what goes `beneath` them, and the button that leads through them and then `onward`.
@@ -41,14 +41,18 @@ impl Page<'_> {
     pub(super) fn guess(&self) -> Markup {
         let (staged, guess) = (&self.runs.guess, &self.chapter.guess);
         let verdict = |place: usize| match place == guess.right {
-            true => self.say("You were right. ", "你猜对了。"),
+            true => self.say("Correct. ", "你猜对了。"),
             false => {
                 let right = &guess.options[guess.right];
                 self.words(&say!("The answer is “{right}”. ", "正确答案是“{}”。", right.zh))
             }
         };
+        let onward = match self.chapter.cure.is_trade_off {
+            true => self.say("What is the alternative?", "另一种选择呢？"),
+            false => self.say("How do you fix it?", "怎么解决？"),
+        };
         let because = html! { p.because { b {} (self.words(&guess.because)) } };
-        let told = html! {
+        let content = html! {
             div.undecided {
                 p.narration { (self.words(&guess.question)) }
                 ul.options {
@@ -65,38 +69,38 @@ impl Page<'_> {
                     " "
                     button.quiet data-again { (self.say("Guess again", "重猜")) }
                 }
-                (self.steps(&guess.story, &because, &self.say("How is it cured?", "怎么修？")))
+                (self.steps(&guess.story, &because, &onward))
             }
         };
         let title = self.say("What do you think?", "你猜会怎样？");
-        self.stage(staged, &title, &told, &staged.bare(), guess.story.steps[0].event)
+        self.stage(staged, &title, &content, &staged.bare(), guess.story.steps[0].event)
     }
 
     pub(super) fn cure(&self) -> Markup {
-        let (cure, cured) = (&self.chapter.cure, &self.runs.cure);
-        let variant = |staged: &Staged, event: EventIndex, words: &Text, is_cured: bool| {
-            let link = Link { only: cured.bare().only, ..staged.bare() };
+        let (cure, fixed) = (&self.chapter.cure, &self.runs.cure);
+        let variant = |staged: &Staged, event: EventIndex, words: &Text, is_fixed: bool| {
+            let link = Link { only: fixed.bare().only, ..staged.bare() };
             html! {
                 li {
-                    button.button.held[is_cured].broken[!is_cured]
-                        data-link=(link) data-step=(event + 1) aria-pressed=(is_cured) { (self.words(words)) }
+                    button.button.held[is_fixed && !cure.is_trade_off].broken[!is_fixed && !cure.is_trade_off]
+                        data-link=(link) data-step=(event + 1) aria-pressed=(is_fixed) { (self.words(words)) }
                 }
             }
         };
         let broken = self.chapter.guess.story.steps.last().map_or(0, |step| step.event);
-        let end = cured.link.at.map_or_else(|| cured.run.story().decisive, |at| cured.run.trace.event_at(at));
-        let told = html! {
+        let end = fixed.link.at.map_or_else(|| fixed.run.story().decisive, |at| fixed.run.trace.event_at(at));
+        let content = html! {
             p { (self.words(&cure.words)) }
             ul.options {
                 (variant(&self.runs.guess, broken, &cure.without, false))
-                (variant(cured, end, &cure.with, true))
+                (variant(fixed, end, &cure.with, true))
             }
             p {
-                a.onward.small href=(self.address(&cured.link.clone().unframed().to_string())) {
-                    (self.say("Open this run in the laboratory", "在实验室里打开这次运行"))
+                a.onward.small href=(self.address(&fixed.link.clone().unframed().to_string())) {
+                    (self.say("Open this run in the simulator", "在模拟器中打开这次运行"))
                 }
             }
         };
-        self.stage(cured, &self.words(&cure.title), &told, &cured.bare(), end)
+        self.stage(fixed, &self.words(&cure.title), &content, &fixed.bare(), end)
     }
 }

@@ -102,10 +102,10 @@ fn chips(run: &Run, edition: Edition) -> Markup {
 /// A property, its verdict and the reason.
 fn verdict(judged: &Judged, edition: Edition) -> Markup {
     let (verdict, why) = match &judged.verdict {
-        Verdict::Violated { why, .. } => (Text::new("violated", "被违反"), Some(why)),
-        Verdict::NotYet { why } => (Text::new("not by the end of the run", "运行结束前未达成"), Some(why)),
-        Verdict::NotSeen => (Text::new("not seen in this run", "本次运行未出现"), None),
-        Verdict::Holds => (Text::new("holds", "成立"), None),
+        Verdict::Violated { why, .. } => (words::VIOLATED, Some(why)),
+        Verdict::NotYet { why } => (words::NOT_BY_THE_END, Some(why)),
+        Verdict::NotSeen => (words::NOT_SEEN, None),
+        Verdict::Holds => (words::HOLDS, None),
     };
     html! {
         (edition.words(&judged.property.title)) (edition.words(&Text::new(": ", "："))) (edition.words(&verdict))

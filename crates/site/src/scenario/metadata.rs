@@ -1,4 +1,4 @@
-//! What machines read of a scenario's page: Open Graph tags, JSON-LD and oEmbed.
+//! A scenario page's metadata: Open Graph tags, JSON-LD and oEmbed.
 
 use super::page::Page;
 use crate::edition::alternates;

@@ -17,8 +17,8 @@ pub(super) fn find(address: &str, id: &str) -> Result<ComparisonHandle, Box<Pars
     Err(Box::new(ParseError {
         part: id.chars().take(60).collect(),
         range: start..start + id.len(),
-        what: Text::new("there is no comparison of this name", "没有这个名称的对比"),
-        mend: say!("There are {known}", "现有：{known}"),
+        what: Text::new("unknown comparison", "未知的对比"),
+        mend: say!("Expected one of: {known}", "可选值：{known}"),
         instead: None,
         nearest: None,
     }))

@@ -1,4 +1,4 @@
-//! The address: what stands after the `#` is the page that is shown. Reading it gives a state, a state writes it.
+//! Routing: conversion between the URL fragment and the app state.
 
 mod comparison;
 
@@ -19,10 +19,10 @@ pub const CATALOGUE: Catalogue = Catalogue(faultline_catalogue::CATALOGUE);
 /// The front page's address.
 pub const FRONT: &str = "1/";
 
-/// What the address of a comparison begins with.
+/// The prefix of a comparison's address.
 const COMPARISON: &str = "1/compare/";
 
-/// The address of the page for histories that people bring; a short one may follow it.
+/// The history checker's address; a short packed history may follow it.
 pub const HISTORY: &str = "1/history/";
 
 /// The scenario that runs on the front page.
@@ -75,7 +75,7 @@ pub fn visit(state: &State, text: &str) -> State {
     next.say(Text::NONE);
     let (path, query) = text.split_once('?').unwrap_or((text, ""));
     if matches!(path, "" | "1" | FRONT) {
-        if is_held(state) || asks_for_frame(query) {
+        if stays_embedded(state) || asks_for_frame(query) {
             // A frame shows a run and no table of contents.
             return visit(state, &format!("{FRONT}{}?{query}", opening().entry.id));
         }
@@ -100,24 +100,24 @@ pub fn visit(state: &State, text: &str) -> State {
     }
     match Link::read(text, CATALOGUE) {
         Ok(link) => open(&mut next, link),
-        Err(problem) => troubled(&mut next, state, text, *problem),
+        Err(problem) => show_error(&mut next, state, text, *problem),
     }
     next
 }
 
-/// Says what is wrong with an address.
-fn troubled(next: &mut State, state: &State, text: &str, problem: ParseError) {
+/// Shows the error page for an invalid address.
+fn show_error(next: &mut State, state: &State, text: &str, problem: ParseError) {
     if let Some(plain) = without_additions(text) {
         *next = visit(state, &plain);
         return;
     }
     let query = text.split_once('?').map_or("", |(_, query)| query);
     next.bench.playing = false;
-    next.frame.embedded = is_held(state) || asks_for_frame(query);
+    next.frame.embedded = stays_embedded(state) || asks_for_frame(query);
     next.place = Place::Trouble { text: text.into(), problem: Rc::new(problem) };
 }
 
-/// The address of a page that shows no run, without what was added to it on its way; links to runs see to that themselves.
+/// Strips what other sites appended to the address of a page without a run. Run links handle that themselves.
 fn without_additions(text: &str) -> Option<String> {
     let plain = link::without_additions(text, CATALOGUE);
     let path = plain.split('?').next().unwrap_or_default();
@@ -126,13 +126,13 @@ fn without_additions(text: &str) -> Option<String> {
         .then_some(plain)
 }
 
-/// Puts a talk on the stage, at its first scene.
+/// Presents a talk from its first scene.
 fn talk(next: &mut State, text: &str) {
     let plain = link::without_additions(text, CATALOGUE);
     match Talk::read(&plain, CATALOGUE) {
         Ok(talk) => {
             next.frame = Default::default();
-            look(next, talk.language, talk.theme);
+            set_appearance(next, talk.language, talk.theme);
             next.talk = Rc::new(talk);
             presenting::show(next, 0, &Default::default(), false);
         }
@@ -143,7 +143,7 @@ fn talk(next: &mut State, text: &str) {
     }
 }
 
-/// Puts a scene of a talk on the screen: it waits where it begins.
+/// Opens a scene of a talk, paused at its start.
 pub fn open_scene(state: &mut State, link: Link) {
     let at = link.at;
     open(state, link);
@@ -158,7 +158,7 @@ fn compare(next: &mut State, state: &State, text: &str, id: &str) {
     let query = text.split_once('?').map_or("", |(_, query)| query);
     match comparison::find(text, id) {
         Ok(comparison) => show(next, query, Place::Comparison(comparison)),
-        Err(problem) => troubled(next, state, text, *problem),
+        Err(problem) => show_error(next, state, text, *problem),
     }
 }
 
@@ -166,26 +166,26 @@ fn compare(next: &mut State, state: &State, text: &str, id: &str) {
 fn design(next: &mut State, state: &State, text: &str) {
     match Design::read(text) {
         Ok(design) => show(next, text.split_once('?').map_or("", |(_, query)| query), Place::Shop(Shared::new(design))),
-        Err(problem) => troubled(next, state, text, *problem),
+        Err(problem) => show_error(next, state, text, *problem),
     }
 }
 
-/// The address of a design, with what says that it stands in a frame.
+/// The address of a design, with the embed flag.
 fn of_design(design: &Design, embed: &str) -> String {
     let link = design.to_string();
     if link.contains('?') { link + &embed.replace('?', "&") } else { link + embed }
 }
 
-/// Shows a page without a run; the run on the screen waits.
+/// Shows a page without a run, and pauses the current run.
 fn show(state: &mut State, query: &str, place: Place) {
-    read_looks(state, query);
+    read_appearance(state, query);
     state.bench.playing = false;
-    state.frame.embedded = is_held(state) || asks_for_frame(query);
+    state.frame.embedded = stays_embedded(state) || asks_for_frame(query);
     state.place = place;
 }
 
-/// The language and the theme that an address asks for.
-fn read_looks(state: &mut State, query: &str) {
+/// Applies the language and theme of a query string.
+fn read_appearance(state: &mut State, query: &str) {
     for part in query.split('&') {
         match part {
             "lang=en" => state.language = Language::English,
@@ -197,19 +197,19 @@ fn read_looks(state: &mut State, query: &str) {
     }
 }
 
-/// Whether this is a frame in somebody's page: it stays one, and who may break its run stays as it was, wherever links
-/// beside it lead. So these need not say it, and open the full page where there is no frame.
-fn is_held(state: &State) -> bool {
+/// Whether this is an embed in a host page. It keeps its embed and read-only flags across navigation, so the host's
+/// links can omit them and still open the full page elsewhere.
+fn stays_embedded(state: &State) -> bool {
     state.frame.embedded && state.framed
 }
 
-/// Whether a link says so much, even one that cannot be opened.
+/// Whether a query has the embed flag, even if the link is invalid.
 fn asks_for_frame(query: &str) -> bool {
     query.split('&').any(|part| matches!(part, "embed" | "embed=1"))
 }
 
 fn front(state: &mut State, query: &str) {
-    read_looks(state, query);
+    read_appearance(state, query);
     if state.place != Place::Front {
         state.place = Place::Front;
         show_on_front(state, opening().entry.id);
@@ -238,8 +238,8 @@ fn begin(state: &mut State) {
     }
 }
 
-/// The language and the theme that a link asks for.
-fn look(state: &mut State, language: Option<Language>, theme: Option<link::Theme>) {
+/// Applies a link's language and theme.
+fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<link::Theme>) {
     state.language = language.unwrap_or(state.language);
     state.theme = match theme {
         None => state.theme,
@@ -250,16 +250,15 @@ fn look(state: &mut State, language: Option<Language>, theme: Option<link::Theme
 
 fn open(state: &mut State, link: Link) {
     let same_run = state.place == Place::Scenario && state.bench.run.scenario == link.scenario;
-    let held = is_held(state);
-    look(state, link.language, link.theme);
+    let held = stays_embedded(state);
+    set_appearance(state, link.language, link.theme);
     if held && same_run {
-        return turn(state, &link);
+        return seek_embed(state, &link);
     }
     state.frame.embedded = held || link.embed;
     state.frame.repeats = link.repeats || held && state.frame.repeats;
     state.frame.only = link.only.or(state.frame.only.filter(|_| held)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || held && state.frame.read_only;
-    // The link that the page itself has just written: everything is as it should be.
     let warning = link.warning();
     let mut bench = Bench::open(link.scenario.clone(), link.entry.map(EntryHandle));
     bench.as_written = link.is_as_written(CATALOGUE);
@@ -285,8 +284,8 @@ fn open(state: &mut State, link: Link) {
     }
 }
 
-/// A frame is led through its run by links beside it: nothing is made anew, and the pen goes where the link says.
-fn turn(state: &mut State, link: &Link) {
+/// Seeks within an embed's current run without recomputing it.
+fn seek_embed(state: &mut State, link: &Link) {
     let bench = &mut state.bench;
     bench.touch();
     bench.range = link.play.unwrap_or_default();
@@ -305,7 +304,7 @@ fn section_of(link: &Link, run: &Run) -> Option<Section> {
     link.view.iter().find_map(|key| Section::of(run).find(|section| section.key() == key))
 }
 
-/// What stands after the `#` for a state.
+/// The URL fragment for a state.
 pub fn of(state: &State) -> String {
     if state.stage.as_ref().is_some_and(|stage| stage.scene.is_some()) {
         return state.talk.to_string();
@@ -348,7 +347,7 @@ fn link_of(state: &State) -> Link {
     link
 }
 
-/// The link of the run as it is on the screen, for the page around a frame: from this instant, and whatever shows it.
+/// The link reported to the host page: the current run and time, without embed flags.
 pub fn here(state: &State) -> String {
     if state.place != Place::Scenario {
         return of(state);
@@ -356,8 +355,7 @@ pub fn here(state: &State) -> String {
     Link { at: Some(state.bench.at()), ..link_of(state).unframed() }.to_string()
 }
 
-/// The link out of a frame to the full page: as it stands there, in the language that it is read in
-/// unless that is the `usual` one of this browser.
+/// The link from an embed to the full page. It names the language unless that is the browser's `usual` one.
 pub fn way_out(state: &State, usual: Language) -> String {
     let at = state.bench.touched.then(|| state.bench.at());
     let language = Some(state.language).filter(|language| *language != usual);
@@ -365,7 +363,7 @@ pub fn way_out(state: &State, usual: Language) -> String {
     link.sharing(&state.bench.run, at).fragment()
 }
 
-/// The link to hand to others: it carries the run's digest; from the instant on screen if wanted.
+/// The link to share, with the run's digest and optionally the current time.
 pub fn to_share(state: &State, from_here: bool) -> Link {
     let at = from_here.then(|| state.bench.at());
     link_of(state).sharing(&state.bench.run, at).unframed()

@@ -1,4 +1,4 @@
-//! Breaking a run: what can be pointed at, the verbs for it, and what is offered unasked.
+//! Fault injection: targets, the fault menu and suggested actions.
 
 pub mod offers;
 pub mod purpose;

@@ -1,5 +1,4 @@
-//! What is offered at this instant, one press each: what the scenario suggests, by what it is for; and faults for whoever acts
-//! or arrives next.
+//! One-click actions: the scenario's suggestions, and default faults for the next node or message.
 
 use super::purpose::{self, Purpose};
 use super::verbs::Verb;
@@ -17,18 +16,18 @@ use faultline_sim::trace::{EventIndex, Message, NodeId, StepKind};
 use faultline_text::Text;
 use faultline_text::say;
 
-/// One press.
+/// A one-click action.
 pub struct Offer {
     pub name: Text,
     pub purpose: Purpose,
-    /// What it does; none if that has been done.
+    /// `None` if it has been applied already.
     pub change: Option<Change>,
 }
 
-/// So many faults are offered at least.
+/// Default faults pad the list to this many.
 const FAULTS_MIN: usize = 2;
 
-/// What to offer at the pen, with what has been done.
+/// The actions at the playhead, including those already applied.
 pub fn offers(bench: &Bench, purposes: &[Purpose]) -> Vec<Offer> {
     let suggestions = bench.entry.map_or(&[][..], |entry| entry.0.suggestions);
     let mut offers: Vec<Offer> = Vec::new();
@@ -39,12 +38,12 @@ pub fn offers(bench: &Bench, purposes: &[Purpose]) -> Vec<Offer> {
             offers.push(Offer { name: suggestion.name.clone(), purpose: *purpose, change });
         }
     }
-    // What was done otherwise can be taken back here too.
+    // List the last manual edit too, so that it can be undone here.
     if let Some(last) = bench.history.last().filter(|last| offers.iter().all(|offer| offer.name != last.edit)) {
         let purpose = purpose::of_edit(&last.scenario, &bench.run.scenario);
         offers.push(Offer { name: last.edit.clone(), purpose, change: None });
     }
-    for Verb { name, change } in at_hand(bench) {
+    for Verb { name, change } in default_faults(bench) {
         let faults = || offers.iter().filter(|offer| offer.purpose == Purpose::Break && offer.change.is_some());
         let is_known = faults().filter_map(|offer| offer.change.as_ref()).any(|known| is_same(known, &change));
         if faults().count() < FAULTS_MIN && !is_known && !bench.history.has(&name) {
@@ -54,13 +53,13 @@ pub fn offers(bench: &Bench, purposes: &[Purpose]) -> Vec<Offer> {
     offers
 }
 
-/// Whether two do the same, whatever they are called: strike one node, or one message, in one way.
+/// Whether two edits inject the same kind of fault at the same node or message.
 fn is_same(one: &Change, other: &Change) -> bool {
     let (Change::Add(one), Change::Add(other)) = (one, other) else { return false };
     let ([one, ..], [other, ..]) = (&one[..], &other[..]) else { return false };
-    let struck = |fault: &Fault| (std::mem::discriminant(fault), fault.node(), fault.message());
-    let strikes_one = one.node().is_some() || one.message().is_some();
-    if strikes_one { struck(one) == struck(other) } else { one == other }
+    let target = |fault: &Fault| (std::mem::discriminant(fault), fault.node(), fault.message());
+    let has_target = one.node().is_some() || one.message().is_some();
+    if has_target { target(one) == target(other) } else { one == other }
 }
 
 /// The instant that `now` means in a suggested fault. A run rests on its decisive event, which is often the crash itself, so
@@ -73,7 +72,7 @@ pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
     }
 }
 
-/// What a suggestion does to a run at an instant; none if that would change nothing.
+/// The edit that a suggestion makes at a given time; `None` if it would change nothing.
 pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
     let scenario = &run.scenario;
     Some(match suggestion.change {
@@ -102,46 +101,46 @@ pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
     })
 }
 
-/// What can be done to any run at any instant.
-fn at_hand(bench: &Bench) -> Vec<Verb> {
+/// Faults that apply to any run at any time.
+fn default_faults(bench: &Bench) -> Vec<Verb> {
     let (run, topology) = (&bench.run, &bench.run.topology);
     let mut verbs = Vec::new();
     let next = next_to_act(bench);
     let at = bench.at();
     if let Some(node) = next {
-        let name = topology.name(node);
+        let name = topology.display_name(node);
         let crash = Fault::Crash { node, place: Place::At(at) };
-        verbs.push(Verb { name: say!("Crash {name}", "让 {name} 宕机"), change: Change::Add(vec![crash]) });
+        verbs.push(Verb { name: say!("Crash {name}", "让{name:#}宕机"), change: Change::Add(vec![crash]) });
     }
-    let under_way = next_to_arrive(bench);
-    if let Some(message) = under_way {
+    let in_flight = next_to_arrive(bench);
+    if let Some(message) = in_flight {
         let what = Words::new(run.scenario.protocol, topology).message(&message.name);
-        let lose = Fault::Drop { message: message.name };
-        verbs.push(Verb { name: say!("Lose {what}", "丢失 {}", what.zh), change: Change::Add(vec![lose]) });
+        let drop = Fault::Drop { message: message.name };
+        verbs.push(Verb { name: say!("Drop {what}", "丢弃{what:#}"), change: Change::Add(vec![drop]) });
     }
     if let Some(node) = next {
-        let name = topology.name(node);
+        let name = topology.display_name(node);
         let others = (0..topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
-        let cut = Fault::Partition { groups: vec![vec![node], others], one_way: false, at, lasting: None };
-        verbs.push(Verb { name: say!("Cut {name} off", "断开 {name} 的网络"), change: Change::Add(vec![cut]) });
+        let partition = Fault::Partition { groups: vec![vec![node], others], one_way: false, at, lasting: None };
+        verbs.push(Verb { name: say!("Isolate {name}", "隔离{name:#}"), change: Change::Add(vec![partition]) });
     }
     verbs
 }
 
-/// How many messages before the pen are looked at for one that is still under way.
-const LOOKED_BACK: usize = 64;
+/// How many messages before the playhead are searched for one in flight.
+const LOOKBACK: usize = 64;
 
-/// A datagram that can still be lost: under way at the pen, else the next to be sent.
+/// A datagram that can still be dropped: in flight at the playhead, or else the next to be sent.
 fn next_to_arrive(bench: &Bench) -> Option<&Message> {
     let trace = &bench.run.trace;
-    // Messages stand in the order in which they were sent.
+    // Messages are sorted by send time.
     let later = trace.messages.partition_point(|message| trace.event_of(message.sent) <= bench.cursor);
     let arrives_later = |message: &&Message| match message.ends.first() {
         Some(end) => trace.event_of(*end) > bench.cursor,
         None => true,
     };
-    let datagrams = trace.messages[later.saturating_sub(LOOKED_BACK)..].iter().filter(|message| !message.connected);
-    datagrams.take(2 * LOOKED_BACK).find(arrives_later)
+    let datagrams = trace.messages[later.saturating_sub(LOOKBACK)..].iter().filter(|message| !message.connected);
+    datagrams.take(2 * LOOKBACK).find(arrives_later)
 }
 
 /// The next node to act, or else any that is up. Clients come last: a fault there only stops the workload.

@@ -1,4 +1,4 @@
-//! What can be broken where the visitor points, and the places at which a fault can strike there.
+//! Fault targets at the selection, and their injection points.
 
 use crate::Bench;
 use crate::selection::{Selection, Target};
@@ -6,7 +6,7 @@ use faultline_sim::fault::Place;
 use faultline_sim::name::Moment;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
-/// What the keys point at: the selection, or else the step at the pen.
+/// The targets for keyboard input: the selection, or else the event at the playhead.
 pub fn selected(bench: &Bench) -> Vec<Target> {
     let here = bench.run.trace.event(bench.cursor).node;
     match bench.selection {
@@ -38,7 +38,7 @@ pub fn places(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Place> {
     let instant = trace.event(event).at;
     let at = Place::At(instant);
     if trace.event(event).node != node {
-        // What the node has done at this very instant stands on the screen, and a fault at an instant comes before that.
+        // A timed fault would precede the node's events at this instant, which are already on screen.
         let mut together = (0..event).rev().take_while(|earlier| trace.event(*earlier).at == instant);
         let own = together.find(|earlier| trace.event(*earlier).node == node);
         return own.map_or_else(|| vec![at], |own| places(bench, node, own));

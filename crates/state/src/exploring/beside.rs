@@ -1,5 +1,4 @@
-//! A found run on the screen, with the visitor's own beside it, until one of the two is left: the found run is played,
-//! broken and undone as any run is, on one axis with the visitor's.
+//! A counterexample shown beside the user's run, on a shared time axis. It can be played and edited like any other run.
 
 use super::inquiry::{Course, Inquiry};
 use crate::history::{History, Past};
@@ -19,7 +18,7 @@ use faultline_text::Text;
 use faultline_text::say;
 use std::rc::Rc;
 
-/// The visitor's run, as it was left, while a found one is looked at.
+/// The user's run, saved while a counterexample is shown.
 #[derive(Clone)]
 pub struct Beside {
     pub run: Shared<Run>,
@@ -28,9 +27,9 @@ pub struct Beside {
     at: Instant,
     history: History,
     section: Option<Section>,
-    /// What stands after the `#` meanwhile: a found run has a link, but is no page before it is kept.
+    /// The URL fragment meanwhile: a counterexample gets its own only once it is kept.
     pub address: Rc<str>,
-    /// Why the found run was opened, in a sentence.
+    /// The reason for the violation.
     pub why: Text,
 }
 
@@ -41,7 +40,7 @@ impl Beside {
     }
 }
 
-/// A run to be opened beside the visitor's, where it breaks a property.
+/// A counterexample to open, and the property that it violates.
 #[derive(Clone)]
 pub struct Opening {
     pub scenario: Scenario,
@@ -50,12 +49,12 @@ pub struct Opening {
 }
 
 impl Inquiry {
-    /// What opens the first break that was found.
+    /// The first counterexample found.
     pub fn opening(&self) -> Option<Opening> {
         self.opening_of(self.found()?)
     }
 
-    /// What opens one of its counterexamples.
+    /// One of the search's counterexamples.
     pub fn opening_of(&self, found: &Break) -> Option<Opening> {
         let link = Link::read(&found.link, address::CATALOGUE).ok()?;
         let entry = self.asked.entry.filter(|_| self.asked.mistake.is_none());
@@ -63,7 +62,7 @@ impl Inquiry {
     }
 }
 
-/// Opens what the search has just found, if the visitor has waited for it and done nothing else.
+/// Opens a new counterexample, unless the user has moved on since starting the search.
 pub fn open_answer(state: &mut State) {
     let Some(inquiry) = state.inquiry.clone() else { return };
     let bench = &state.bench;
@@ -78,7 +77,7 @@ pub fn open_answer(state: &mut State) {
     }
 }
 
-/// Puts a found run on the screen, paused where it breaks, its faults listed, the visitor's run beside it.
+/// Shows a counterexample, paused at the violation, with its fault list open.
 pub fn open(state: &mut State, opening: Opening) {
     let address = address::of(state).into();
     let bench = &mut state.bench;
@@ -115,21 +114,21 @@ pub fn open(state: &mut State, opening: Opening) {
     state.say(said);
 }
 
-/// The found run becomes the visitor's: undoing leads back to theirs.
+/// Makes the counterexample the user's run; undo restores the previous one.
 pub fn keep(state: &mut State) {
     let bench = &mut state.bench;
     let Some(beside) = bench.beside.take() else { return };
     let scenario = beside.run.scenario.clone();
-    let edit = Text::new("Keeping the found run", "保留找到的运行");
+    let edit = Text::new("Keep the counterexample", "保留反例");
     bench.history = beside.history.clone();
     bench.history.edited(Past { scenario, at: beside.at, event: beside.event, edit });
     bench.remember(&beside.run);
     bench.rescale(bench.axis.scale());
     state.visits += 1;
-    state.notify(Text::new("Kept: this is your run now", "已保留：现在这就是你的运行"));
+    state.notify(Text::new("The counterexample is now your run", "已将反例保留为你的运行"));
 }
 
-/// The visitor's run comes back as it was left.
+/// Restores the user's run.
 pub fn leave(state: &mut State) {
     let bench = &mut state.bench;
     let Some(beside) = bench.beside.take() else { return };
@@ -145,17 +144,16 @@ pub fn leave(state: &mut State) {
     state.notify(Text::new("Back to your run", "已回到你的运行"));
 }
 
-/// Whether a fault of the run on the screen is none of the visitor's run.
+/// Whether a fault of the current run is absent from the user's run.
 pub fn is_new(beside: Option<&Beside>, run: &Run, index: usize) -> bool {
     let Some(beside) = beside else { return false };
-    // Equal faults may stand in a list twice: so many as the visitor has are theirs.
+    // A list may contain duplicates, so compare counts.
     let fault = &run.scenario.faults[index];
     let theirs = beside.run.scenario.faults.iter().filter(|other| *other == fault).count();
     run.scenario.faults[..index].iter().filter(|other| *other == fault).count() >= theirs
 }
 
-/// What the run on the screen has that the visitor's has not: faults, each with the step at which it strikes, and what
-/// else its scenario says.
+/// The settings, seed and faults that differ from the user's run, each fault with the event that it triggers at.
 pub fn differences(beside: &Beside, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
     let (theirs, scenario) = (&beside.run.scenario, &run.scenario);
     let words = Words::new(scenario.protocol, &run.topology);

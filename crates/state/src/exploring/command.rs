@@ -1,49 +1,49 @@
-//! What can be done with searches, and with the runs that they find.
+//! Commands for searches and their counterexamples.
 
 use super::beside::{self, Opening};
 use super::inquiry::{self, Asked, Course};
 use crate::State;
 use faultline_worker::work::Answer;
 
-/// One such act.
+/// A search command.
 #[derive(Clone)]
 pub enum Command {
     Ask(Box<Asked>),
-    /// How the search of that number stands.
+    /// Progress or the result of the numbered search.
     Hear {
         number: u32,
         answer: Box<Answer>,
         done: bool,
         took_micros: u64,
     },
-    /// The search of that number died.
+    /// The numbered search's worker died.
     Lose(u32),
     Stop,
-    /// Takes the strip under the scrubber away.
+    /// Closes the strip under the scrubber.
     CloseStrip,
-    /// Opens a found run beside the visitor's.
+    /// Opens a counterexample beside the user's run.
     Open(Box<Opening>),
-    /// The found run becomes the visitor's.
+    /// Keeps the counterexample as the user's run.
     Keep,
-    /// The visitor's run comes back.
+    /// Returns to the user's run.
     Return,
 }
 
-/// Whether it changes nothing.
+/// Whether the command is a no-op.
 pub fn changes_nothing(state: &State, command: &Command) -> bool {
-    let goes_on = || inquiry::under_way(state).map(|inquiry| inquiry.number);
+    let running = || inquiry::under_way(state).map(|inquiry| inquiry.number);
     match command {
         Command::Ask(_) | Command::Open(_) => state.frame.read_only,
-        Command::Hear { number, .. } | Command::Lose(number) => goes_on() != Some(*number),
-        Command::Stop => goes_on().is_none(),
+        Command::Hear { number, .. } | Command::Lose(number) => running() != Some(*number),
+        Command::Stop => running().is_none(),
         Command::CloseStrip => state.strip.is_none(),
-        // What lies over the page is closed first.
+        // An overlay is closed first.
         Command::Return => state.bench.beside.is_none() || state.help,
         Command::Keep => state.bench.beside.is_none(),
     }
 }
 
-/// Does it.
+/// Applies the command.
 pub fn act(state: &mut State, command: Command) {
     match command {
         Command::Ask(asked) => inquiry::begin(state, *asked),

@@ -1,4 +1,4 @@
-//! What was asked of a search, and what is known of the answer.
+//! A search request and its progress.
 
 use crate::shared::Shared;
 use crate::{Bench, EntryHandle, Place, Section, State};
@@ -14,48 +14,48 @@ use faultline_text::say;
 use faultline_text::{Language, Text};
 use faultline_worker::work::{Answer, Task};
 
-/// A task, with what it is about.
+/// A worker task and its context.
 #[derive(Clone)]
 pub struct Asked {
     pub task: Task,
-    /// The scenario that the task's link says.
+    /// The scenario of the task's link.
     pub scenario: Scenario,
     /// Faults are added only after this instant.
     pub from: Option<Instant>,
-    /// The catalogue scenario that stands on the page: what is found keeps its question.
+    /// The current catalogue scenario; a counterexample keeps its question.
     pub entry: Option<EntryHandle>,
     /// The deliberate mistake that is switched on for the search: its parameter and its value.
     pub mistake: Option<(&'static str, &'static str)>,
 }
 
-/// Where a search has got to.
+/// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Course {
     UnderWay,
     Answered,
-    /// By the visitor.
+    /// Cancelled by the user.
     Stopped,
-    /// Whoever searched is gone: the browser gave it no more memory.
+    /// The worker died, probably out of memory.
     Lost,
 }
 
-/// A search that was asked for.
+/// A running or finished search.
 #[derive(Clone)]
 pub struct Inquiry {
-    /// No other has it.
+    /// A unique ID.
     pub number: u32,
     pub asked: Asked,
-    /// What was on the screen then.
+    /// The run on screen when the search started.
     pub run: Shared<Run>,
     pub course: Course,
-    /// The latest that was heard; nothing was at first.
+    /// The latest report, if any.
     pub answer: Option<Answer>,
-    /// How long it has taken, in real microseconds.
+    /// Elapsed wall-clock time.
     pub took_micros: u64,
 }
 
 impl Asked {
-    /// Whether it is asked for the strip under the scrubber, not for the section.
+    /// Whether the result goes to the strip under the scrubber rather than the panel.
     pub fn is_for_strip(&self) -> bool {
         matches!(self.task, Task::Reach(..))
     }
@@ -79,8 +79,7 @@ impl Inquiry {
         self.course == Course::UnderWay
     }
 
-    /// The first break that was found. A run that is broken already is none, but for one with a mistake that the visitor's
-    /// run has not.
+    /// The first counterexample. An existing violation counts only if the search switched on a mistake.
     pub fn found(&self) -> Option<&Break> {
         match self.answer.as_ref()? {
             Answer::Explored(account) if self.asked.mistake.is_some() => account.breaks.first(),
@@ -91,7 +90,7 @@ impl Inquiry {
         }
     }
 
-    /// The property that was broken first.
+    /// The first violated property.
     pub fn broken(&self) -> Option<&'static Property> {
         let id = match self.answer.as_ref()? {
             Answer::Explored(_) | Answer::Searched(_) => &self.found()?.property,
@@ -101,19 +100,19 @@ impl Inquiry {
         self.property(id)
     }
 
-    /// The property of that id.
+    /// The property of that ID.
     pub fn property(&self, id: &str) -> Option<&'static Property> {
         self.asked.scenario.property(id).ok()
     }
 
-    /// How little the first break takes.
+    /// What the first counterexample needs, in a sentence.
     pub fn little(&self) -> Option<Text> {
         let found = self.found()?;
         let by_mistake = found.added.is_empty() && found.order.is_none() && self.asked.mistake.is_some();
         Some(if by_mistake { MISTAKE_ALONE } else { found.sentence() })
     }
 
-    /// The answer in a sentence; none while it is searched for.
+    /// The result in a sentence; `None` while the search runs.
     pub fn said(&self) -> Option<Text> {
         Some(match (self.course, &self.answer) {
             (Course::UnderWay, _) => return None,
@@ -130,7 +129,7 @@ impl Inquiry {
         })
     }
 
-    /// What the run breaks by itself, in a sentence; nothing if it breaks nothing.
+    /// A sentence listing the run's existing violations; empty if there are none.
     pub fn broken_already(&self, account: &Account) -> Text {
         if self.asked.mistake.is_some() {
             return Text::same("");
@@ -141,7 +140,7 @@ impl Inquiry {
         }
         let joined = |language| titles.iter().map(|title| title.in_language(language)).collect::<Vec<_>>();
         let (en, zh) = (joined(Language::English).join("”, “"), joined(Language::SimplifiedChinese).join("”、“"));
-        say!("Your run breaks “{en}” without a further fault. ", "你的运行无需再加故障就已违反“{zh}”。")
+        say!("Your run already violates “{en}”. ", "你的运行已经违反“{zh}”。")
     }
 
     fn answered(&self, answer: &Answer) -> Text {
@@ -151,8 +150,8 @@ impl Inquiry {
                 let already = self.broken_already(account);
                 let little = self.little().unwrap_or(Text::same(""));
                 say!(
-                    "{already}It can: “{title}” is violated. {little}.",
-                    "{}会：“{}”被违反。{}。",
+                    "{already}Counterexample found: “{title}” is violated. {little}.",
+                    "{}找到反例：“{}”被违反。{}。",
                     already.zh,
                     title.zh,
                     little.zh
@@ -160,7 +159,12 @@ impl Inquiry {
             }
             (Answer::Checked(account), Some(title)) => {
                 let sentence = &account.sentence;
-                say!("It can: “{title}” is violated. {sentence}.", "会：“{}”被违反。{}。", title.zh, sentence.zh)
+                say!(
+                    "Counterexample found: “{title}” is violated. {sentence}.",
+                    "找到反例：“{}”被违反。{}。",
+                    title.zh,
+                    sentence.zh
+                )
             }
             (Answer::Explored(account), None) => {
                 let (already, covered) = (self.broken_already(account), &account.sentence);
@@ -172,14 +176,14 @@ impl Inquiry {
             (Answer::Sampled(survey), _) => survey.sentence(),
             (Answer::LoadTested(report), _) => report.sentence(),
             (Answer::Reached(_), _) => {
-                Text::new("How few faults suffice is known for every beat", "每个关键步需要的最少故障数已全部算出")
+                Text::new("Found the minimum fault count for every key event", "已算出每个关键事件所需的最少故障数")
             }
             // Their own pages ask for these.
             (Answer::Table(_) | Answer::Studied(_), _) => Text::NONE,
         }
     }
 
-    /// The same question with one fault more, where everything with fewer was tried.
+    /// The same search with one more fault, if this one was exhaustive.
     pub fn one_more(&self) -> Option<Asked> {
         let more = |covered: u8| covered.checked_add(1).filter(|more| *more <= FAULTS_IN_ALL_MAX);
         let mut task = self.asked.task.clone();
@@ -201,19 +205,19 @@ impl Inquiry {
 const MISTAKE_ALONE: Text = Text::new("The mistake alone is enough", "仅这一处错误就够了，无需任何故障");
 
 const LOST: Text = Text::new(
-    "The search ended without an answer, most likely because the browser gave it no more memory. Ask for fewer faults, or fewer kinds.",
-    "搜索中途结束，没有得到答案，多半是浏览器没有更多内存可用。请减少故障的个数或种类。",
+    "The search ended without a result, probably because it ran out of memory. Try fewer faults or fault types.",
+    "搜索异常结束，可能是浏览器内存不足。请减少故障的数量或类型。",
 );
 
-/// Where a search stood when the visitor stopped it.
+/// The summary of a cancelled search.
 fn stopped(answer: &Answer) -> Text {
     match answer {
         Answer::Explored(account) => account.stopped(),
         Answer::Checked(account) => {
             let (states, depth) = (grouped(account.states), account.depth);
             say!(
-                "Incomplete: stopped after {states} states, on level {depth}; nothing broke so far",
-                "搜索未完成：已停止，共 {states} 个状态，到第 {depth} 层；目前没有发现问题"
+                "Incomplete: stopped after {states} states at depth {depth}; no violation so far",
+                "搜索未完成：已停止，共 {states} 个状态，深度 {depth}；暂未发现反例"
             )
         }
         Answer::Searched(report) => report.cancelled(),
@@ -224,18 +228,17 @@ fn stopped(answer: &Answer) -> Text {
         }
         Answer::LoadTested(report) => report.stopped(),
         Answer::Reached(_) => Text::new(
-            "Incomplete: stopped before every key step was searched",
-            "搜索未完成：已停止，部分关键步尚未搜索",
+            "Incomplete: stopped before every key event was searched",
+            "搜索未完成：已停止，部分关键事件尚未搜索",
         ),
         Answer::Table(_) | Answer::Studied(_) => Text::NONE,
     }
 }
 
-/// A new search in place of the one before: of what is asked for the strip, the section keeps its answer, and the other
-/// way round; but only one goes on at a time.
+/// Starts a search and cancels any running one. The strip and the panel each keep their own result.
 pub fn begin(state: &mut State, asked: Asked) {
     stop(state);
-    // Whoever asks on the front page goes on with the run on a page of its own.
+    // A search from the front page continues on the scenario's page.
     if state.place == Place::Front {
         state.place = Place::Scenario;
         state.visits += 1;
@@ -255,12 +258,12 @@ pub fn begin(state: &mut State, asked: Asked) {
     }
 }
 
-/// The search that goes on, if one does.
+/// The running search, if any.
 pub fn under_way(state: &State) -> Option<&Shared<Inquiry>> {
     [&state.inquiry, &state.strip].into_iter().flatten().find(|inquiry| inquiry.is_under_way())
 }
 
-/// What is known of the search that goes on.
+/// Records a report from the running search.
 pub fn hear(state: &mut State, answer: Answer, done: bool, took_micros: u64) {
     let Some(inquiry) = under_way(state) else { return };
     let course = if done { Course::Answered } else { Course::UnderWay };
@@ -268,14 +271,14 @@ pub fn hear(state: &mut State, answer: Answer, done: bool, took_micros: u64) {
     put(state, inquiry);
 }
 
-/// The search that goes on ends before it has an answer.
+/// Ends the running search without a result.
 pub fn end(state: &mut State, course: Course) {
     let Some(inquiry) = under_way(state) else { return };
     let inquiry = Inquiry { course, ..(**inquiry).clone() };
     put(state, inquiry);
 }
 
-/// Stops what goes on, by the visitor's will.
+/// Cancels the running search.
 pub fn stop(state: &mut State) {
     end(state, Course::Stopped);
 }

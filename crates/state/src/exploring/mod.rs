@@ -1,4 +1,4 @@
-//! Asking whether a run can still go wrong: how the search stands, and its finding beside the visitor's run.
+//! Searches for violations: their progress, and a counterexample shown beside the user's run.
 
 pub mod beside;
 pub mod command;
