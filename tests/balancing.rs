@@ -1,4 +1,4 @@
-//! Balancers held to what other projects publish about theirs: `tests/vectors/`.
+//! Load-balancing algorithms, checked against other projects' published test vectors (`tests/vectors/`).
 
 use faultline::command::{self, BAD_INPUT, FINE};
 use faultline::protocols::CATALOGUE;
@@ -13,7 +13,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 
-/// The rows of a file of comma-separated values, without its header.
+/// The rows of a CSV file, without its header.
 fn rows(name: &str) -> Vec<Vec<String>> {
     let path = format!("{}/tests/vectors/{name}", env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(path).unwrap();
@@ -22,7 +22,7 @@ fn rows(name: &str) -> Vec<Vec<String>> {
     rows
 }
 
-/// The fields of a line; quoted ones may hold commas, and quotation marks doubled.
+/// Splits a CSV line. Quoted fields may contain commas and escaped quotes.
 fn fields(line: &str) -> Vec<String> {
     let (mut fields, mut quoted) = (vec![String::new()], false);
     let mut characters = line.chars().peekable();
@@ -50,21 +50,21 @@ fn request(key: &[u8]) -> Request<'_> {
     Request { key, draw: &|_| 0 }
 }
 
-fn called(arguments: &[&str]) -> (i32, String, String) {
+fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
 
-/// A file with these lines, for as long as the test runs.
-struct Keys(std::path::PathBuf);
+/// A temporary file of keys, removed on drop.
+struct KeyFile(std::path::PathBuf);
 
-impl Keys {
-    fn of(name: &str, lines: &[String]) -> Keys {
+impl KeyFile {
+    fn of(name: &str, lines: &[String]) -> KeyFile {
         let path = std::env::temp_dir().join(format!("faultline-{}-{name}", std::process::id()));
         fs::write(&path, lines.join("\n")).unwrap();
-        Keys(path)
+        KeyFile(path)
     }
 
     fn path(&self) -> &str {
@@ -72,7 +72,7 @@ impl Keys {
     }
 }
 
-impl Drop for Keys {
+impl Drop for KeyFile {
     fn drop(&mut self) {
         let _ = fs::remove_file(&self.0);
     }
@@ -120,9 +120,9 @@ fn envoys_rings_are_the_published_ones() {
     }
 }
 
-/// Where a running nginx sends keys: all four, by weight, and with one of them down.
+/// Routing recorded from a real nginx: four equal servers, three weighted ones, and one server down.
 #[test]
-fn nginx_rings_keys_stand_where_nginx_sends_them() {
+fn nginx_ring_routes_keys_like_nginx() {
     let servers = ["127.0.0.1:8101", "127.0.0.1:8102", "127.0.0.1:8103", "127.0.0.1:8104"];
     let all = fleet(&servers.join(" "), &[1; 4]);
     let mut without = all.clone();
@@ -137,9 +137,9 @@ fn nginx_rings_keys_stand_where_nginx_sends_them() {
     }
 }
 
-/// Envoy's `HostWeightedLargeRing`: 6,144 points, and of 6,000 keys evenly around the ring so many for each host.
+/// Envoy's `HostWeightedLargeRing` test: 6,144 points, and each host's share of 6,000 evenly spaced keys.
 #[test]
-fn a_large_ring_shares_as_envoys() {
+fn a_large_ring_distributes_keys_like_envoy() {
     let fleet = fleet("127.0.0.1:90 127.0.0.1:91 127.0.0.1:92", &[1, 2, 3]);
     let mut ring = EnvoyRing::new(6_144);
     let ring = ring.ring(&fleet);
@@ -151,20 +151,20 @@ fn a_large_ring_shares_as_envoys() {
     assert_eq!(counts, [987, 1_932, 3_081]);
 }
 
-/// The properties by which only those are judged that promise them.
-const PROMISED: [&str; 4] = ["exact-cycles", "keys-stay", "bounded-load", "least-busy"];
+/// Properties that are checked only for the algorithms that guarantee them.
+const GUARANTEES: [&str; 4] = ["exact-cycles", "keys-stay", "bounded-load", "least-busy"];
 
 fn link(text: &str) -> Link {
     Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()))
 }
 
 #[test]
-fn an_algorithm_is_judged_by_what_it_promises() {
-    for (parameters, promised) in [
+fn an_algorithm_is_checked_only_against_its_guarantees() {
+    for (parameters, guaranteed) in [
         ("algorithm=random", &[][..]),
         ("algorithm=weighted-random", &[]),
         ("algorithm=round-robin", &["exact-cycles"]),
-        // It takes no notice of weights.
+        // Plain round robin ignores weights.
         ("algorithm=round-robin&weights=3-2-1", &[]),
         ("algorithm=round-robin&warm-up=1s", &[]),
         ("algorithm=naive-weighted&weights=3-2-1", &["exact-cycles"]),
@@ -188,28 +188,28 @@ fn an_algorithm_is_judged_by_what_it_promises() {
     ] {
         let run = Run::of(link(&format!("1/load-balancer?{parameters}")).scenario);
         let judged = run.verdicts.iter().map(|judged| judged.property.id);
-        let (some, all): (Vec<&str>, Vec<&str>) = judged.partition(|id| PROMISED.contains(id));
-        assert_eq!((some, all.len()), (promised.to_vec(), 5), "{parameters}");
-        // On its way to the page each verdict stays with its property.
-        let arrived = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
+        let (some, all): (Vec<&str>, Vec<&str>) = judged.partition(|id| GUARANTEES.contains(id));
+        assert_eq!((some, all.len()), (guaranteed.to_vec(), 5), "{parameters}");
+        // The wire format keeps each verdict with its property.
+        let decoded = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
         let verdicts = |run: &Run| {
             run.verdicts.iter().map(|judged| (judged.property.id, judged.verdict.clone())).collect::<Vec<_>>()
         };
-        assert_eq!(verdicts(&arrived), verdicts(&run), "{parameters}");
+        assert_eq!(verdicts(&decoded), verdicts(&run), "{parameters}");
     }
 }
 
 #[test]
-fn whoever_asks_for_what_is_not_promised_is_told_so() {
-    let said = "is not judged here, as load-balancer does not promise it with these parameters";
+fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
+    let expected = "is not checked, because load-balancer does not guarantee it with these parameters";
     for arguments in [
         &["explore", "load-balancer", "--property", "least-busy"][..],
         &["explore", "1/load-balancer?algorithm=least-active", "--property", "keys-stay"],
         &["check", "load-balancer", "--set", "algorithm=modulo", "--property", "exact-cycles"],
     ] {
-        let (code, out, err) = called(arguments);
+        let (code, out, err) = cli(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
-        assert!(err.contains(said) && err.contains("; there are "), "{arguments:?}: {err}");
+        assert!(err.contains(expected) && err.contains("; expected one of: "), "{arguments:?}: {err}");
     }
     let asked = link("1/load-balancer?algorithm=round-robin");
     let properties = || vec!["least-busy".to_owned()];
@@ -217,12 +217,13 @@ fn whoever_asks_for_what_is_not_promised_is_told_so() {
     let checked = order_search::Question { properties: properties(), ..order_search::Question::of(&asked) };
     for bad in [explored.ask(Catalogue(CATALOGUE)).err(), checked.ask(Catalogue(CATALOGUE)).err()] {
         let sentence = bad.unwrap().sentence();
-        assert!(sentence.en.contains(said) && sentence.zh.contains("并不承诺"), "{sentence}");
+        assert!(sentence.en.contains(expected) && sentence.zh.contains("不保证该性质"), "{sentence}");
         assert!(sentence.en.contains("exact-cycles") && !sentence.en.contains("keys-stay"), "{sentence}");
     }
 }
 
-/// As nginx and Dubbo: where a request has failed it is not sent again. Envoy leaves an outlier alone after five failures.
+/// As in nginx and Dubbo, a retry skips providers that the request failed on. Envoy ejects an outlier after five
+/// failures.
 #[test]
 fn a_request_is_tried_once_at_each_provider() {
     for (id, retried) in [
@@ -235,11 +236,11 @@ fn a_request_is_tried_once_at_each_provider() {
         let calls = run.trace.messages.iter().map(|message| message.name).filter(|name| name.kind == "call");
         let (mut tried, mut requests) = (BTreeSet::new(), BTreeSet::new());
         for call in calls {
-            assert!(tried.insert((call.subject, call.to)), "{id}: {call:?} is its second try there");
+            assert!(tried.insert((call.subject, call.to)), "{id}: {call:?} is a second attempt at the same provider");
             requests.insert(call.subject);
         }
-        let again = tried.len() - requests.len();
-        assert!(again > 0 && retried.is_none_or(|retried| retried == again), "{id}: {again} tries more");
+        let retries = tried.len() - requests.len();
+        assert!(retries > 0 && retried.is_none_or(|retried| retried == retries), "{id}: {retries} retries");
     }
 }
 
@@ -250,28 +251,28 @@ const MEMCACHED: &str =
 fn pick_sends_every_key_where_libmemcached_does() {
     let rows = rows("ketama_weighted.csv");
     let keys: Vec<String> = rows.iter().map(|row| row[0].clone()).collect();
-    let file = Keys::of("ketama", &keys);
-    let (code, out, err) = called(&["pick", "ketama", "--providers", MEMCACHED, "--keys", file.path()]);
+    let file = KeyFile::of("ketama", &keys);
+    let (code, out, err) = cli(&["pick", "ketama", "--providers", MEMCACHED, "--keys", file.path()]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let expected: Vec<String> = rows.iter().map(|row| format!("{}\t{}", row[0], row[1])).collect();
     assert_eq!(out.lines().collect::<Vec<_>>(), expected);
-    // The default port may be said.
+    // An explicit default port changes nothing.
     let with_port = MEMCACHED.replace(':', ":11211:");
-    let (_, out, _) = called(&["pick", "ketama", "--providers", &with_port, "--keys", file.path()]);
+    let (_, out, _) = cli(&["pick", "ketama", "--providers", &with_port, "--keys", file.path()]);
     assert_eq!(out.replace(":11211", "").lines().collect::<Vec<_>>(), expected);
 }
 
 #[test]
-fn pick_takes_turns_as_nginx_and_says_where_each_request_goes() {
-    let (code, out, err) = called(&["pick", "nginx-smooth", "--providers", "a:5,b:1,c:1", "--requests=7"]);
+fn pick_prints_the_round_robin_order() {
+    let (code, out, err) = cli(&["pick", "nginx-smooth", "--providers", "a:5,b:1,c:1", "--requests=7"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let picked: Vec<&str> = out.lines().map(|line| line.split_once('\t').unwrap().1).collect();
     assert_eq!(picked.join(" "), "a a b a c a a");
-    // Both ways of weighting 3, 2 and 1.
+    // Smooth, naive and unweighted round robin over weights 3, 2 and 1.
     for (algorithm, order) in
         [("dubbo-smooth", "a b a c b a"), ("naive-weighted", "a a a b b c"), ("round-robin", "a b c a b c")]
     {
-        let (_, out, _) = called(&["pick", algorithm, "--providers", "a:3,b:2,c:1", "--requests", "6", "--json"]);
+        let (_, out, _) = cli(&["pick", algorithm, "--providers", "a:3,b:2,c:1", "--requests", "6", "--json"]);
         let picks: Value = serde_json::from_str(&out).unwrap();
         let picked: Vec<&str> =
             picks["picks"].as_array().unwrap().iter().map(|pick| pick["provider"].as_str().unwrap()).collect();
@@ -279,13 +280,13 @@ fn pick_takes_turns_as_nginx_and_says_where_each_request_goes() {
     }
 }
 
-/// nginx's tests of `ip_hash`: thirty networks 127.0.x over two servers and over three.
+/// nginx's `ip_hash` tests: thirty 127.0.x networks over two and three servers.
 #[test]
-fn pick_shares_networks_as_nginx_tests_expect() {
+fn pick_distributes_networks_like_nginx_ip_hash() {
     let keys: Vec<String> = (1..=30).map(|network| format!("127.0.{network}.2")).collect();
-    let file = Keys::of("ip-hash", &keys);
+    let file = KeyFile::of("ip-hash", &keys);
     for (providers, shares) in [("a,b", vec![15, 15]), ("a,b,c", vec![10, 10, 10])] {
-        let (code, out, _) = called(&["pick", "ip-hash", "--providers", providers, "--keys", file.path(), "--json"]);
+        let (code, out, _) = cli(&["pick", "ip-hash", "--providers", providers, "--keys", file.path(), "--json"]);
         let report: Value = serde_json::from_str(&out).unwrap();
         let counted: Vec<u64> =
             report["providers"].as_array().unwrap().iter().map(|one| one["picks"].as_u64().unwrap()).collect();
@@ -294,8 +295,8 @@ fn pick_shares_networks_as_nginx_tests_expect() {
 }
 
 #[test]
-fn what_pick_cannot_understand_is_named() {
-    let file = Keys::of("bad", &["127.0.0.1".to_owned(), "nobody".to_owned()]);
+fn pick_reports_invalid_arguments() {
+    let file = KeyFile::of("bad", &["127.0.0.1".to_owned(), "nobody".to_owned()]);
     let missing = format!("{}-not-there", file.path());
     for (arguments, named) in [
         (&["pick"][..], "not provided:\n  --providers <LIST>\n  <ALGORITHM>"),
@@ -306,7 +307,7 @@ fn what_pick_cannot_understand_is_named() {
         (&["pick", "modulo", "--providers", "a,b,a"], "“a” appears twice"),
         (&["pick", "modulo", "--providers", "a,b:0"], "weight “0” for “b”: expected an integer from 1 to 1000000"),
         (&["pick", "modulo", "--providers", "a,b:many"], "invalid weight “many” for “b”"),
-        (&["pick", "modulo", "--providers", "::1:5"], "“::1:5” has colons of its own: write it in brackets"),
+        (&["pick", "modulo", "--providers", "::1:5"], "“::1:5” looks like an IPv6 address: write it in brackets"),
         (&["pick", "modulo", "--providers", "a,:5"], "“:5” has no name"),
         (&["pick", "modulo", "--providers", "a,b"], "modulo hashes keys: pass --keys"),
         (
@@ -327,7 +328,7 @@ fn what_pick_cannot_understand_is_named() {
             "'--requests <N>' cannot be used with '--keys",
         ),
     ] {
-        let (code, out, err) = called(arguments);
+        let (code, out, err) = cli(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(named), "{arguments:?}: {err}");
     }

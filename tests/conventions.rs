@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The longest that a source file may be, without the tests at its end; and where that is held.
+/// The line limit for a source file, excluding its tests, and the crates that it applies to.
 const LINES_MAX: usize = 450;
 const SHORT: [&str; 11] =
     ["sim", "check", "models", "scenario", "index", "picture", "export", "worker", "state", "site", "cli"];
@@ -25,7 +25,7 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Every file under a folder whose name ends so, with its path relative to the package.
+/// The relative path and content of every file under a folder that has one of these suffixes.
 fn files(folder: &str, endings: &[&str]) -> Vec<(String, String)> {
     let mut found = Vec::new();
     let mut folders = vec![root().join(folder)];
@@ -55,7 +55,7 @@ fn sources() -> Vec<(String, String)> {
     [files("src", &[".rs"]), files("crates", &[".rs"])].concat()
 }
 
-/// Whether it is a file of tests, which may use what they like.
+/// Test files are exempt from the rules.
 fn is_test(path: &str) -> bool {
     path.ends_with("/tests.rs") || path.contains("/tests/") || path.ends_with("/fixture.rs")
 }
@@ -74,7 +74,7 @@ fn nothing_above_the_protocols_names_one() {
     let ids: Vec<&str> = CATALOGUE.iter().map(|protocol| protocol.id()).collect();
     for (path, text) in sources() {
         let code = code(&text);
-        // Chapters are texts about protocols.
+        // Chapters and the index describe protocols, so they may name them.
         if is_protocol_code(&path) || is_in(&path, &["chapters", "index"]) || is_test(&path) {
             continue;
         }
@@ -85,7 +85,7 @@ fn nothing_above_the_protocols_names_one() {
     }
 }
 
-/// Words of a source, for finding types.
+/// The identifiers in a source.
 fn words(code: &str) -> BTreeSet<&str> {
     code.split(|c: char| !c.is_alphanumeric() && c != '_').collect()
 }
@@ -105,7 +105,7 @@ fn deterministic_code_has_no_floats_and_no_unordered_collections() {
     }
 }
 
-/// The bodies of the types that derive `Serialize`: what is hashed and what crosses to the browser.
+/// The bodies of the types that derive `Serialize`, which are hashed or sent to the browser.
 fn serialized(code: &str) -> Vec<&str> {
     let derives = code.match_indices("Serialize").map(|(place, _)| place);
     derives
@@ -122,7 +122,7 @@ fn serialized(code: &str) -> Vec<&str> {
 }
 
 #[test]
-fn what_is_hashed_has_the_same_width_everywhere() {
+fn hashed_types_have_no_platform_dependent_integers() {
     let mut types = 0;
     for (path, text) in sources() {
         if !is_in(&path, &["sim"]) && !is_protocol_code(&path) {
@@ -146,7 +146,7 @@ fn files_stay_short() {
 }
 
 #[test]
-fn no_path_of_somebodys_machine_is_in_the_repository() {
+fn no_machine_specific_path_is_in_the_repository() {
     let endings = [".rs", ".toml", ".md", ".html", ".css", ".js", ".mjs", ".json"];
     let all =
         ["src", "crates", "tests", "static", "xtask", "docs"].into_iter().flat_map(|folder| files(folder, &endings));
@@ -158,7 +158,7 @@ fn no_path_of_somebodys_machine_is_in_the_repository() {
     }
 }
 
-/// What is cited is in the list of references, where a reader can open it.
+/// Citations must point to the list of references, where readers can open them.
 #[test]
 fn no_text_cites_a_sheet_or_the_notes() {
     let all = ["src", "crates", "tests", "docs"]

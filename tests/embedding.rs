@@ -1,4 +1,4 @@
-//! The reference of embeds, held to the sources: what it names is what there is, no more and no less.
+//! Checks that `docs/embedding.md` documents exactly the API that the sources implement.
 
 use faultline::protocols;
 use faultline::scenario::catalogue::Catalogue;
@@ -13,7 +13,7 @@ fn source(path: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// The rows of the table that follows these words in the reference, cell by cell.
+/// The cells of the table that follows this heading in the reference.
 fn table(after: &str) -> Vec<Vec<String>> {
     let reference = source("docs/embedding.md");
     let (_, rest) = reference.split_once(after).unwrap_or_else(|| panic!("the reference has no {after}"));
@@ -24,12 +24,12 @@ fn table(after: &str) -> Vec<Vec<String>> {
     rows
 }
 
-/// What stands between backquotes.
+/// The code spans in a cell.
 fn quoted(cell: &str) -> impl Iterator<Item = &str> {
     cell.split('`').skip(1).step_by(2)
 }
 
-/// The names in the first column, up to what is not of a name.
+/// The leading identifier of each code span in the first column.
 fn named(rows: &[Vec<String>]) -> Names {
     rows.iter().flat_map(|row| quoted(&row[0])).map(|name| word(name).to_owned()).collect()
 }
@@ -38,12 +38,12 @@ fn word(text: &str) -> &str {
     text.split(|letter: char| !letter.is_ascii_alphanumeric()).next().unwrap_or_default()
 }
 
-/// Every text in double quotes just after these words in a source.
+/// The identifier after each occurrence of a prefix.
 fn after(source: &str, words: &str) -> Names {
     source.match_indices(words).map(|(at, _)| word(&source[at + words.len()..]).to_owned()).collect()
 }
 
-/// Every text in double quotes between these words and the next `]`.
+/// The string literals between a prefix and the next `]`.
 fn list(source: &str, words: &str) -> Names {
     let (_, rest) = source.split_once(words).unwrap_or_else(|| panic!("the source has no {words}"));
     let (list, _) = rest.split_once(']').expect("a list ends");
@@ -51,7 +51,7 @@ fn list(source: &str, words: &str) -> Names {
 }
 
 #[test]
-fn attributes_are_those_of_the_element() {
+fn documented_attributes_match_the_element() {
     let script = source("static/fault-line.js");
     let mut known = list(&script, "observedAttributes = [");
     known.extend(after(&script, "hasAttribute(\""));
@@ -59,7 +59,7 @@ fn attributes_are_those_of_the_element() {
 }
 
 #[test]
-fn methods_are_those_of_the_element() {
+fn documented_methods_match_the_element() {
     let script = source("static/fault-line.js");
     let (_, public) = script.split_once("    play(").expect("the element plays");
     let (public, _) = public.split_once("\n  }\n").expect("the element ends");
@@ -75,7 +75,7 @@ fn methods_are_those_of_the_element() {
 }
 
 #[test]
-fn events_and_what_they_say_are_those_of_the_frame() {
+fn documented_events_and_their_fields_match_the_frame() {
     let rows = table("### Events");
     let frame = source("src/ui/embedding/mod.rs");
     let mut known = after(&frame, "Report::new(\"");
@@ -84,20 +84,20 @@ fn events_and_what_they_say_are_those_of_the_frame() {
     assert!(frame.contains("\"ready\"") && frame.contains("\"edit\""));
     assert_eq!(named(&rows), known);
     assert_eq!(list(&source("static/fault-line.js"), "data?.faultline !== 1 || !["), known);
-    let said: Names = rows
+    let documented: Names = rows
         .iter()
         .flat_map(|row| quoted(&row[1]).map(str::to_owned).collect::<Vec<_>>())
         .filter(|name| name != "step")
         .collect();
     let known: Names =
         ["text(\"", "number(\"", "flag(\""].into_iter().flat_map(|kind| after(&frame, &format!(".{kind}"))).collect();
-    assert_eq!(said, known);
+    assert_eq!(documented, known);
 }
 
 #[test]
-fn messages_are_those_that_a_frame_obeys() {
+fn documented_messages_match_the_frame() {
     let rows = table("## Messages");
-    let told: Names = rows
+    let documented: Names = rows
         .iter()
         .flat_map(|row| quoted(&row[0]))
         .filter_map(|cell| cell.split('"').nth(1))
@@ -106,13 +106,13 @@ fn messages_are_those_that_a_frame_obeys() {
     let order = source("src/ui/embedding/order.rs");
     let arms = order.lines().map(str::trim).filter(|line| line.starts_with('"') && line.contains("=> Order::"));
     let known: Names = arms.filter_map(|line| line.split('"').nth(1)).map(str::to_owned).collect();
-    assert_eq!(told, known);
-    let spoken = after(&source("static/fault-line.js"), "do: \"");
-    assert!(spoken.is_subset(&known), "the element says {spoken:?}");
+    assert_eq!(documented, known);
+    let sent = after(&source("static/fault-line.js"), "do: \"");
+    assert!(sent.is_subset(&known), "the element sends {sent:?}");
 }
 
 #[test]
-fn flags_are_parts_of_links() {
+fn documented_flags_are_valid_in_links() {
     for row in table("## The frame") {
         let flag = quoted(&row[0]).next().expect("a flag");
         if let Err(bad) = Link::read(&format!("1/2pc?{flag}"), Catalogue(protocols::CATALOGUE)) {

@@ -1,4 +1,4 @@
-//! The command line on histories that were recorded elsewhere.
+//! The `linearizable` command on externally recorded histories.
 
 use faultline::command::{self, BAD_INPUT, FINE, UNEXPECTED};
 use faultline::protocols::CATALOGUE;
@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn called(arguments: &[&str]) -> (i32, String, String) {
+fn cli(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
@@ -18,14 +18,14 @@ fn history(name: &str) -> String {
     format!("{}/tests/histories/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
-/// A file for as long as a test needs it.
-struct Written(PathBuf);
+/// A temporary file, removed on drop.
+struct TempFile(PathBuf);
 
-impl Written {
-    fn of(name: &str, bytes: &[u8]) -> Written {
+impl TempFile {
+    fn of(name: &str, bytes: &[u8]) -> TempFile {
         let path = std::env::temp_dir().join(format!("faultline-{}-{name}", std::process::id()));
         fs::write(&path, bytes).unwrap();
-        Written(path)
+        TempFile(path)
     }
 
     fn path(&self) -> &str {
@@ -33,74 +33,71 @@ impl Written {
     }
 }
 
-impl Drop for Written {
+impl Drop for TempFile {
     fn drop(&mut self) {
         let _ = fs::remove_file(&self.0);
     }
 }
 
-/// In `lost-write.edn` a comparison has written 2, a read found it, and a later one finds 1 again.
+/// In `lost-write.edn` a CAS writes 2, a read returns 2, and a later read returns 1 again.
 #[test]
-fn whole_files_are_judged() {
-    let (code, out, err) = called(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
+fn history_files_are_checked() {
+    let (code, out, err) = cli(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
     assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
     assert!(out.starts_with("not linearizable\nline 14  #jepsen.history.Op{:index 13, "), "{out}");
-    assert!(
-        out.contains("called in line 13; ") && out.contains("\noperations: 7, 1 of them without an answer"),
-        "{out}"
-    );
+    assert!(out.contains("invoked on line 13; ") && out.contains("\noperations: 7 (1 indeterminate)"), "{out}");
 
-    let (code, out, _) = called(&["linearizable", "--spec", "register", &history("overlapping.txt")]);
+    let (code, out, _) = cli(&["linearizable", "--spec", "register", &history("overlapping.txt")]);
     assert_eq!((code, out.lines().next()), (FINE, Some("linearizable")));
-    assert!(out.contains("\nreads that found nil: 2, taken as “nothing was there”; --nil unknown"), "{out}");
+    assert!(out.contains("\nnil reads: 2, treated as reads of an empty register; --nil unknown"), "{out}");
 }
 
 #[test]
-fn what_was_there_at_first_can_be_said_and_is_asked() {
+fn the_initial_value_can_be_set_and_is_suggested() {
     let file = history("zero-at-first.log");
-    let (code, out, _) = called(&["linearizable", "--spec", "key-value", &file]);
+    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", &file]);
     assert_eq!((code, out.lines().next()), (UNEXPECTED, Some("not linearizable")));
     assert!(out.contains("it would be linearizable with --initial 0"), "{out}");
-    let (code, out, _) = called(&["linearizable", "--spec", "key-value", "--initial", "0", &file]);
+    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", "--initial", "0", &file]);
     assert_eq!((code, out.lines().next()), (FINE, Some("linearizable")));
-    // Nobody wrote 1: with 1 there at first, 0 cannot be read.
-    let (code, out, _) = called(&["linearizable", "--spec", "key-value", "--initial", "1", &file, "--json"]);
-    let judged: Value = serde_json::from_str(&out).unwrap();
+    // An initial value of 1 does not explain the read of 0.
+    let (code, out, _) = cli(&["linearizable", "--spec", "key-value", "--initial", "1", &file, "--json"]);
+    let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(
-        (code, &judged["linearizable"], &judged["linearizable_with"]),
+        (code, &report["linearizable"], &report["linearizable_with"]),
         (UNEXPECTED, &false.into(), &Value::Null)
     );
 }
 
 #[test]
-fn what_nil_says_can_be_said_and_is_asked() {
+fn the_meaning_of_nil_can_be_set_and_is_suggested() {
     let read = |value| format!("0 :invoke :read nil\n0 :ok :read {value}\n");
     let lines = format!("0 :invoke :write 1\n0 :ok :write 1\n{}{}", read("nil"), read("1"));
-    let file = Written::of("nil.txt", lines.as_bytes());
-    let (code, out, _) = called(&["linearizable", "--spec", "register", file.path(), "--json"]);
-    let judged: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!((code, judged["nil"].as_str(), judged["nil_reads"].as_u64()), (UNEXPECTED, Some("nothing"), Some(1)));
-    assert_eq!(judged["linearizable_with"], "--nil unknown");
-    let (code, out, _) = called(&["linearizable", "--spec", "register", file.path(), "--nil", "unknown"]);
+    let file = TempFile::of("nil.txt", lines.as_bytes());
+    let (code, out, _) = cli(&["linearizable", "--spec", "register", file.path(), "--json"]);
+    let report: Value = serde_json::from_str(&out).unwrap();
+    assert_eq!((code, report["nil"].as_str(), report["nil_reads"].as_u64()), (UNEXPECTED, Some("nothing"), Some(1)));
+    assert_eq!(report["linearizable_with"], "--nil unknown");
+    let (code, out, _) = cli(&["linearizable", "--spec", "register", file.path(), "--nil", "unknown"]);
     assert_eq!(code, FINE);
-    assert!(out.contains("reads that found nil: 1, taken as “not known”"), "{out}");
+    assert!(out.contains("nil reads: 1, ignored"), "{out}");
 }
 
-/// As Windows and PowerShell save it.
+/// The encodings that Windows and PowerShell write.
 #[test]
-fn a_file_is_read_in_whatever_unicode_it_is_saved() {
+fn utf8_with_a_bom_and_utf16_are_accepted() {
     let text = fs::read_to_string(history("lost-write.edn")).unwrap();
-    let (_, expected, _) = called(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
+    let (_, expected, _) = cli(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
     let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for (name, bytes) in [("marked.edn", marked.as_bytes()), ("wide.edn", &wide[..])] {
-        let file = Written::of(name, bytes);
-        assert_eq!(called(&["linearizable", "--spec", "register", file.path()]).1, expected, "{name}");
+        let file = TempFile::of(name, bytes);
+        assert_eq!(cli(&["linearizable", "--spec", "register", file.path()]).1, expected, "{name}");
     }
 }
 
-/// Histories of real systems whose authors say what they are; they are no part of the project.
-fn recorded_elsewhere() -> Option<PathBuf> {
+/// Histories of real systems with published verdicts. They are not in the repository.
+fn external_histories() -> Option<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/vectors/histories");
     if !folder.is_dir() {
         faultline_testkit::skip(&format!("there is no {}", folder.display()));
@@ -110,44 +107,44 @@ fn recorded_elsewhere() -> Option<PathBuf> {
 }
 
 #[test]
-fn recorded_histories_are_judged_as_published() {
-    let Some(folder) = recorded_elsewhere() else { return };
+fn external_histories_get_their_published_verdicts() {
+    let Some(folder) = external_histories() else { return };
     let expected = fs::read_to_string(folder.join("expected.csv")).unwrap();
     let rows: Vec<Vec<&str>> = expected.lines().skip(1).map(|line| line.split(',').collect()).collect();
     assert_eq!(rows.len(), 4);
     for row in rows {
         let file = folder.join(row[0]);
-        let (code, out, err) = called(&["linearizable", "--spec", "register", file.to_str().unwrap(), "--json"]);
-        let judged: Value = serde_json::from_str(&out).unwrap();
+        let (code, out, err) = cli(&["linearizable", "--spec", "register", file.to_str().unwrap(), "--json"]);
+        let report: Value = serde_json::from_str(&out).unwrap();
         let linearizable = row[2] == "linearizable";
         assert_eq!((code, err.as_str()), (if linearizable { FINE } else { UNEXPECTED }, ""), "{}", row[0]);
-        assert_eq!(judged["linearizable"].as_bool(), Some(linearizable), "{}", row[0]);
-        assert_eq!(judged["first_that_cannot_be_placed"].is_null(), linearizable);
+        assert_eq!(report["linearizable"].as_bool(), Some(linearizable), "{}", row[0]);
+        assert_eq!(report["first_that_cannot_be_placed"].is_null(), linearizable);
     }
 }
 
-/// What was recorded up to the answer that cannot be placed is not linearizable; without that answer it is.
+/// The prefix that ends with the reported response is not linearizable; one line shorter, it is.
 #[test]
-fn the_operation_that_is_named_is_the_first() {
+fn the_first_non_linearizable_operation_is_reported() {
     assert_first_operation_is_named(&[PathBuf::from(history("lost-write.edn"))]);
 }
 
 #[test]
-fn in_recorded_histories_the_operation_that_is_named_is_the_first() {
-    let Some(folder) = recorded_elsewhere() else { return };
+fn the_first_non_linearizable_operation_is_reported_in_external_histories() {
+    let Some(folder) = external_histories() else { return };
     assert_first_operation_is_named(&[folder.join("etcd_000.log"), folder.join("etcd_010.log")]);
 }
 
 fn assert_first_operation_is_named(files: &[PathBuf]) {
     for file in files {
-        let (_, out, _) = called(&["linearizable", "--spec=register", "--json", file.to_str().unwrap()]);
-        let judged: Value = serde_json::from_str(&out).unwrap();
-        let line = judged["first_that_cannot_be_placed"]["line"].as_u64().unwrap() as usize;
+        let (_, out, _) = cli(&["linearizable", "--spec=register", "--json", file.to_str().unwrap()]);
+        let report: Value = serde_json::from_str(&out).unwrap();
+        let line = report["first_that_cannot_be_placed"]["line"].as_u64().unwrap() as usize;
         let text = fs::read_to_string(file).unwrap();
         for (lines, expected) in [(line - 1, FINE), (line, UNEXPECTED)] {
-            let part: Vec<&str> = text.lines().take(lines).collect();
-            let part = Written::of(&format!("{lines}.log"), part.join("\n").as_bytes());
-            let (code, ..) = called(&["linearizable", "--spec", "register", part.path()]);
+            let prefix: Vec<&str> = text.lines().take(lines).collect();
+            let prefix = TempFile::of(&format!("{lines}.log"), prefix.join("\n").as_bytes());
+            let (code, ..) = cli(&["linearizable", "--spec", "register", prefix.path()]);
             assert_eq!(code, expected, "{} up to line {lines}", file.display());
         }
     }
@@ -155,25 +152,25 @@ fn assert_first_operation_is_named(files: &[PathBuf]) {
 
 #[test]
 fn transactions_are_reported_as_unsupported() {
-    let file = Written::of("elle.edn", b"{:process 0, :type :invoke, :f :txn, :value [[:append 1 2] [:r 1 nil]]}\n");
+    let file = TempFile::of("elle.edn", b"{:process 0, :type :invoke, :f :txn, :value [[:append 1 2] [:r 1 nil]]}\n");
     for specification in ["register", "key-value", "versioned"] {
-        let (code, _, err) = called(&["linearizable", "--spec", specification, file.path()]);
+        let (code, _, err) = cli(&["linearizable", "--spec", specification, file.path()]);
         assert!(code == BAD_INPUT && err.contains("line 1: transactions (:txn) are not supported"), "{err}");
     }
 }
 
 #[test]
-fn what_cannot_be_judged_is_bad_input() {
+fn an_uncheckable_history_is_bad_input() {
     let here = history("overlapping.txt");
     let keys = history("zero-at-first.log");
     let readme = format!("{}/README.md", env!("CARGO_MANIFEST_DIR"));
-    let empty = Written::of("empty.txt", b"");
-    let other = Written::of("other.log", b"INFO  jepsen.core - Everything looks good\n:nemesis :info :start nil\n");
-    let failed = Written::of("failed.txt", b"0 :invoke :write 1\n0 :fail :write 1\n");
+    let empty = TempFile::of("empty.txt", b"");
+    let other = TempFile::of("other.log", b"INFO  jepsen.core - Everything looks good\n:nemesis :info :start nil\n");
+    let failed = TempFile::of("failed.txt", b"0 :invoke :write 1\n0 :fail :write 1\n");
     let unanswered =
-        Written::of("unanswered.txt", b"0 :invoke :read nil\n0 :info :read nil :timeout\n1 :invoke :write 1\n");
-    let only_written = Written::of("written.txt", b"0 :invoke :write 1\n0 :ok :write 1\n");
-    let json = Written::of("json.txt", b"{\"process\": 0, \"type\": \"invoke\", \"f\": \"read\", \"value\": null}\n");
+        TempFile::of("unanswered.txt", b"0 :invoke :read nil\n0 :info :read nil :timeout\n1 :invoke :write 1\n");
+    let only_written = TempFile::of("written.txt", b"0 :invoke :write 1\n0 :ok :write 1\n");
+    let json = TempFile::of("json.txt", b"{\"process\": 0, \"type\": \"invoke\", \"f\": \"read\", \"value\": null}\n");
     for (arguments, named) in [
         (&["linearizable", &here][..], "not provided:\n  --spec <SPEC>"),
         (&["linearizable", "--spec", "register"], "not provided:\n  <FILE>"),
@@ -193,14 +190,14 @@ fn what_cannot_be_judged_is_bad_input() {
             "invalid value '[1' for '--initial <VALUE>': “]” is missing",
         ),
         (&["linearizable", "--spec", "versioned", "--initial", "1", &here], "--initial cannot be used with"),
-        (&["linearizable", "--spec", "register", empty.path()], "has no operation in it"),
-        (&["linearizable", "--spec", "register", other.path()], "has no operation in it"),
+        (&["linearizable", "--spec", "register", empty.path()], "contains no operations"),
+        (&["linearizable", "--spec", "register", other.path()], "contains no operations"),
         (&["linearizable", "--spec", "register", failed.path()], "has nothing to check: no completed operation"),
         (&["linearizable", "--spec", "register", unanswered.path()], "has nothing to check: no completed operation"),
         (&["linearizable", "--spec", "register", only_written.path()], "has nothing to check: no completed operation"),
         (&["linearizable", "--spec", "register", json.path()], "line 1: this is JSON"),
     ] {
-        let (code, out, err) = called(arguments);
+        let (code, out, err) = cli(arguments);
         assert_eq!((code, out.as_str()), (BAD_INPUT, ""), "{arguments:?}");
         assert!(err.contains(named), "{arguments:?}: {err}");
     }

@@ -1,4 +1,4 @@
-//! The queue of a lock as the page shows it, held against what the monitors say of the same runs.
+//! The lock queue panel, checked against the traces and verdicts of the same runs.
 
 use faultline::check::Verdict;
 use faultline::protocols::parts::locking::claim;
@@ -13,7 +13,7 @@ use faultline::sim::trace::{NodeId, StretchKind};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-/// The scenarios of protocols that guard a resource by a lock.
+/// The scenarios of all lock protocols.
 fn locks() -> impl Iterator<Item = Listed> {
     let guards = |protocol: &dyn Protocol| protocol.properties().iter().any(|it| it.id == claim::NO_STALE_WRITE.id);
     KNOWN.entries().filter(move |listed| guards(listed.protocol))
@@ -38,21 +38,21 @@ fn holder(queue: &Queue) -> Option<&Holder> {
     }
 }
 
-/// Every write of a run with what became of it: "c1 accepted Current".
+/// Every write of a run: its client, whether it was accepted, and its status.
 fn writes(run: &Run) -> Vec<(&'static str, bool, Standing)> {
     let scene = run.scene(run.len() - 1);
-    let said = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.standing);
-    queue(&scene.panels).writes.iter().map(said).collect()
+    let summary = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.standing);
+    queue(&scene.panels).writes.iter().map(summary).collect()
 }
 
 #[test]
-fn what_is_shown_is_what_lasts_in_the_trace() {
+fn the_panel_matches_the_conditions_in_the_trace() {
     for listed in locks() {
         let run = Run::of(listed.scenario());
         for scene in run.scenes() {
             let what = format!("{}, event {}", listed.entry.id, scene.event);
             let queue = queue(&scene.panels);
-            let lasting = |kind: ConditionKind| -> Vec<NodeId> {
+            let nodes_in = |kind: ConditionKind| -> Vec<NodeId> {
                 let is = |what: &StretchKind| matches!(what, StretchKind::Condition(Condition { kind: lasts, .. }) if *lasts == kind);
                 let now = |from: u32, to: Option<u32>| from <= scene.event && to.is_none_or(|to| to > scene.event);
                 let all =
@@ -65,14 +65,14 @@ fn what_is_shown_is_what_lasts_in_the_trace() {
                 nodes.sort_unstable();
                 nodes
             };
-            // Where servers know nothing of each other, several may hold it: the queue names one.
-            let holders = lasting(ConditionKind::Holds);
+            // Independent servers may have several holders; the panel shows one.
+            let holders = nodes_in(ConditionKind::Holds);
             assert_eq!(holders.is_empty(), holder(queue).is_none(), "{what}");
             assert!(holder(queue).is_none_or(|holder| holders.contains(&holder.node)), "{what}");
             let believers = queue.believers.iter().map(|believer| believer.node).collect();
-            assert_eq!(lasting(ConditionKind::BelievesToHold), sorted(believers), "{what}");
+            assert_eq!(nodes_in(ConditionKind::BelievesToHold), sorted(believers), "{what}");
             let waiters = queue.waiters.iter().filter(|waiter| waiter.since.is_some()).map(|waiter| waiter.node);
-            assert_eq!(lasting(ConditionKind::WaitsForLock), sorted(waiters.collect()), "{what}");
+            assert_eq!(nodes_in(ConditionKind::WaitsForLock), sorted(waiters.collect()), "{what}");
             let since = holder(queue).map(|holder| holder.since).into_iter();
             let since = since.chain(queue.believers.iter().map(|believer| believer.since));
             assert!(
@@ -84,12 +84,12 @@ fn what_is_shown_is_what_lasts_in_the_trace() {
 }
 
 #[test]
-fn a_write_that_destroys_a_newer_one_is_marked_where_the_property_breaks() {
+fn a_stale_overwrite_is_marked_at_the_violation() {
     for listed in locks() {
         let run = Run::of(listed.scenario());
-        let judged =
-            run.verdicts.iter().find(|judged| judged.property.id == claim::NO_STALE_WRITE.id).expect("a property");
-        let broken: Option<Instant> = match &judged.verdict {
+        let checked =
+            run.verdicts.iter().find(|checked| checked.property.id == claim::NO_STALE_WRITE.id).expect("a property");
+        let broken: Option<Instant> = match &checked.verdict {
             Verdict::Violated { at, .. } => Some(run.trace.event(*at).at),
             _ => None,
         };
@@ -111,7 +111,7 @@ fn writes_are_marked_by_the_order_of_grants() {
 
 /// The holder works 70 s under a lease of 30 s, which is renewed every 10 s.
 #[test]
-fn a_watchdog_renews_and_the_lease_runs_anew() {
+fn the_watchdog_renews_the_lease() {
     let run = run("redis-lock-watchdog");
     let scenes: Vec<_> = run.scenes().collect();
     let of_first = |scene: &faultline::scenario::run::Scene| {
@@ -129,7 +129,7 @@ fn a_watchdog_renews_and_the_lease_runs_anew() {
 }
 
 #[test]
-fn waiters_say_what_they_wait_on() {
+fn waiters_show_whether_they_poll_or_subscribe() {
     let waits = |id: &str| -> Vec<WaitsOn> {
         let run = run(id);
         let all = run.scenes().flat_map(|scene| queue(&scene.panels).waiters.clone()).collect::<Vec<_>>();
@@ -138,13 +138,13 @@ fn waiters_say_what_they_wait_on() {
     let polls = waits("redis-lock-calm");
     assert!(polls.iter().any(|on| matches!(on, WaitsOn::Poll { at: Some(_) })));
     assert!(!polls.iter().any(|on| matches!(on, WaitsOn::Subscription { .. })), "nobody subscribes");
-    let told = waits("redis-lock-redisson");
-    assert!(told.iter().any(|on| matches!(on, WaitsOn::Subscription { until: Some(_) })));
-    assert!(!told.iter().any(|on| matches!(on, WaitsOn::Poll { .. })), "nobody polls");
+    let subscriptions = waits("redis-lock-redisson");
+    assert!(subscriptions.iter().any(|on| matches!(on, WaitsOn::Subscription { until: Some(_) })));
+    assert!(!subscriptions.iter().any(|on| matches!(on, WaitsOn::Poll { .. })), "nobody polls");
 }
 
 #[test]
-fn a_lock_is_measured_by_what_it_does() {
+fn lock_metrics_match_the_run() {
     let measured = |id: &str, line: &str| {
         let all = run(id).measures();
         all.into_iter().find(|measure| measure.id == line).unwrap_or_else(|| panic!("no {line}")).value
@@ -152,12 +152,13 @@ fn a_lock_is_measured_by_what_it_does() {
     assert_eq!(measured("redis-lock-calm", "grants"), Some(2));
     assert_eq!(measured("redis-lock-calm", "only-believed"), Some(0));
     assert_eq!(measured("redis-lock-calm", "freed-after"), None, "nobody crashes");
-    // Granted at 1 ms for 30 s, and the holder crashes at 500 ms. Nobody asks until later; it is free all the same.
+    // Granted at 1 ms for 30 s, and the holder crashes at 500 ms. The lock counts as free on expiry, before the next
+    // request.
     assert_eq!(measured("redis-lock-holder-dies", "freed-after"), Some(29_501_000));
-    // A published release is one way to the waiter, its request another, the answer a third.
+    // Three one-way trips: the release notification, the waiter's request and the response.
     assert_eq!(measured("redis-lock-redisson", "hand-over"), Some(3_000));
     assert_eq!(measured("redis-lock-redisson", "polls-per-grant"), Some(0));
-    // Its lease ends 30 s after 1 ms, unseen; it sleeps until 41.002 s, writes, and lets go at the answer.
+    // The lease expires at 30.001 s. The client is paused until 41.002 s, writes, and releases on the response.
     let believed = measured("redis-lock-pause", "only-believed").expect("a time");
     assert!((11_001_000..11_010_000).contains(&believed), "{believed}");
 }

@@ -22,31 +22,32 @@ use std::sync::LazyLock;
 /// The picture's width and height on a phone and on a desktop.
 const PHONE: (Orientation, f64, f64) = (Orientation::Down, 366.0, 430.0);
 const DESKTOP: (Orientation, f64, f64) = (Orientation::Right, 1_390.0, 620.0);
-const PLACES: [(Orientation, f64, f64); 2] = [PHONE, DESKTOP];
+const VIEWPORTS: [(Orientation, f64, f64); 2] = [PHONE, DESKTOP];
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
 fn catalogue() -> Catalogue {
     Catalogue(faultline::protocols::CATALOGUE)
 }
 
-static CATALOGUE_LAID_OUT: LazyLock<Vec<(Listed, Laid)>> =
-    LazyLock::new(|| catalogue().entries().map(|listed| (listed, Laid::out(Run::of(listed.scenario())))).collect());
+static PICTURES: LazyLock<Vec<(Listed, Picture)>> = LazyLock::new(|| {
+    catalogue().entries().map(|listed| (listed, Picture::of_run(Run::of(listed.scenario())))).collect()
+});
 
-struct Laid {
+struct Picture {
     run: Run,
     axis: Axis,
     flow: Flow,
 }
 
-impl Laid {
-    fn out(run: Run) -> Laid {
+impl Picture {
+    fn of_run(run: Run) -> Picture {
         let axis = Axis::of(&run, Scale::Folded);
         let flow = Flow::of(&run, &axis);
-        Laid { run, axis, flow }
+        Picture { run, axis, flow }
     }
 
-    fn of(id: &str) -> Laid {
-        Laid::out(Run::of(catalogue().entry(id).expect("the catalogue has it").scenario()))
+    fn of(id: &str) -> Picture {
+        Picture::of_run(Run::of(catalogue().entry(id).expect("the catalogue has it").scenario()))
     }
 
     fn layout(&self, (orientation, width, height): (Orientation, f64, f64)) -> Layout {
@@ -58,7 +59,7 @@ impl Laid {
         (Sheet { run: &self.run, axis: &self.axis, flow: &self.flow, geometry, language }, camera)
     }
 
-    /// Whether a message has an arrow of its own.
+    /// Whether a message has its own arrow.
     fn is_drawn(&self, index: usize) -> bool {
         let sent = self.run.trace.steps[self.run.trace.messages[index].sent as usize].at;
         let is_in_tail = self.axis.repeat().is_some_and(|(repeat, ..)| (repeat.from..repeat.to).contains(&sent));
@@ -73,14 +74,14 @@ impl Laid {
 #[test]
 fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note() {
     let mut labels_seen = 0;
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let (id, story) = (listed.entry.id, laid.run.story());
-        for (place, language) in PLACES.into_iter().flat_map(|place| LANGUAGES.map(|language| (place, language))) {
-            let (sheet, camera) = laid.sheet(place, language);
-            let start = camera.start(laid.px(story.decisive));
+    for (listed, picture) in &*PICTURES {
+        let (id, story) = (listed.entry.id, picture.run.story());
+        for (place, language) in VIEWPORTS.into_iter().flat_map(|place| LANGUAGES.map(|language| (place, language))) {
+            let (sheet, camera) = picture.sheet(place, language);
+            let start = camera.start(picture.px(story.decisive));
             let end = start + camera.view;
-            assert!((start..end).contains(&laid.px(story.decisive)), "{id}, {place:?}");
-            let recap = Recap::of(&laid.layout(place), &sheet, start, story.decisive);
+            assert!((start..end).contains(&picture.px(story.decisive)), "{id}, {place:?}");
+            let recap = Recap::of(&picture.layout(place), &sheet, start, story.decisive);
             let seen = sheet.still_labels(story.decisive, (recap.labels_from, end));
             let has_note = seen.iter().any(|label| label.points_at.is_some());
             assert_eq!(has_note, story.note.is_some(), "{id}, {place:?}, {language:?}: the note");
@@ -89,25 +90,30 @@ fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note()
             for (index, label) in seen.iter().enumerate() {
                 assert!(within(&label.area, &view), "{id}, {place:?}: “{}” is cut", label.text);
                 for other in &seen[index + 1..] {
-                    assert!(!label.area.meets(&other.area), "{id}, {place:?}: “{}” meets “{}”", label.text, other.text);
+                    assert!(
+                        !label.area.meets(&other.area),
+                        "{id}, {place:?}: “{}” overlaps “{}”",
+                        label.text,
+                        other.text
+                    );
                 }
             }
         }
     }
-    assert!(labels_seen > 10 * CATALOGUE_LAID_OUT.len(), "only {labels_seen} labels were seen");
+    assert!(labels_seen > 10 * PICTURES.len(), "only {labels_seen} labels were seen");
 }
 
 #[test]
 fn every_node_has_a_name_and_a_status_and_shows_its_data() {
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let (id, run) = (listed.entry.id, &laid.run);
+    for (listed, picture) in &*PICTURES {
+        let (id, run) = (listed.entry.id, &picture.run);
         let scene = run.scene(run.story().decisive);
         assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{id}");
         let nodes = || (0..run.topology.nodes.len() as u8).map(NodeId);
         let names: BTreeSet<_> = nodes().map(|node| run.topology.display_name(node).en).collect();
         assert_eq!(names.len(), scene.cards.len(), "{id}: {names:?}");
-        for place in PLACES {
-            let drawn = cards::draw(&laid.sheet(place, Language::English).0, laid.layout(place).cards, &scene);
+        for place in VIEWPORTS {
+            let drawn = cards::draw(&picture.sheet(place, Language::English).0, picture.layout(place).cards, &scene);
             for ((node, card), svg) in run.topology.nodes.iter().zip(&scene.cards).zip(drawn) {
                 let has = |class: &str| svg.contains(&format!("class=\"{class}"));
                 assert!(has("name") && has("status"), "{id}, {place:?}: {svg}");
@@ -120,82 +126,83 @@ fn every_node_has_a_name_and_a_status_and_shows_its_data() {
 
 #[test]
 fn a_typical_run_has_five_to_twelve_key_steps_and_its_cause_in_view() {
-    let count = |is: &dyn Fn(&Laid) -> bool| CATALOGUE_LAID_OUT.iter().filter(|(_, laid)| is(laid)).count();
-    let typical = count(&|laid| (5..=12).contains(&laid.run.story().steps.len()));
-    let with_cause = count(&|laid| {
-        let story = laid.run.story();
-        laid.layout(DESKTOP).camera.start(laid.px(story.decisive)) <= laid.px(story.cause)
+    let count = |is: &dyn Fn(&Picture) -> bool| PICTURES.iter().filter(|(_, picture)| is(picture)).count();
+    let typical = count(&|picture| (5..=12).contains(&picture.run.story().steps.len()));
+    let with_cause = count(&|picture| {
+        let story = picture.run.story();
+        picture.layout(DESKTOP).camera.start(picture.px(story.decisive)) <= picture.px(story.cause)
     });
-    let all = CATALOGUE_LAID_OUT.len();
+    let all = PICTURES.len();
     println!("of {all} scenarios, {typical} have 5 to 12 key steps and {with_cause} their cause in view on a desktop");
     assert!(typical * 10 >= all * 9 && with_cause * 10 >= all * 9, "{typical} and {with_cause} of {all}");
 }
 
 #[test]
 fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap() {
-    for place in PLACES {
+    for place in VIEWPORTS {
         let mut recaps = 0;
-        for (listed, laid) in &*CATALOGUE_LAID_OUT {
-            let (id, story, layout) = (listed.entry.id, laid.run.story(), laid.layout(place));
-            let (sheet, start) = (laid.sheet(place, Language::English).0, layout.camera.start(laid.px(story.decisive)));
+        for (listed, picture) in &*PICTURES {
+            let (id, story, layout) = (listed.entry.id, picture.run.story(), picture.layout(place));
+            let (sheet, start) =
+                (picture.sheet(place, Language::English).0, layout.camera.start(picture.px(story.decisive)));
             let recap = Recap::of(&layout, &sheet, start, story.decisive);
             for (event, fault) in story.faults.iter().filter(|(event, _)| *event <= story.decisive) {
-                assert!(laid.px(*event) >= recap.labels_from || recap.faults.contains(fault), "{id}, {place:?}");
+                assert!(picture.px(*event) >= recap.labels_from || recap.faults.contains(fault), "{id}, {place:?}");
             }
-            let frame = layout.compose(&layout.still(&sheet, start, &laid.run.scene(story.decisive)));
+            let frame = layout.compose(&layout.still(&sheet, start, &picture.run.scene(story.decisive)));
             assert_eq!(frame.contains(">Earlier: "), !recap.faults.is_empty(), "{id}, {place:?}");
             recaps += usize::from(!recap.faults.is_empty());
         }
         println!("{place:?}: {recaps} resting frames have a recap");
     }
-    let laid = Laid::of("redis-lock-pause");
-    let (layout, last) = (laid.layout(PHONE), laid.run.len() - 1);
-    let recap = Recap::of(&layout, &laid.sheet(PHONE, Language::English).0, laid.px(last), last);
+    let picture = Picture::of("redis-lock-pause");
+    let (layout, last) = (picture.layout(PHONE), picture.run.len() - 1);
+    let recap = Recap::of(&layout, &picture.sheet(PHONE, Language::English).0, picture.px(last), last);
     assert!(recap.svg.contains("Earlier: Paused for 40 s (Client 1)"), "{}", recap.svg);
 }
 
 #[test]
-fn a_stale_write_is_told_by_state_and_content() {
-    let laid = Laid::of("redis-lock-pause");
-    let (sheet, camera) = laid.sheet(DESKTOP, Language::English);
-    let story = laid.run.story();
-    let start = camera.start(laid.px(story.decisive));
+fn labels_show_the_state_and_messages_behind_a_stale_write() {
+    let picture = Picture::of("redis-lock-pause");
+    let (sheet, camera) = picture.sheet(DESKTOP, Language::English);
+    let story = picture.run.story();
+    let start = camera.start(picture.px(story.decisive));
     let labels = sheet.still_labels(story.decisive, (start, start + camera.view));
     let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
     for expected in ["SET lock NX PX 30000", "Paused for 40 s", "TTL expires", "lock = Client 1", "→ nil"] {
         assert!(texts.iter().any(|text| text.contains(expected)), "“{expected}” is not among {texts:?}");
     }
     let culprit = story.note.as_ref().and_then(|note| note.message).expect("a write causes the violation");
-    assert_eq!(laid.run.topology.name(laid.run.trace.message(culprit).name.from), "c1");
+    assert_eq!(picture.run.topology.name(picture.run.trace.message(culprit).name.from), "c1");
 }
 
 #[test]
 fn a_liveness_failure_rests_on_its_cause_and_not_on_the_end_of_the_run() {
-    let run = Laid::of("cache-beside-database-late-fill").run;
+    let run = Picture::of("cache-beside-database-late-fill").run;
     let at = run.trace.event(run.story().decisive).at;
     assert!(at < Instant::START + Span::millis(100) && run.trace.end() >= Instant::START + Span::seconds(60), "{at}");
 }
 
-fn within(area: &Area, paper: &Area) -> bool {
-    /// Floats: a millionth of a pixel is no edge.
-    const NOTHING: f64 = 1e-6;
-    area.x >= paper.x - NOTHING
-        && area.y >= paper.y - NOTHING
-        && area.x + area.width <= paper.x + paper.width + NOTHING
-        && area.y + area.height <= paper.y + paper.height + NOTHING
+fn within(area: &Area, canvas: &Area) -> bool {
+    /// The floating-point tolerance, in pixels.
+    const EPSILON: f64 = 1e-6;
+    area.x >= canvas.x - EPSILON
+        && area.y >= canvas.y - EPSILON
+        && area.x + area.width <= canvas.x + canvas.width + EPSILON
+        && area.y + area.height <= canvas.y + canvas.height + EPSILON
 }
 
 #[test]
-fn the_words_of_the_ruler_do_not_meet() {
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        for place in PLACES {
-            let (sheet, _) = laid.sheet(place, Language::SimplifiedChinese);
+fn ruler_labels_do_not_overlap() {
+    for (listed, picture) in &*PICTURES {
+        for place in VIEWPORTS {
+            let (sheet, _) = picture.sheet(place, Language::SimplifiedChinese);
             for page in 0..sheet.pages() {
                 for pair in sheet.ruler(page).windows(2) {
                     let apart = pair[1].along - pair[0].along;
                     assert!(
                         apart >= (pair[0].extent + pair[1].extent) / 2.0,
-                        "{}: “{}” meets “{}”",
+                        "{}: “{}” overlaps “{}”",
                         listed.entry.id,
                         pair[0].text,
                         pair[1].text
@@ -207,10 +214,10 @@ fn the_words_of_the_ruler_do_not_meet() {
 }
 
 #[test]
-fn no_two_instants_of_the_ruler_that_follow_each_other_read_the_same() {
+fn consecutive_ruler_labels_differ() {
     let long = Link::read("1/2pc?orders=800&at-once=32&rows=64&until=100000s", catalogue()).expect("it is a link");
-    let laid = Laid::out(Run::of(long.scenario));
-    let (sheet, _) = laid.sheet(DESKTOP, Language::English);
+    let picture = Picture::of_run(Run::of(long.scenario));
+    let (sheet, _) = picture.sheet(DESKTOP, Language::English);
     assert!(sheet.pages() > 10, "the edges of pages are what matters");
     let ticks: Vec<_> = (0..sheet.pages()).flat_map(|page| sheet.ruler(page)).collect();
     let instants: Vec<_> = ticks.iter().filter(|tick| tick.stroke.is_some()).map(|tick| &tick.text).collect();
@@ -221,18 +228,18 @@ fn no_two_instants_of_the_ruler_that_follow_each_other_read_the_same() {
 
 #[test]
 fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let trace = &laid.run.trace;
-        let way = |index: usize| {
+    for (listed, picture) in &*PICTURES {
+        let trace = &picture.run.trace;
+        let extent = |index: usize| {
             let message = &trace.messages[index];
             let sent = trace.steps[message.sent as usize].at;
             let ended = message.ends.iter().map(|step| trace.steps[*step as usize].at).max();
-            (laid.axis.px(sent), ended.map_or(laid.flow.length(), |at| laid.axis.px(at)))
+            (picture.axis.px(sent), ended.map_or(picture.flow.length(), |at| picture.axis.px(at)))
         };
         let mut from = -LEAD_PX;
-        while from < laid.flow.length() {
+        while from < picture.flow.length() {
             let to = from + 211.0;
-            let marks = laid.flow.marks(&laid.run, &laid.axis, from, to);
+            let marks = picture.flow.marks(&picture.run, &picture.axis, from, to);
             let drawn: BTreeSet<MessageIndex> = marks
                 .iter()
                 .filter_map(|mark| match (&mark.shape, mark.target) {
@@ -242,8 +249,8 @@ fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
                 .collect();
             let expected: BTreeSet<MessageIndex> = (0..trace.messages.len())
                 .filter(|index| {
-                    let (sent, ended) = way(*index);
-                    laid.is_drawn(*index) && sent < to && ended >= from
+                    let (sent, ended) = extent(*index);
+                    picture.is_drawn(*index) && sent < to && ended >= from
                 })
                 .map(|index| index as MessageIndex)
                 .collect();
@@ -256,16 +263,16 @@ fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
 
 #[test]
 fn every_message_leaves_in_exactly_one_tile() {
-    for (listed, laid) in &*CATALOGUE_LAID_OUT {
-        let tiles = (laid.flow.length() / TILE_PX).ceil() as i64 + 1;
+    for (listed, picture) in &*PICTURES {
+        let tiles = (picture.flow.length() / TILE_PX).ceil() as i64 + 1;
         let drawn: Vec<Target> = (-1..tiles)
             .flat_map(|tile| {
                 let from = tile_start(tile);
-                laid.flow.arrows_starting(&laid.run, &laid.axis, from, from + TILE_PX)
+                picture.flow.arrows_starting(&picture.run, &picture.axis, from, from + TILE_PX)
             })
             .filter_map(|mark| mark.target)
             .collect();
-        let unfolded = (0..laid.run.trace.messages.len()).filter(|index| laid.is_drawn(*index)).count();
+        let unfolded = (0..picture.run.trace.messages.len()).filter(|index| picture.is_drawn(*index)).count();
         assert_eq!(drawn.len(), unfolded, "{}", listed.entry.id);
         assert_eq!(drawn.iter().collect::<BTreeSet<_>>().len(), unfolded, "{}", listed.entry.id);
     }
@@ -273,12 +280,12 @@ fn every_message_leaves_in_exactly_one_tile() {
 
 #[test]
 fn a_fault_moves_nothing_before_it() {
-    let before = Laid::of("2pc-all-yes");
+    let before = Picture::of("2pc-all-yes");
     let middle = before.run.len() / 2;
     let at = before.run.trace.event(middle).at;
     let mut scenario = catalogue().entry("2pc-all-yes").expect("it is there").scenario();
     scenario.faults.push(Fault::Crash { node: NodeId(1), place: Place::At(at) });
-    let after = Laid::out(Run::of(scenario));
+    let after = Picture::of_run(Run::of(scenario));
     for event in 0..middle {
         assert_eq!(before.px(event), after.px(event), "event {event}");
     }
@@ -287,7 +294,7 @@ fn a_fault_moves_nothing_before_it() {
 
 #[test]
 fn several_runs_share_one_axis() {
-    let (one, other) = (Laid::of("2pc-all-yes").run, Laid::of("2pc-vote-lost").run);
+    let (one, other) = (Picture::of("2pc-all-yes").run, Picture::of("2pc-vote-lost").run);
     let axis = Axis::shared(&[&one, &other], Scale::Folded);
     let stations: BTreeSet<Instant> = axis.stations(0.0, axis.length()).map(|(at, _)| at).collect();
     for run in [&one, &other] {
@@ -297,14 +304,14 @@ fn several_runs_share_one_axis() {
 }
 
 #[test]
-fn pictures_as_text_name_every_message_and_use_the_inks_of_the_page() {
-    let laid = Laid::of("2pc-all-yes");
-    let (sheet, _) = laid.sheet(DESKTOP, Language::English);
+fn exported_svg_has_every_message_and_the_theme_colours() {
+    let picture = Picture::of("2pc-all-yes");
+    let (sheet, _) = picture.sheet(DESKTOP, Language::English);
     let text = write(&sheet, &View::whole(&sheet, Inks::Both));
     let named = text.split("data-message=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let mut named: Vec<usize> = named.flat_map(str::split_whitespace).map(|index| index.parse().unwrap()).collect();
     named.sort_unstable();
-    assert_eq!(named, (0..laid.run.trace.messages.len()).collect::<Vec<_>>(), "each message once");
+    assert_eq!(named, (0..picture.run.trace.messages.len()).collect::<Vec<_>>(), "each message once");
     let page = include_str!("../static/faultline.css");
     for (name, light, dark) in TOKENS {
         assert!(page.contains(&format!("--{name}: light-dark({light}, {dark});")), "{name}");
@@ -314,17 +321,17 @@ fn pictures_as_text_name_every_message_and_use_the_inks_of_the_page() {
 }
 
 #[test]
-fn a_screen_of_a_long_run_costs_what_is_on_it() {
+fn drawing_a_long_run_costs_only_what_is_visible() {
     let mut scenario = catalogue().entry("2pc-rush").expect("it is there").scenario();
     scenario.values.set("orders", Value::Number(800));
     scenario.until = Span::seconds(10_000);
-    let laid = Laid::out(Run::of(scenario));
-    assert!(!laid.run.story().is_detailed, "{} events", laid.run.len());
-    let (sheet, camera) = laid.sheet(DESKTOP, Language::English);
-    let trace = &laid.run.trace;
+    let picture = Picture::of_run(Run::of(scenario));
+    assert!(!picture.run.story().is_detailed, "{} events", picture.run.len());
+    let (sheet, camera) = picture.sheet(DESKTOP, Language::English);
+    let trace = &picture.run.trace;
     for part in 0..40 {
-        let pen = laid.flow.length() * f64::from(part) / 40.0;
-        let (first, last) = camera.in_view(pen);
+        let playhead = picture.flow.length() * f64::from(part) / 40.0;
+        let (first, last) = camera.in_view(playhead);
         assert!((last - first) as f64 <= (camera.view / TILE_PX).ceil(), "{} tiles", last - first + 1);
         for tile in first..=last {
             let (from, to) = (tile_start(tile), tile_start(tile + 1));
@@ -333,7 +340,7 @@ fn a_screen_of_a_long_run_costs_what_is_on_it() {
             let leaving = trace
                 .messages
                 .iter()
-                .filter(|message| (from..to).contains(&laid.axis.px(trace.steps[message.sent as usize].at)))
+                .filter(|message| (from..to).contains(&picture.axis.px(trace.steps[message.sent as usize].at)))
                 .count();
             assert_eq!(arrows.len(), leaving, "tile {tile}");
             let pieces = arrows.len() + sheet.draw_lasting(from, to).len() + sheet.draw_points(from, to).len();

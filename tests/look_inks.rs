@@ -1,10 +1,10 @@
-//! The inks, recomputed from the style sheet's own values: text and rules contrast enough with what they stand on, and
-//! any two mark inks can be told apart by normal, protan, deutan and tritan eyes.
+//! Accessibility of the style sheet's colours: contrast of text and rules, and distinguishable marks under normal,
+//! protan, deutan and tritan vision.
 
 use std::collections::BTreeMap;
 
-/// Every ink of the look, in the order of its table.
-const INKS: [&str; 12] =
+/// The base colour tokens.
+const COLOURS: [&str; 12] =
     ["ground", "panel", "hair", "rule", "ink", "muted", "request", "decision", "hold", "wait", "loss", "violation"];
 /// Backgrounds, each with the text colours that are used on it.
 const BACKGROUNDS: [(&str, &[&str]); 7] = [
@@ -16,24 +16,24 @@ const BACKGROUNDS: [(&str, &[&str]); 7] = [
     ("wait-tint", &["ink", "wait"]),
     ("violation-tint", &["ink", "violation"]),
 ];
-/// Further colours for the owners of keys and the lines of charts.
+/// Additional colours for key owners and chart series.
 const OWNERS: [&str; 4] = ["orange", "teal", "pink", "olive"];
-/// The inks that marks are drawn in; `ink` draws messages.
+/// The colours of marks. `ink` is used for messages.
 const MARKS: [&str; 7] = ["request", "ink", "decision", "hold", "wait", "loss", "violation"];
-/// The least contrast of text, and of rules and controls.
+/// The minimum contrast of text, and of rules and controls.
 const TEXT_CONTRAST_MIN: f64 = 4.5;
 const RULE_CONTRAST_MIN: f64 = 3.0;
-/// The least CIEDE2000 difference of two mark inks.
+/// The minimum CIEDE2000 difference between two mark colours.
 const DIFFERENCE_MIN: f64 = 13.0;
 
 type Rgb = [f64; 3];
 type Lab = [f64; 3];
-type Inks = BTreeMap<String, Rgb>;
+type Palette = BTreeMap<String, Rgb>;
 
-/// The light inks and the dark ones: `--name: light-dark(#rrggbb, #rrggbb)` in the style sheet.
-fn themes() -> [Inks; 2] {
+/// The light and dark palettes, from `--name: light-dark(#rrggbb, #rrggbb)` in the style sheet.
+fn themes() -> [Palette; 2] {
     let sheet = include_str!("../static/faultline.css");
-    let mut themes = [Inks::new(), Inks::new()];
+    let mut themes = [Palette::new(), Palette::new()];
     for line in sheet.lines() {
         let Some((name, value)) = line.trim().strip_prefix("--").and_then(|rest| rest.split_once(':')) else {
             continue;
@@ -43,18 +43,18 @@ fn themes() -> [Inks; 2] {
         };
         let (light, dark) = pair.split_once(',').expect("light-dark takes two colours");
         for (theme, colour) in themes.iter_mut().zip([light, dark]) {
-            let colour = hexadecimal(colour.trim()).unwrap_or_else(|| panic!("{name} is no #rrggbb: {colour}"));
+            let colour = hexadecimal(colour.trim()).unwrap_or_else(|| panic!("{name} is not #rrggbb: {colour}"));
             assert!(theme.insert(name.to_string(), colour).is_none(), "{name} is set twice");
         }
     }
     for theme in &themes {
         let mut names: Vec<&str> = theme.keys().map(String::as_str).collect();
-        let mut expected = INKS.to_vec();
+        let mut expected = COLOURS.to_vec();
         expected.extend(BACKGROUNDS.map(|(name, _)| name));
         expected.extend(OWNERS);
         names.sort_unstable();
         expected.sort_unstable();
-        assert_eq!(names, expected, "the style sheet sets these inks and no others");
+        assert_eq!(names, expected, "the style sheet sets these colours and no others");
     }
     themes
 }
@@ -65,7 +65,7 @@ fn hexadecimal(colour: &str) -> Option<Rgb> {
     Some([channel(0)?, channel(2)?, channel(4)?])
 }
 
-/// From an encoded sRGB channel to light.
+/// Decodes an sRGB channel to linear light.
 fn linear(encoded: f64) -> f64 {
     if encoded <= 0.04045 { encoded / 12.92 } else { ((encoded + 0.055) / 1.055).powf(2.4) }
 }
@@ -82,27 +82,27 @@ fn contrast(one: Rgb, other: Rgb) -> f64 {
     (one.max(other) + 0.05) / (one.min(other) + 0.05)
 }
 
-/// How an eye changes light: Machado, Oliveira and Fernandes 2009, full severity, over linear sRGB.
-type Eye = (&'static str, [[f64; 3]; 3]);
+/// A colour vision simulation over linear sRGB: Machado, Oliveira and Fernandes 2009, at full severity.
+type Vision = (&'static str, [[f64; 3]; 3]);
 
-const EYES: [Eye; 4] = [
+const VISIONS: [Vision; 4] = [
     ("normal", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
     ("protan", [[0.152286, 1.052583, -0.204868], [0.114503, 0.786281, 0.099216], [-0.003882, -0.048116, 1.051998]]),
     ("deutan", [[0.367322, 0.860646, -0.227968], [0.280085, 0.672501, 0.047413], [-0.011820, 0.042940, 0.968881]]),
     ("tritan", [[1.255528, -0.076749, -0.178779], [-0.078411, 0.930809, 0.147602], [0.004733, 0.691367, 0.303900]]),
 ];
 
-fn times(matrix: &[[f64; 3]; 3], vector: [f64; 3]) -> [f64; 3] {
+fn multiply(matrix: &[[f64; 3]; 3], vector: [f64; 3]) -> [f64; 3] {
     matrix.map(|row| row.iter().zip(vector).map(|(factor, value)| factor * value).sum())
 }
 
-/// CIE L*a*b* (D65) of what an eye sees of a colour.
-fn seen(rgb: Rgb, eye: &Eye) -> Lab {
-    let light = times(&eye.1, rgb.map(linear)).map(|channel| channel.clamp(0.0, 1.0));
+/// A colour's CIE L*a*b* (D65) under a type of colour vision.
+fn seen(rgb: Rgb, vision: &Vision) -> Lab {
+    let light = multiply(&vision.1, rgb.map(linear)).map(|channel| channel.clamp(0.0, 1.0));
     let to_xyz =
         [[0.4124564, 0.3575761, 0.1804375], [0.2126729, 0.7151522, 0.0721750], [0.0193339, 0.1191920, 0.9503041]];
     let white = [0.95047, 1.0, 1.08883];
-    let xyz = times(&to_xyz, light);
+    let xyz = multiply(&to_xyz, light);
     let root = |ratio: f64| {
         if ratio > 216.0 / 24389.0 { ratio.cbrt() } else { (24389.0 / 27.0 * ratio + 16.0) / 116.0 }
     };
@@ -151,7 +151,7 @@ fn difference(one: Lab, other: Lab) -> f64 {
 }
 
 #[test]
-fn the_difference_meets_its_published_test_data() {
+fn ciede2000_matches_its_published_test_data() {
     // Sharma, Wu and Dalal 2005, table 1, rows 1, 4, 7, 10, 14, 16, 17, 24 and 34.
     for (one, other, expected) in [
         ([50.0, 2.6772, -79.7751], [50.0, 0.0, -82.7485], 2.0425),
@@ -166,19 +166,19 @@ fn the_difference_meets_its_published_test_data() {
     ] {
         let found = difference(one, other);
         assert!((found - expected).abs() < 1e-4, "{one:?} and {other:?}: {found}, published {expected}");
-        assert!((difference(other, one) - found).abs() < 1e-9, "the difference has no direction");
+        assert!((difference(other, one) - found).abs() < 1e-9, "the difference is symmetric");
     }
 }
 
 #[test]
 fn text_and_rules_contrast_with_ground_and_panel() {
-    for inks in &themes() {
+    for palette in &themes() {
         for ground in ["ground", "panel"] {
             for text in ["ink", "muted", "request", "decision", "hold", "wait", "loss", "violation"] {
-                let ratio = contrast(inks[text], inks[ground]);
+                let ratio = contrast(palette[text], palette[ground]);
                 assert!(ratio >= TEXT_CONTRAST_MIN, "{text} on {ground}: {ratio:.2}");
             }
-            let ratio = contrast(inks["rule"], inks[ground]);
+            let ratio = contrast(palette["rule"], palette[ground]);
             assert!(ratio >= RULE_CONTRAST_MIN, "rule on {ground}: {ratio:.2}");
         }
     }
@@ -186,10 +186,10 @@ fn text_and_rules_contrast_with_ground_and_panel() {
 
 #[test]
 fn text_contrasts_with_tinted_backgrounds() {
-    for inks in &themes() {
+    for palette in &themes() {
         for (background, texts) in BACKGROUNDS {
             for text in texts {
-                let ratio = contrast(inks[*text], inks[background]);
+                let ratio = contrast(palette[*text], palette[background]);
                 assert!(ratio >= TEXT_CONTRAST_MIN, "{text} on {background}: {ratio:.2}");
             }
         }
@@ -198,31 +198,31 @@ fn text_contrasts_with_tinted_backgrounds() {
 
 #[test]
 fn labels_contrast_with_the_colours_of_owners() {
-    for inks in &themes() {
+    for palette in &themes() {
         for owner in OWNERS {
-            let ratio = contrast(inks["surface"], inks[owner]);
+            let ratio = contrast(palette["surface"], palette[owner]);
             assert!(ratio >= TEXT_CONTRAST_MIN, "surface on {owner}: {ratio:.2}");
         }
     }
 }
 
 #[test]
-fn any_two_mark_inks_can_be_told_apart_by_every_eye() {
-    for inks in &themes() {
-        for eye in &EYES {
+fn mark_colours_are_distinguishable_under_every_type_of_vision() {
+    for palette in &themes() {
+        for vision in &VISIONS {
             for (index, one) in MARKS.iter().enumerate() {
                 for other in &MARKS[index + 1..] {
-                    let found = difference(seen(inks[*one], eye), seen(inks[*other], eye));
-                    assert!(found >= DIFFERENCE_MIN, "{one} and {other} to {} eyes: {found:.1}", eye.0);
+                    let found = difference(seen(palette[*one], vision), seen(palette[*other], vision));
+                    assert!(found >= DIFFERENCE_MIN, "{one} and {other} under {} vision: {found:.1}", vision.0);
                 }
             }
         }
     }
 }
 
-/// A style may only name inks: a colour written out anywhere else would escape these tests.
+/// Styles must use colour tokens: a literal colour would escape these tests.
 #[test]
-fn no_style_writes_a_colour_out() {
+fn styles_use_no_literal_colours() {
     let sheets = ["static", "crates/picture/styles"]
         .into_iter()
         .flat_map(|folder| std::fs::read_dir(folder).expect("the tests run at the project's root"));
@@ -242,7 +242,7 @@ fn no_style_writes_a_colour_out() {
                 let function =
                     matches!(word, "rgb" | "rgba" | "hsl" | "hsla" | "hwb" | "lab" | "lch" | "oklab" | "oklch");
                 let named = matches!(word, "black" | "white" | "red" | "green" | "blue" | "gray" | "grey" | "silver");
-                assert!(!hexadecimal && !function && !named, "{} writes a colour out: {line}", path.display());
+                assert!(!hexadecimal && !function && !named, "{} has a literal colour: {line}", path.display());
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Scenarios are found by the words that people use, in either language.
+//! Full-text search of the catalogue, in both languages.
 
 use faultline::protocols::CATALOGUE;
 use faultline::protocols::topics::topics;
@@ -9,14 +9,14 @@ use std::sync::LazyLock;
 
 static LOOKUP: LazyLock<Lookup> = LazyLock::new(|| Lookup::of(Catalogue(CATALOGUE)));
 
-fn found(words: &str) -> Vec<&'static str> {
-    LOOKUP.find(words).into_iter().map(|listed| listed.entry.id).collect()
+fn found(query: &str) -> Vec<&'static str> {
+    LOOKUP.find(query).into_iter().map(|listed| listed.entry.id).collect()
 }
 
 #[track_caller]
-fn leads(words: &str, first: &str) {
-    let found = found(words);
-    assert_eq!(found.first(), Some(&first), "“{words}” finds {:?}", &found[..found.len().min(5)]);
+fn assert_top_result(query: &str, first: &str) {
+    let found = found(query);
+    assert_eq!(found.first(), Some(&first), "“{query}” finds {:?}", &found[..found.len().min(5)]);
 }
 
 #[test]
@@ -34,54 +34,54 @@ fn every_name_of_a_topic_finds_its_scenarios_in_their_order() {
 }
 
 #[test]
-fn blanks_case_width_and_misspellings_make_no_difference() {
-    for words in ["redlock", "RedLock", "red lock", " ＲｅｄＬｏｃｋ ", "red-lock", "redlok"] {
-        leads(words, "redlock-calm");
+fn search_ignores_spaces_case_width_and_typos() {
+    for query in ["redlock", "RedLock", "red lock", " ＲｅｄＬｏｃｋ ", "red-lock", "redlok"] {
+        assert_top_result(query, "redlock-calm");
     }
-    for words in ["空回滚", "空 回滚", "空回滚。", "tcc空回滚"] {
-        leads(words, "tcc-try-lost");
+    for query in ["空回滚", "空 回滚", "空回滚。", "tcc空回滚"] {
+        assert_top_result(query, "tcc-try-lost");
     }
-    leads("consistant hashing", "load-balancer-ring-loses-a-provider");
-    leads("zookeepr", "zookeeper-lock-calm");
+    assert_top_result("consistant hashing", "load-balancer-ring-loses-a-provider");
+    assert_top_result("zookeepr", "zookeeper-lock-calm");
 }
 
 #[test]
 fn stale_reads_from_a_replica_are_about_replication_lag() {
-    for words in ["stale reads from replica", "replica returns stale reads", "stale read on a follower"] {
-        leads(words, "leader-follower-old-text");
+    for query in ["stale reads from replica", "replica returns stale reads", "stale read on a follower"] {
+        assert_top_result(query, "leader-follower-old-text");
     }
 }
 
 #[test]
-fn half_a_word_finds_what_it_may_become() {
-    for words in ["redis", "看门", "watchd", "fenc"] {
-        assert!(!found(words).is_empty(), "{words}");
+fn a_prefix_matches() {
+    for query in ["redis", "看门", "watchd", "fenc"] {
+        assert!(!found(query).is_empty(), "{query}");
     }
 }
 
 #[test]
 fn names_of_parameters_and_questions_are_found_without_a_topic() {
-    for (words, id) in [
+    for (query, id) in [
         ("RocketMQ 死信队列怎么处理", "mq-transaction-dead-letter"),
         ("why does redis lock fail after a gc pause", "redis-lock-pause"),
         ("协调者宕机了怎么办", "2pc-coordinator-dies"),
         ("virtual nodes", "load-balancer-ring-of-ten-thousand-keys"),
     ] {
-        assert!(found(words).iter().take(3).any(|found| *found == id), "“{words}” finds {:?}", &found(words)[..3]);
+        assert!(found(query).iter().take(3).any(|found| *found == id), "“{query}” finds {:?}", &found(query)[..3]);
     }
 }
 
 #[test]
-fn nothing_is_found_for_nothing_and_for_what_is_not_here() {
-    for words in ["", "   ", "？！", "submarine", "qqqqqqqqqq"] {
-        assert!(found(words).is_empty(), "“{words}” finds {:?}", found(words));
+fn empty_and_unknown_queries_find_nothing() {
+    for query in ["", "   ", "？！", "submarine", "qqqqqqqqqq"] {
+        assert!(found(query).is_empty(), "“{query}” finds {:?}", found(query));
     }
     assert!(found(&"锁".repeat(100_000)).len() < 400);
 }
 
 #[test]
 fn settings_answers_and_synonyms_are_searched() {
-    for (words, prefix) in [
+    for (query, prefix) in [
         ("lockWatchdogTimeout", "redis-lock-watchdog"),
         ("lockwatchdogtimeout", "redis-lock"),
         ("MaxAppendEntries", "raft"),
@@ -91,8 +91,8 @@ fn settings_answers_and_synonyms_are_searched() {
         ("coordinator crash", "2pc"),
         ("如何保证消息不丢失", "mq-transaction"),
     ] {
-        let found = found(words);
-        assert!(found.iter().take(3).any(|id| id.starts_with(prefix)), "“{words}” finds {found:?}");
+        let found = found(query);
+        assert!(found.iter().take(3).any(|id| id.starts_with(prefix)), "“{query}” finds {found:?}");
     }
 }
 
@@ -100,23 +100,23 @@ fn settings_answers_and_synonyms_are_searched() {
 fn a_match_of_all_words_outranks_a_keyword() {
     let results = LOOKUP.search("zookeeper cloudflare");
     assert!(results.matches.is_empty() && !results.related.is_empty(), "{}", results.summary());
-    leads("raft cloudflare", "raft-broken-cable");
+    assert_top_result("raft cloudflare", "raft-broken-cable");
 }
 
 #[test]
 fn every_match_has_an_excerpt_with_the_words_marked() {
-    for (words, marked) in
+    for (query, marked) in
         [("cloudflare", "Cloudflare"), ("lockWatchdogTimeout", "lockWatchdogTimeout"), ("哈希环", "哈希环")]
     {
-        let results = LOOKUP.search(words);
-        assert!(!results.matches.is_empty(), "{words}");
+        let results = LOOKUP.search(query);
+        assert!(!results.matches.is_empty(), "{query}");
         for (hit, language) in
             results.matches.iter().zip([Language::English, Language::SimplifiedChinese].iter().cycle())
         {
             let reasons = results.reasons(hit, *language);
             let pieces = reasons.iter().flat_map(|reason| reason.excerpt.pieces());
             let marks: Vec<&str> = pieces.filter(|(_, is_marked)| *is_marked).map(|(text, _)| text).collect();
-            assert!(marks.iter().any(|mark| marked.contains(mark) || mark.contains(marked)), "{words}: {marks:?}");
+            assert!(marks.iter().any(|mark| marked.contains(mark) || mark.contains(marked)), "{query}: {marks:?}");
         }
     }
 }
@@ -158,7 +158,7 @@ fn the_summary_names_what_was_not_found_as_typed() {
 
 #[test]
 fn the_best_match_leads_to_its_chapter() {
-    for (words, chapter) in [
+    for (query, chapter) in [
         ("redis lock expires", "redis-lock"),
         ("锁过期", "redis-lock"),
         ("3pc", "3pc"),
@@ -170,8 +170,8 @@ fn the_best_match_leads_to_its_chapter() {
         ("raft two leaders", "raft"),
         ("raft 脑裂", "raft"),
     ] {
-        let results = LOOKUP.search(words);
+        let results = LOOKUP.search(query);
         let subject = results.matches.first().and_then(|hit| results.subject(hit));
-        assert_eq!(subject.and_then(|subject| subject.chapter()).as_deref(), Some(chapter), "{words}");
+        assert_eq!(subject.and_then(|subject| subject.chapter()).as_deref(), Some(chapter), "{query}");
     }
 }

@@ -1,4 +1,4 @@
-//! What is said of a run is so, also where a node is mistaken.
+//! Narration describes what really happens, even when a node is wrong about it.
 
 use faultline::check::measure::Extent;
 use faultline::protocols::CATALOGUE;
@@ -11,30 +11,30 @@ fn run(link: &str) -> Run {
 }
 
 #[test]
-fn a_leader_is_told_by_the_disks_and_not_by_its_belief() {
+fn raft_narration_follows_the_disks_not_the_leaders_view() {
     for (link, event, words) in [
         ("1/raft-write", 35, "A majority"),
         ("1/raft-mistake-confirms-all", 16, "too few have it on disk"),
         ("1/raft-mistake-answer-before-fsync", 22, "too few have it on disk"),
-        ("1/raft-mistake-half-is-enough", 13, "takes 2 votes for enough"),
-        ("1/raft-mistake-older-terms-counted", 135, "of an older term"),
-        ("1/raft-members-joint", 123, "no member any more"),
-        ("1/raft?do=s1@350ms:hand-over.2&crash=s2@349ms", 54, "is handing over"),
+        ("1/raft-mistake-half-is-enough", 13, "wrongly treats 2 votes as a majority"),
+        ("1/raft-mistake-older-terms-counted", 135, "from an older term"),
+        ("1/raft-members-joint", 123, "has been removed from the cluster"),
+        ("1/raft?do=s1@350ms:hand-over.2&crash=s2@349ms", 54, "is transferring leadership"),
     ] {
-        let said = run(link).scene(event).narration.en;
-        assert!(said.contains(words), "{link}: {said}");
+        let narration = run(link).scene(event).narration.en;
+        assert!(narration.contains(words), "{link}: {narration}");
     }
 }
 
 #[test]
-fn a_removed_server_is_not_handed_the_lead() {
+fn leadership_is_not_transferred_to_a_removed_server() {
     let run = run("1/raft?servers=4&do=s1@300ms:members.1.3&do=s1@301ms:hand-over.4&commands=0&until=2s");
-    assert!(run.scenes_in_words().any(|scene| scene.narration.en.contains("leads term 1")));
-    assert!(!run.scenes_in_words().any(|scene| scene.narration.en.contains("leads term 2")));
+    assert!(run.scenes_in_words().any(|scene| scene.narration.en.contains("becomes leader for term 1")));
+    assert!(!run.scenes_in_words().any(|scene| scene.narration.en.contains("becomes leader for term 2")));
 }
 
 #[test]
-fn a_lock_that_nobody_wants_any_more_is_not_missing_for_ever() {
+fn an_idle_lock_has_no_unbounded_metric() {
     assert!(run("1/redis-lock-calm").measures().iter().all(|measure| measure.extent != Extent::ForEver));
 }
 
@@ -43,12 +43,19 @@ fn a_crash_after_a_send_says_whether_the_message_survives() {
     for (link, en, zh) in [
         (
             "1/idempotent-request?way=row-first&crash=s1@after:insert.1:db",
-            "Its connection to db breaks, so insert 1 is lost in flight",
-            "它与 db 的连接随之断开",
+            "Its connection to Database breaks, so “insert” is lost in flight",
+            "它与数据库的连接随之断开",
         ),
-        ("1/leader-follower?crash=s1@after:done.1:c1", "Sent as a datagram, done 1 still reaches c1", "仍会送达 c1"),
+        (
+            "1/leader-follower?crash=s1@after:done.1:c1",
+            "Its “OK” to Client is a datagram, so it still arrives",
+            "是数据报，仍会送达客户端",
+        ),
     ] {
-        let said: Vec<_> = run(link).scenes_in_words().map(|scene| scene.narration).collect();
-        assert!(said.iter().any(|said| said.en.ends_with(en) && said.zh.contains(zh)), "{link}: {said:#?}");
+        let narration: Vec<_> = run(link).scenes_in_words().map(|scene| scene.narration).collect();
+        assert!(
+            narration.iter().any(|narration| narration.en.ends_with(en) && narration.zh.contains(zh)),
+            "{link}: {narration:#?}"
+        );
     }
 }

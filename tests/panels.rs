@@ -39,7 +39,7 @@ fn descriptions(id: &str) -> Vec<String> {
     drawn(&run, DESKTOP, Language::English, 0..run.len()).1.into_iter().map(|panel| panel.description).collect()
 }
 
-/// Each text of a panel, with the box of its letters.
+/// Each text of a panel, with its bounding box.
 fn texts(svg: &str) -> Vec<(&str, Area)> {
     let texts = svg.split("<text").skip(1).map(|element| {
         let (tag, rest) = element.split_once('>').unwrap();
@@ -58,42 +58,42 @@ fn texts(svg: &str) -> Vec<(&str, Area)> {
     texts.collect()
 }
 
-/// What is wrong with the panel in a run's resting frame; nothing if the run needs no panel and has none.
-fn flaws(run: &Run) -> Vec<String> {
+/// The panel's layout defects in a run's resting frame.
+fn defects(run: &Run) -> Vec<String> {
     let rest = run.story().decisive;
     let is_needed = |panel: &Panel| matches!(panel, Panel::Queue(_) | Panel::Ring(_) | Panel::Shards(_));
     let needs_panel = run.scene(rest).panels.iter().any(is_needed);
-    let mut flaws = Vec::new();
+    let mut defects = Vec::new();
     for picture in [DESKTOP, PHONE] {
         for language in [Language::English, Language::SimplifiedChinese] {
-            let mut flaw = |flaw: String| flaws.push(format!("{:?}, {language:?}: {flaw}", picture.0));
+            let mut defect = |defect: String| defects.push(format!("{:?}, {language:?}: {defect}", picture.0));
             let (layout, panels) = drawn(run, picture, language, [rest]);
             let Some(dock) = layout.panel else {
                 if needs_panel {
-                    flaw("no panel".to_owned());
+                    defect("no panel".to_owned());
                 }
                 continue;
             };
             let (room, svg) = (dock.area, panels[0].groups.concat());
             if room.width > picture.1.0 || room.height > picture.1.1 || room.meets(&layout.lanes()) {
-                flaw(format!("the panel is at {room:?}"));
+                defect(format!("the panel is at {room:?}"));
             }
             let texts = texts(&svg);
             if texts.len() < 2 {
-                flaw(format!("only {texts:?}"));
+                defect(format!("only {texts:?}"));
             }
             for (place, (words, area)) in texts.iter().enumerate() {
                 let is_outside = area.x + area.width > room.width || area.y + area.height > room.height;
                 if words.contains('…') || area.x < 0.0 || area.y < 0.0 || is_outside {
-                    flaw(format!("“{words}” is cut"));
+                    defect(format!("“{words}” is cut"));
                 }
                 for (other, _) in texts[..place].iter().filter(|(_, other)| other.meets(area)) {
-                    flaw(format!("“{words}” overlaps “{other}”"));
+                    defect(format!("“{words}” overlaps “{other}”"));
                 }
             }
         }
     }
-    flaws
+    defects
 }
 
 #[test]
@@ -137,8 +137,8 @@ mod full {
     fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
         let mut found = Vec::new();
         for listed in KNOWN.entries() {
-            let flaws = flaws(&Run::of(listed.scenario()));
-            found.extend(flaws.into_iter().map(|flaw| format!("{}: {flaw}", listed.entry.id)));
+            let defects = defects(&Run::of(listed.scenario()));
+            found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));
     }

@@ -1,4 +1,4 @@
-//! Whoever reads a source can open it: what texts cite stands in the list of references, and all that stands there is cited.
+//! Every citation is in the list of references, and every reference is cited.
 
 use faultline::protocols::CATALOGUE;
 use faultline::protocols::references::{self, Reference, pieces};
@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-/// Every text that says where something is from, and who says it.
+/// Every source text, with the ID of the item that it belongs to.
 fn sources() -> Vec<(String, String)> {
     let mut sources = Vec::new();
     for protocol in KNOWN.protocols() {
@@ -30,7 +30,7 @@ fn sources() -> Vec<(String, String)> {
     sources
 }
 
-/// A year, a section or a manual is named: then it is somebody else's text that one may want to open.
+/// Whether a text cites an external document: it names a year, a section or a manual.
 fn cites(source: &str) -> bool {
     let years = source.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| digits.len() == 4);
     let names_a_year = years.filter_map(|digits| digits.parse().ok()).any(|year: u32| (1970..2030).contains(&year));
@@ -41,50 +41,55 @@ fn cites(source: &str) -> bool {
 fn every_citation_can_be_opened() {
     let unknown = |source: &String| cites(source) && pieces(source).iter().all(|piece| piece.reference.is_none());
     let sources = sources();
-    let unknown: Vec<String> =
-        sources.iter().filter(|(_, source)| unknown(source)).map(|(who, source)| format!("{who}: {source}")).collect();
+    let unknown: Vec<String> = sources
+        .iter()
+        .filter(|(_, source)| unknown(source))
+        .map(|(owner, source)| format!("{owner}: {source}"))
+        .collect();
     assert!(sources.len() > 1_000, "only {}", sources.len());
     assert!(unknown.is_empty(), "{} cite what is not in the list:\n{}", unknown.len(), unknown.join("\n"));
 }
 
 #[test]
-fn every_reference_is_cited_and_stands_once() {
+fn every_reference_is_cited_and_listed_once() {
     let sources = sources();
     let cited: Vec<&Reference> =
         sources.iter().flat_map(|(_, source)| pieces(source)).filter_map(|piece| piece.reference).collect();
     for (place, reference) in references::all().enumerate() {
         let title = reference.title;
-        assert!(cited.contains(&reference), "nobody cites {title}");
+        assert!(cited.contains(&reference), "{title} is never cited");
         assert!(reference.address.starts_with("https://"), "{title}");
         let moves = ["master", "main", "trunk", "unstable"].map(|branch| format!("/blob/{branch}/"));
         assert!(!moves.iter().any(|branch| reference.address.contains(branch)), "{title} names no version");
-        assert!(references::all().take(place).all(|other| other.address != reference.address), "{title} stands twice");
+        assert!(
+            references::all().take(place).all(|other| other.address != reference.address),
+            "{title} is listed twice"
+        );
     }
 }
 
 #[test]
-fn a_text_is_cut_at_the_longest_names() {
-    let said = "nginx, commit 52327e06: smooth; Ongaro 2014, §4.2; mynginx";
-    let found: Vec<(&str, bool)> = pieces(said).iter().map(|piece| (piece.text, piece.reference.is_some())).collect();
+fn the_longest_reference_name_matches() {
+    let text = "nginx, commit 52327e06: smooth; Ongaro 2014, §4.2; mynginx";
+    let found: Vec<(&str, bool)> = pieces(text).iter().map(|piece| (piece.text, piece.reference.is_some())).collect();
     let expected =
         [("nginx, commit 52327e06", true), (": smooth; ", false), ("Ongaro 2014", true), (", §4.2; mynginx", false)];
     assert_eq!(found, expected);
     assert!(pieces("").is_empty());
 }
 
-/// `FAULTLINE_BLESS=1` writes the list in docs/ anew.
+/// `FAULTLINE_BLESS=1` regenerates the list in docs/.
 #[test]
-fn the_list_in_the_docs_is_this_one() {
+fn the_list_in_the_docs_is_up_to_date() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/references.md");
-    let mut list =
-        "# References\n\nWhat the laboratory's defaults, properties and verdicts cite. The page shows the same under \
+    let mut list = "# References\n\nThe sources that defaults, properties and verdicts cite. The app lists them under \
                     each protocol.\n\n"
-            .to_owned();
+        .to_owned();
     for reference in references::all() {
         writeln!(list, "- [{}]({})", reference.title, reference.address).unwrap();
     }
     if faultline_testkit::is_blessing() {
         fs::write(&path, &list).unwrap();
     }
-    assert_eq!(fs::read_to_string(&path).unwrap_or_default(), list, "FAULTLINE_BLESS=1 writes it anew");
+    assert_eq!(fs::read_to_string(&path).unwrap_or_default(), list, "FAULTLINE_BLESS=1 regenerates it");
 }

@@ -44,7 +44,7 @@ fn every_golden_trace_has_a_scenario() {
 }
 
 #[test]
-fn a_disk_is_spoken_of_only_where_there_is_one() {
+fn narration_mentions_no_disk_for_diskless_nodes() {
     let mut without = 0;
     for protocol in CATALOGUE {
         let run = Run::of(Link::read(&format!("1/{}", protocol.id()), Catalogue(CATALOGUE)).unwrap().scenario);

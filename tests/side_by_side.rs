@@ -1,5 +1,5 @@
-//! Comparison, held on the catalogue: faults carry over by what a node is, what cannot is listed, runs part where they
-//! part, costs are those that the papers count.
+//! Side-by-side comparison: mapping faults between protocols, finding the first difference, and metrics that match the
+//! papers.
 
 use faultline::check::{Extent, Measure, measures};
 use faultline::protocols::CATALOGUE;
@@ -26,15 +26,16 @@ fn cost(run: &Run, id: &str) -> Measure {
 }
 
 #[test]
-fn two_phase_commit_costs_what_the_papers_count() {
+fn two_phase_commit_metrics_match_the_paper() {
     let run = run_of("2pc-all-yes");
     let databases =
         run.topology.nodes.iter().filter(|node| matches!(node.position, Position::Service(_))).count() as u64;
-    // Prepare, vote, commit, ack for each (Mohan, Lindsay, Obermarck 1986); the client's order and its result come on top.
+    // Prepare, vote, commit and ack per participant (Mohan, Lindsay, Obermarck 1986), plus the client's request and
+    // response.
     assert_eq!(cost(&run, "messages").value, Some(4 * databases + 2));
-    // Order, prepare, vote, result, one after the other.
+    // Four sequential messages: order, prepare, vote, result.
     assert_eq!(cost(&run, "round-trips").value, Some(4), "in halves");
-    // Each participant forces its promise and its decision, the coordinator its commit.
+    // Each participant forces its prepare and decision records, and the coordinator its commit record.
     assert!(cost(&run, "fsyncs").value >= Some(2 * databases + 1));
     for id in ["locks-held", "decision-time", "blocked"] {
         let cost = cost(&run, id);
@@ -42,43 +43,43 @@ fn two_phase_commit_costs_what_the_papers_count() {
     }
 }
 
-/// Each holder is waited for by polls, and each poll of RedLock asks every master.
+/// Waiters poll, and each Redlock poll goes to every master.
 #[test]
-fn locks_that_are_polled_for_cost_the_more_the_more_wait() {
+fn polling_locks_cost_more_under_contention() {
     let per_acquisition = |lock: &str, clients: u64| {
         let link = format!("1/{lock}?clients={clients}&think=0ms&work=200ms&until=60s");
         let scenario =
             Link::read(&link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;
         let run = Run::of(scenario);
         let accepted = run.trace.messages.iter().filter(|message| message.name.kind == "accepted").count() as u64;
-        assert_eq!(accepted, clients, "{link}: everybody is served");
+        assert_eq!(accepted, clients, "{link}: every client is served");
         cost(&run, "messages").value.unwrap_or(0) / clients
     };
-    for (lock, alone) in [("memcached-lock", 8), ("redlock", 22)] {
+    for (lock, uncontended) in [("memcached-lock", 8), ("redlock", 22)] {
         let costs = [1, 2, 4, 6].map(|clients| per_acquisition(lock, clients));
-        assert_eq!(costs[0], alone, "{lock}: the write and its answer are two");
+        assert_eq!(costs[0], uncontended, "{lock}: includes the write and its response");
         assert!(costs.is_sorted_by(|fewer, more| fewer < more), "{lock}: {costs:?}");
     }
     assert!(per_acquisition("redlock", 4) > per_acquisition("memcached-lock", 4));
 }
 
 #[test]
-fn what_is_blocked_at_the_horizon_is_still_blocked_and_never_a_plain_number() {
+fn blocking_at_the_end_of_a_run_is_reported_as_ongoing() {
     let run = run_of("2pc-coordinator-dies");
     for id in ["locks-held", "decision-time", "blocked"] {
         assert_eq!(cost(&run, id).extent, Extent::GoesOn, "{id}");
     }
-    assert_eq!(cost(&run, "round-trips").value, None, "nobody is answered");
+    assert_eq!(cost(&run, "round-trips").value, None, "the client gets no response");
 }
 
 #[test]
-fn contradicting_decisions_diverge_without_end() {
+fn conflicting_decisions_diverge_forever() {
     let cost = cost(&run_of("2pc-heuristic"), "divergence");
     assert!(cost.extent != Extent::Over, "{cost:?}");
 }
 
 #[test]
-fn a_run_is_the_same_as_itself_and_parts_from_another_where_a_message_is_lost() {
+fn runs_first_differ_after_the_dropped_message() {
     let run = run_of("2pc-all-yes");
     assert_eq!(first_difference(&run, &run_of("2pc-all-yes")), None);
     for message in run.trace.messages.iter().filter(|message| !message.connected) {
@@ -94,7 +95,7 @@ fn a_run_is_the_same_as_itself_and_parts_from_another_where_a_message_is_lost() 
 }
 
 #[test]
-fn carried_to_its_own_protocol_a_scenario_keeps_its_nodes_and_instants() {
+fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
     for &(listed, ref run) in faultline_testkit::runs(Catalogue(CATALOGUE)) {
         if run.len() > EVENTS_MAX {
             continue;
@@ -102,33 +103,33 @@ fn carried_to_its_own_protocol_a_scenario_keeps_its_nodes_and_instants() {
         let carried = carry(run, listed.protocol);
         let (id, scenario) = (listed.entry.id, &carried.scenario);
         assert_eq!(scenario.seed, run.scenario.seed, "{id}");
-        assert!(scenario.until >= run.scenario.until, "{id}: it is watched at least as long");
+        assert!(scenario.until >= run.scenario.until, "{id}: it runs at least as long");
         assert_eq!(scenario.values, run.scenario.values, "{id}: every parameter is shared");
         assert_eq!(scenario.faults.len() + carried.left_behind.len(), run.scenario.faults.len(), "{id}");
         for (fault, origin) in scenario.faults.iter().zip(&carried.origins) {
             let original = &run.scenario.faults[usize::from(*origin)];
             assert_eq!((fault.node(), fault.message()), (original.node(), original.message()), "{id}");
             if let Some(place) = fault.place() {
-                assert!(matches!(place, Place::At(_)), "{id}: compared faults strike at instants");
+                assert!(matches!(place, Place::At(_)), "{id}: mapped faults have fixed times");
             }
         }
         for left in &carried.left_behind {
-            assert!(!run.trace.applied(left.fault), "{id}: only what met nothing has no instant: {left:?}");
+            assert!(!run.trace.applied(left.fault), "{id}: only an untriggered fault is left behind: {left:?}");
         }
     }
 }
 
 #[test]
-fn what_only_happens_at_other_times_is_told_from_what_happens_otherwise() {
+fn timing_differences_are_distinguished_from_behavioural_ones() {
     let run = run_of("2pc-vote-lost");
     let protocol = CATALOGUE.iter().find(|protocol| protocol.id() != run.scenario.protocol.id());
     let other = carry(&run, *protocol.expect("there is something to compare with"));
-    // A lost vote aborts under both, after different time-outs.
+    // A dropped vote aborts under both protocols, after different timeouts.
     let mut scenario = other.scenario.clone();
     scenario.until = Span::seconds(60);
-    let difference = first_difference(&run, &Run::of(scenario)).expect("the time-outs differ");
+    let difference = first_difference(&run, &Run::of(scenario)).expect("the timeouts differ");
     assert!(difference.only_in_time, "{difference:?}");
-    // Where nothing is lost, one decides while the other still asks.
+    // Without faults, 2PC decides while 3PC runs another round.
     let run = run_of("2pc-all-yes");
     let other = Run::of(carry(&run, *protocol.expect("there is something to compare with")).scenario);
     let difference = first_difference(&run, &other).expect("the third phase differs");
@@ -136,9 +137,9 @@ fn what_only_happens_at_other_times_is_told_from_what_happens_otherwise() {
 }
 
 #[test]
-fn what_strikes_after_a_step_strikes_elsewhere_after_all_of_its_instant() {
+fn a_fault_after_a_step_maps_to_the_next_microsecond() {
     let run = run_of("2pc-all-yes");
-    let vote = run.trace.messages.iter().find(|message| message.name.kind == "yes").expect("somebody votes yes");
+    let vote = run.trace.messages.iter().find(|message| message.name.kind == "yes").expect("a participant votes yes");
     let at = run.trace.steps[vote.ends[0] as usize].at;
     for (place, carried_to) in [
         (Place::Before(Moment::Receives(vote.name)), at),
@@ -153,7 +154,7 @@ fn what_strikes_after_a_step_strikes_elsewhere_after_all_of_its_instant() {
 }
 
 #[test]
-fn a_fault_that_met_nothing_has_no_instant_to_carry() {
+fn an_untriggered_fault_is_left_behind() {
     let run = run_of("2pc-all-yes");
     let never = run.trace.messages[0].name;
     let never = MessageName { ordinal: 99, ..never };
@@ -171,16 +172,16 @@ mod full {
     use super::*;
 
     #[test]
-    fn between_protocols_nodes_keep_their_place_and_what_cannot_come_is_listed() {
+    fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
         for (number, (from, run)) in faultline_testkit::runs(Catalogue(CATALOGUE)).iter().enumerate() {
             if run.len() > EVENTS_MAX {
                 continue;
             }
-            // Its whole family, and of the others each in turn: all pairs would grow with the square of the catalogue.
-            let in_turn = CATALOGUE[number % CATALOGUE.len()].id();
+            // Its whole family, plus one other protocol in rotation: all pairs would be quadratic.
+            let rotating = CATALOGUE[number % CATALOGUE.len()].id();
             let others = CATALOGUE.iter().filter(|protocol| protocol.id() != from.protocol.id());
             for protocol in
-                others.filter(|protocol| protocol.family() == from.protocol.family() || protocol.id() == in_turn)
+                others.filter(|protocol| protocol.family() == from.protocol.family() || protocol.id() == rotating)
             {
                 let carried = carry(run, *protocol);
                 let other = Run::of(carried.scenario.clone());
@@ -192,7 +193,7 @@ mod full {
                         assert_eq!(position(&other, there), position(run, here), "{id} to {}", protocol.id());
                     }
                 }
-                // Each fault of the scenario either struck there or is listed, never both.
+                // Each fault either triggered in the other run or is listed as left behind, never both.
                 let left = carried.left_behind_by(&other);
                 for index in 0..run.scenario.faults.len() as FaultIndex {
                     let place = carried.origins.iter().position(|origin| *origin == index);
@@ -204,7 +205,7 @@ mod full {
                         protocol.id()
                     );
                 }
-                // The first difference lies before the end of one of them, and its steps are theirs.
+                // The steps of the first difference are not earlier than its time.
                 if let Some(difference) = first_difference(run, &other) {
                     for (run, step) in [(run, difference.ours), (&other, difference.theirs)] {
                         assert!(step.is_none_or(|step| run.trace.steps[step as usize].at >= difference.at), "{id}");

@@ -1,4 +1,4 @@
-//! The subjects of the front page lead to everything that there is, and their questions to their answers.
+//! The front page's subjects cover the whole catalogue, and each question leads to a scenario that answers it.
 
 use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
 use faultline::protocols::{CATALOGUE, COMPARISONS};
@@ -9,7 +9,7 @@ use faultline::scenario::run::Run;
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 #[test]
-fn every_scenario_and_comparison_of_a_subject_is_there() {
+fn every_scenario_and_comparison_of_a_subject_exists() {
     for (_, subject) in numbered() {
         let name = &subject.name;
         match subject.protocol {
@@ -45,7 +45,7 @@ fn every_protocol_and_comparison_belongs_to_a_subject() {
 }
 
 #[test]
-fn whatever_is_opened_belongs_to_a_subject() {
+fn every_scenario_belongs_to_a_subject() {
     for listed in KNOWN.entries() {
         let id = listed.entry.id;
         let (_, subject) = subject_of(id).unwrap_or_else(|| panic!("{id} has no subject"));
@@ -62,7 +62,7 @@ fn the_front_page_shows_a_failure_and_its_fix() {
     assert_eq!(KNOWN.opening().map(|listed| listed.entry.id), Some(VARIANTS[0].id));
     let verdicts = VARIANTS.map(|variant| {
         let run = Run::of(KNOWN.entry(variant.id).expect("a scenario of the catalogue").scenario());
-        run.asked().map(|judged| (judged.property.id, judged.verdict.word()))
+        run.asked().map(|checked| (checked.property.id, checked.verdict.word()))
     });
     assert_eq!(verdicts, [Some(("no-stale-write", "violated")), Some(("no-stale-write", "holds"))]);
 }
@@ -81,11 +81,11 @@ fn every_subject_names_a_stock_picture() {
     }
 }
 
-/// What each question speaks of, as the scenario that answers it has it: a fault, a parameter or its id, and a verdict.
+/// For each question: a fragment of its scenario's faults, parameters or ID, a property, and the expected verdict.
 const ANSWERS: &[(&str, &str, &str, &str)] = &[
     ("The coordinator dies. Who decides?", "crash=c@", "nobody-stays-in-doubt", "not-yet"),
     ("One more round. Do they always agree now?", "crash=c@after:pre-commit", "agreement", "violated"),
-    ("Cancel arrives before try. What now?", "delay=cl:try", "no-effect-after-its-undoing", "violated"),
+    ("Cancel arrives before Try. What now?", "delay=cl:try", "no-effect-after-its-undoing", "violated"),
     ("The refund fails. Where is the money?", "spend", "all-or-nothing-in-the-end", "not-yet"),
     ("Crash after commit. Is the message lost?", "crash=r1@before:publish", "all-or-nothing-in-the-end", "holds"),
     ("Half a message, then silence. Who asks?", "drop=a1:end-commit", "all-or-nothing-in-the-end", "holds"),
@@ -94,26 +94,26 @@ const ANSWERS: &[(&str, &str, &str, &str)] = &[
     ("Five Redis servers, and one clock jumps?", "jump=m3@", "one-holder", "violated"),
     ("The holder dies. How soon is the lock free?", "crash=c1@", "freed-after-a-crash", "holds"),
     ("Memory is short. Is the lock evicted too?", "evict", "one-holder", "violated"),
-    ("Another server answers. Am I still logged in?", "routing=round-robin", "stays-logged-in", "violated"),
-    ("One server turns slow. Who still goes there?", "slow-factor=8", "queued", "holds"),
+    ("Another server gets my request. Am I still logged in?", "routing=round-robin", "stays-logged-in", "violated"),
+    ("One server turns slow. Does it still get traffic?", "slow-factor=8", "queued", "holds"),
     ("Add a server. How many keys must move?", "join", "keys-stay", "holds"),
-    ("The answer is lost. Do I pay twice?", "drop=s1:paid", "charged-once", "holds"),
+    ("The response is lost. Do I pay twice?", "drop=s1:paid", "charged-once", "holds"),
     ("“Not found”. Has the payment failed?", "delay=c:pay", "unpaid-means-uncharged", "violated"),
     ("Insert, update, delete. In that order?", "way=any", "in-order", "violated"),
-    ("Update, then delete. Is the cache right?", "delay=", "cache-agrees", "violated"),
-    ("A hot key expires. Who hits the database?", "hot-key", "database-copes", "violated"),
-    ("One piece, three buyers. How many are sold?", "stock=1", "not-oversold", "violated"),
+    ("Update, then delete. Is the cache consistent?", "delay=", "cache-agrees", "violated"),
+    ("A hot key expires. How many reads hit the database?", "hot-key", "database-copes", "violated"),
+    ("One unit, three buyers. How many are sold?", "stock=1", "not-oversold", "violated"),
     ("Four shards become five. What moves?", "way=stop", "rows-intact", "holds"),
-    ("The clock goes back. Are ids still unique?", "jump=", "unique", "violated"),
+    ("The clock goes back. Are IDs still unique?", "jump=", "unique", "violated"),
     ("I saved it. Why does the search miss it?", "save-and-look", "saver-finds", "violated"),
     ("Every layer retries. How many calls arrive?", "fail", "few-calls", "violated"),
     ("I saved it. Why do I see the old text?", "apply=200ms", "read-your-writes", "violated"),
-    ("The line is cut. Who may go on?", "cut=", "available", "violated"),
-    ("Written to one copy. Will a read find it?", "w=1", "fresh", "violated"),
+    ("The network partitions. Consistent or available?", "cut=", "available", "violated"),
+    ("Written to one replica. Will a read find it?", "w=1", "fresh", "violated"),
     ("One adds, one removes, offline. Who wins?", "cut=", "add-wins", "holds"),
     ("Two have accepted, nobody knows. Decided?", "crash=p1@after:accept", "one-value", "holds"),
     ("Slots 1 and 3 are accepted. What about 2?", "drop=s1:accept.2", "same-order", "holds"),
-    ("The leader is cut off. Do its writes count?", "cut=c1,s1/s2,s3", "committed-stays", "holds"),
+    ("The leader is isolated. Do its writes count?", "cut=c1,s1/s2,s3", "committed-stays", "holds"),
 ];
 
 #[test]
@@ -121,14 +121,18 @@ fn the_first_scenario_of_a_subject_shows_what_its_question_asks() {
     for (_, subject) in numbered().filter(|(_, subject)| !subject.scenarios.is_empty()) {
         let question = &subject.question.en;
         let found = ANSWERS.iter().find(|(asked, ..)| asked == question);
-        let (_, happens, property, verdict) = found.unwrap_or_else(|| panic!("what answers “{question}”?"));
-        let listed = KNOWN.entry(subject.scenarios[0]).expect("another test looks at that");
+        let (_, fragment, property, verdict) = found.unwrap_or_else(|| panic!("“{question}” is not in ANSWERS"));
+        let listed = KNOWN.entry(subject.scenarios[0]).expect("a scenario of the catalogue");
         let parameters = listed.entry.parameters.iter().map(|(key, value)| format!("{key}={value}"));
         let parameters = parameters.chain([listed.entry.id.to_owned()]);
-        let mut said = parameters.chain(listed.entry.faults.iter().map(|fault| (*fault).to_owned()));
-        assert!(said.any(|part| part.contains(happens)), "“{question}”: nothing in {} says {happens}", listed.entry.id);
+        let mut setup = parameters.chain(listed.entry.faults.iter().map(|fault| (*fault).to_owned()));
+        assert!(
+            setup.any(|part| part.contains(fragment)),
+            "“{question}”: nothing in {} says {fragment}",
+            listed.entry.id
+        );
         let run = Run::of(listed.scenario());
-        let judged = run.verdicts.iter().find(|judged| judged.property.id == *property);
-        assert_eq!(judged.map(|judged| judged.verdict.word()), Some(*verdict), "“{question}”: {property}");
+        let checked = run.verdicts.iter().find(|checked| checked.property.id == *property);
+        assert_eq!(checked.map(|checked| checked.verdict.word()), Some(*verdict), "“{question}”: {property}");
     }
 }

@@ -1,5 +1,5 @@
-//! The table of events, held on every scenario of the catalogue: every event has words in both languages, causes lie
-//! before what they cause, filters leave nothing out and reorder nothing.
+//! The event table over the whole catalogue: text in both languages, causes before effects, and filters that neither
+//! drop nor reorder events.
 
 use faultline::picture::table::{Cause, Causes, Filter, Sort, Table};
 use faultline::protocols::CATALOGUE;
@@ -8,7 +8,7 @@ use faultline::scenario::run::Run;
 use faultline::sim::trace::{EventIndex, NodeId};
 use faultline::text::Language;
 
-/// Longer runs are left to the tests of speed.
+/// Longer runs are covered by the performance tests.
 const EVENTS_MAX: EventIndex = 3_000;
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
@@ -23,14 +23,14 @@ fn all_of(table: &Table, filter: &Filter) -> Vec<EventIndex> {
 }
 
 #[test]
-fn every_event_has_words_in_both_languages_and_copies_as_six_columns() {
+fn every_event_has_text_in_both_languages_and_exports_as_six_columns() {
     let mut seen = 0;
     for (id, run) in runs() {
         let causes = Causes::of_run(&run);
         for language in LANGUAGES {
             let table = Table::of(&run, language);
             for event in 0..run.len() {
-                assert!(!table.event(event).is_empty(), "{id}: event {event} has no words");
+                assert!(!table.event(event).is_empty(), "{id}: event {event} has no text");
                 seen += 1;
             }
             let text = table.tab_separated(0..run.len(), &causes);
@@ -44,7 +44,7 @@ fn every_event_has_words_in_both_languages_and_copies_as_six_columns() {
 }
 
 #[test]
-fn causes_lie_before_what_they_cause_and_faults_are_of_the_scenario() {
+fn causes_precede_their_effects_and_refer_to_scenario_faults() {
     for (id, run) in runs() {
         let causes = Causes::of_run(&run);
         for event in 0..run.len() {
@@ -62,27 +62,27 @@ fn causes_lie_before_what_they_cause_and_faults_are_of_the_scenario() {
 }
 
 #[test]
-fn filters_by_node_and_kind_share_out_every_event_in_order() {
+fn node_and_kind_filters_partition_the_events_in_order() {
     for (id, run) in runs() {
         let table = Table::of(&run, Language::English);
         let nodes =
             (0..run.topology.nodes.len() as u8).map(|node| Filter { node: Some(NodeId(node)), ..Filter::default() });
         let sorts = Sort::ALL.iter().map(|sort| Filter { sort: Some(*sort), ..Filter::default() });
         for filters in [nodes.collect::<Vec<_>>(), sorts.collect()] {
-            let mut shared_out = Vec::new();
+            let mut covered = Vec::new();
             for filter in &filters {
                 let found = all_of(&table, filter);
                 assert!(found.is_sorted(), "{id}: a filter never sorts");
-                shared_out.extend(found);
+                covered.extend(found);
             }
-            shared_out.sort_unstable();
-            assert_eq!(shared_out, (0..run.len()).collect::<Vec<_>>(), "{id}: {filters:?}");
+            covered.sort_unstable();
+            assert_eq!(covered, (0..run.len()).collect::<Vec<_>>(), "{id}: {filters:?}");
         }
     }
 }
 
 #[test]
-fn a_search_by_text_finds_what_the_row_says_and_slices_add_up_to_the_whole() {
+fn a_text_filter_finds_its_row_and_can_run_in_slices() {
     let listed = Catalogue(CATALOGUE).entries().next().expect("the catalogue has a scenario");
     let run = Run::of(listed.scenario());
     for language in LANGUAGES {
@@ -90,7 +90,7 @@ fn a_search_by_text_finds_what_the_row_says_and_slices_add_up_to_the_whole() {
         for event in (0..run.len()).step_by(7) {
             let words = table.event(event);
             let filter = Filter { text: words.to_uppercase(), ..Filter::default() };
-            assert!(all_of(&table, &filter).contains(&event), "{words:?} finds itself, capitals or not");
+            assert!(all_of(&table, &filter).contains(&event), "{words:?} finds itself, ignoring case");
             let slices: Vec<_> = (0..run.len()).step_by(5).flat_map(|from| table.matching(&filter, from, 5)).collect();
             assert_eq!(slices, all_of(&table, &filter));
         }

@@ -1,6 +1,6 @@
-//! Every suggestion keeps its meaning, and no verdict rests on a run that was cut before it was told: every suggestion of every
-//! scenario, every scenario under every other protocol of its family, and every cell of the whole comparisons are watched much longer than they are
-//! shown, and nothing comes out otherwise unless the sentence beside the verdicts says what was still to come.
+//! Suggestions keep their meaning, and no verdict depends on where a run is truncated. Every suggestion, every scenario
+//! under each other protocol of its family, and every comparison cell is rerun for much longer. No verdict may change
+//! unless the note beside the verdicts says what was still pending.
 
 use faultline::check::Verdict;
 use faultline::protocols::comparison::{Column, Trial};
@@ -24,13 +24,13 @@ use faultline::state::verdict::Standing;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-/// Longer runs are load tests: they are not run again beyond their window.
+/// Longer runs are load tests, and are not extended.
 const EVENTS_MAX: u32 = 3_000;
 
-/// How many events more than it shows a run is watched for.
+/// How many extra events an extended run gets.
 const EVENTS_MORE: u32 = 3_000;
 
-/// What a suggestion leads to when it is pressed while the scenario rests on its decisive event.
+/// The scenario that results from applying a suggestion at the decisive event.
 fn suggested(run: &Run, change: &Change) -> Option<Scenario> {
     let mut scenario = run.scenario.clone();
     match change {
@@ -53,20 +53,22 @@ fn suggested(run: &Run, change: &Change) -> Option<Scenario> {
     scenario.protocol.conflict(&scenario.values).is_none().then(|| long_enough(scenario))
 }
 
-/// The properties that stand otherwise when the scenario is watched for much longer than its window.
-fn comes_out_otherwise(shown: &Run) -> Vec<String> {
+/// The verdicts that change when the run is extended far beyond its window.
+fn changed_verdicts(shown: &Run) -> Vec<String> {
     if shown.ending == Ending::Quiescent {
         return Vec::new();
     }
-    assert!(told(shown).is_some_and(|said| said.en.contains("Watched for")), "it was cut, and nobody says so");
-    let far = Scenario { until: Span::micros(TIME_MAX_MICROS), ..shown.scenario.clone() };
-    let far = Run::within(far, Limits { events_max: shown.len() + EVENTS_MORE, ..Limits::default() });
-    // What ends for good is the same as what has not come yet, said with more right.
+    assert!(told(shown).is_some_and(|note| note.en.contains("Simulated for")), "a truncated run has no note");
+    let extended = Scenario { until: Span::micros(TIME_MAX_MICROS), ..shown.scenario.clone() };
+    let extended = Run::within(extended, Limits { events_max: shown.len() + EVENTS_MORE, ..Limits::default() });
+    // `not-yet` turning into `violated` only confirms the failure.
     let word = |word: &'static str| if word == "violated" { "not-yet" } else { word };
-    let pairs = shown.verdicts.iter().zip(&far.verdicts);
-    let differ = pairs.filter(|(near, far)| word(near.verdict.word()) != word(far.verdict.word()));
+    let pairs = shown.verdicts.iter().zip(&extended.verdicts);
+    let differ = pairs.filter(|(original, extended)| word(original.verdict.word()) != word(extended.verdict.word()));
     differ
-        .map(|(near, far)| format!("{}: {} → {}", near.property.id, near.verdict.word(), far.verdict.word()))
+        .map(|(original, extended)| {
+            format!("{}: {} → {}", original.property.id, original.verdict.word(), extended.verdict.word())
+        })
         .collect()
 }
 
@@ -94,7 +96,7 @@ fn failures(run: &Run) -> usize {
 
 /// The rules that a suggestion breaks, given the runs before and after it.
 fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> Vec<String> {
-    let mut broken = if before.len() <= EVENTS_MAX { comes_out_otherwise(after) } else { Vec::new() };
+    let mut broken = if before.len() <= EVENTS_MAX { changed_verdicts(after) } else { Vec::new() };
     let mut require = |holds: bool, rule: &str| broken.extend((!holds).then(|| rule.to_owned()));
     let (old, new) = (named_faults(before), named_faults(after));
     let triggered = |from: usize| (from..new.len()).all(|index| after.trace.applied(index as FaultIndex));
@@ -136,9 +138,9 @@ fn short_runs() -> impl Iterator<Item = &'static (Listed, Run)> {
     faultline_testkit::runs(KNOWN).iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 
-fn hold(wrong: Vec<String>, tried: usize, least: usize) {
+fn assert_no_failures(wrong: Vec<String>, tried: usize, tried_min: usize) {
     assert!(wrong.is_empty(), "of {tried}:\n{}", wrong.join("\n"));
-    assert!(tried >= least, "{tried}");
+    assert!(tried >= tried_min, "{tried}");
 }
 
 mod full {
@@ -157,23 +159,23 @@ mod full {
                 }
             }
         }
-        hold(wrong, tried, 100);
+        assert_no_failures(wrong, tried, 100);
     }
 
     #[test]
-    fn a_scenario_whose_answer_would_turn_later_names_its_window() {
+    fn a_scenario_whose_verdict_would_change_later_states_its_window() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
         for (listed, run) in short_runs().filter(|(_, run)| left_open(run).is_none()) {
             tried += 1;
             let asked = format!("{}:", listed.entry.about);
-            let turns = comes_out_otherwise(run).into_iter().filter(|turn| turn.starts_with(&asked));
-            wrong.extend(turns.map(|turn| format!("{}, {turn}", listed.entry.id)));
+            let changes = changed_verdicts(run).into_iter().filter(|change| change.starts_with(&asked));
+            wrong.extend(changes.map(|change| format!("{}, {change}", listed.entry.id)));
         }
-        hold(wrong, tried, 300);
+        assert_no_failures(wrong, tried, 300);
     }
 
     #[test]
-    fn every_scenario_is_watched_as_long_under_every_other_protocol_of_its_family() {
+    fn every_scenario_runs_long_enough_under_the_other_protocols_of_its_family() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
         for (listed, run) in short_runs() {
             let is_other = |id: &str| id != listed.protocol.id();
@@ -182,32 +184,32 @@ mod full {
             {
                 tried += 1;
                 let scenario = carry(run, other).scenario;
-                let otherwise = comes_out_otherwise(&Run::of(scenario.clone()));
-                if !otherwise.is_empty() {
-                    wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.entry.id, otherwise.join("; ")));
+                let changed = changed_verdicts(&Run::of(scenario.clone()));
+                if !changed.is_empty() {
+                    wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.entry.id, changed.join("; ")));
                 }
             }
         }
-        hold(wrong, tried, 500);
+        assert_no_failures(wrong, tried, 500);
     }
 
     #[test]
-    fn every_cell_of_a_comparison_is_watched_until_its_guarantees_are_told() {
+    fn every_comparison_cell_runs_until_its_verdicts_are_stable() {
         let (mut wrong, mut tried) = (Vec::new(), 0);
         for comparison in COMPARISONS {
-            let tells = |trial: &&Trial| trial.columns.iter().any(|column| !matches!(column, Column::Cost(_)));
-            for (way, load) in comparison.trials.iter().filter(tells).flat_map(|trial| {
-                comparison.ways.iter().flat_map(move |way| trial.loads.iter().map(move |load| (way, load)))
+            let has_verdicts = |trial: &&Trial| trial.columns.iter().any(|column| !matches!(column, Column::Cost(_)));
+            for (strategy, load) in comparison.trials.iter().filter(has_verdicts).flat_map(|trial| {
+                comparison.ways.iter().flat_map(move |strategy| trial.loads.iter().map(move |load| (strategy, load)))
             }) {
-                let link = way.under(load);
+                let link = strategy.under(load);
                 let scenario = Link::read(&link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;
                 tried += 1;
-                let otherwise = comes_out_otherwise(&Run::of(scenario));
-                if !otherwise.is_empty() {
-                    wrong.push(format!("{link}: {}", otherwise.join("; ")));
+                let changed = changed_verdicts(&Run::of(scenario));
+                if !changed.is_empty() {
+                    wrong.push(format!("{link}: {}", changed.join("; ")));
                 }
             }
         }
-        hold(wrong, tried, 50);
+        assert_no_failures(wrong, tried, 50);
     }
 }

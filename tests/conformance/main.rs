@@ -1,12 +1,10 @@
-//! The servers that protocols lean on are models of real ones. Here they are asked the same things, in the same order, and
-//! every reply is compared: random sequences of commands, the scripts as Lua, published messages, watches, replicas
-//! and restarts.
+//! Conformance tests: the server models and the real servers receive the same requests, and every reply is compared.
+//! They cover random command sequences, Lua scripts, pub/sub, watches, replication and restarts.
 //!
-//! The real ones are `redis-server` and `memcached` from the path, and ZooKeeper where Debian puts it, started on this
-//! machine's loopback with a free port and ended with their test. Where they are not installed a test is reported as
-//! skipped; `cargo xtask test --full` installs them where it may. Replies that depend on time are compared only where they are
-//! certain: 100 ms or more away from a key's expiry, and 1.1 s for memcached, whose clock ticks once a second; of
-//! ZooKeeper's sessions none expires while a test runs.
+//! `redis-server` and `memcached` come from the PATH, and ZooKeeper from Debian's package. Each test starts its own
+//! server on a free loopback port, and is reported as skipped if the server is not installed; `cargo xtask test --full`
+//! installs them where it can. Time-dependent replies are compared only at least 100 ms from a key's expiry (1.1 s for
+//! memcached, whose clock ticks once a second). No ZooKeeper session expires during a test.
 
 mod full {
     mod jute;

@@ -1,53 +1,59 @@
-//! What the reference sheets say of flexible transactions, in every order and without time. Each test names its budget of
-//! faults and its rule for timers; what the sheets say of timed runs stands beside the fault search.
+//! Model checking of TCC, sagas and message-based transactions. Each test states its fault budget and timer rule. Timed
+//! runs are covered by the fault search tests.
 
 use super::*;
 use faultline::check::worlds::Allowance;
 
-const TWICE: &[(Allowed, u8)] = &[(Allowed::Duplicate, 1)];
-const LOST: &[(Allowed, u8)] = &[(Allowed::Drop, 1)];
+const ONE_DUPLICATE: &[(Allowed, u8)] = &[(Allowed::Duplicate, 1)];
+const ONE_DROP: &[(Allowed, u8)] = &[(Allowed::Drop, 1)];
 const RESTARTS: &[(Allowed, u8)] = &[(Allowed::Crash, 1), (Allowed::Restart, 1)];
 
-/// No break of the property is found among so many states.
+/// Asserts that no violation is found within the state limit.
 #[track_caller]
-fn stands_among(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) {
-    let report = searched_for(states_max, link, property, rule, faults);
+fn no_violation_within(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) {
+    let report = search_up_to(states_max, link, property, rule, faults);
     assert!(!report.findings[0].outcome.is_broken(), "{link}: {:?}", report.findings);
 }
 
 // TCC.
 
-/// Budget: one doubled message; timers patient.
+/// Budget: one duplicated message; patient timers.
 #[test]
-fn without_a_guard_a_doubled_message_takes_effect_twice() {
+fn without_a_guard_a_duplicate_is_applied_twice() {
     let two = "1/tcc?participants=2";
-    breaks(&format!("{two}&guard=off"), "no-effect-twice", TimerRule::Patient, TWICE);
+    counterexample(&format!("{two}&guard=off"), "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
     for guard in ["seata", "dtm"] {
-        stands_among(10_000, &format!("{two}&guard={guard}"), "no-effect-twice", TimerRule::Patient, TWICE);
+        no_violation_within(
+            10_000,
+            &format!("{two}&guard={guard}"),
+            "no-effect-twice",
+            TimerRule::Patient,
+            ONE_DUPLICATE,
+        );
     }
 }
 
-/// Budget: no fault, as a time-out that comes early makes a try late; timers fire at any time.
+/// Budget: no faults, since a premature timeout is enough to make a Try late; timers fire at any time.
 #[test]
-fn without_a_memory_of_the_cancel_a_late_try_hangs() {
+fn without_a_cancel_record_a_late_try_takes_effect() {
     let (one, late) = ("1/tcc?participants=1", "no-effect-after-its-undoing");
-    breaks(&format!("{one}&guard=reservations"), late, TimerRule::Any, NOTHING);
+    counterexample(&format!("{one}&guard=reservations"), late, TimerRule::Any, NO_FAULTS);
     for guard in ["seata", "dtm"] {
-        stands_among(10_000, &format!("{one}&guard={guard}"), late, TimerRule::Any, NOTHING);
+        no_violation_within(10_000, &format!("{one}&guard={guard}"), late, TimerRule::Any, NO_FAULTS);
     }
 }
 
-/// Budget: one lost message; timers patient.
+/// Budget: one dropped message; patient timers.
 #[test]
 fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
     for property in ["all-or-nothing-in-the-end", "nothing-stays-reserved", "never-both-ways"] {
-        holds("1/tcc?participants=2", property, TimerRule::Patient, LOST);
+        holds("1/tcc?participants=2", property, TimerRule::Patient, ONE_DROP);
     }
 }
 
 // Saga.
 
-/// Somebody spends what C must take back. Budget: one intervention, that payment; timers patient.
+/// The money that a compensation must take back has been spent. Budget: one `spend` intervention; patient timers.
 #[test]
 fn one_payment_makes_a_compensation_impossible() {
     let is_stuck = |link: &str| {
@@ -62,41 +68,41 @@ fn one_payment_makes_a_compensation_impossible() {
     };
     let refused = "1/saga?rows=1&refuse=p3";
     assert!(is_stuck(refused));
-    assert!(!is_stuck(&format!("{refused}&steps=credits-last")), "nothing has come in that could be spent");
-    assert!(!is_stuck(&format!("{refused}&isolation=semantic-lock")), "nobody spends from a flagged row");
+    assert!(!is_stuck(&format!("{refused}&steps=credits-last")), "no credit has arrived to spend");
+    assert!(!is_stuck(&format!("{refused}&isolation=semantic-lock")), "a semantic lock prevents spending");
 }
 
-/// Budget: one lost message; without an orchestrator also one crash with a restart; timers patient.
+/// Budget: one dropped message, or for choreography one crash and restart; patient timers.
 #[test]
-fn a_saga_ends_one_way_or_the_other() {
+fn a_saga_completes_or_is_fully_compensated() {
     for style in ["orchestrated", "choreographed"] {
         let refused = format!("1/saga?participants=2&refuse=p2&style={style}");
-        holds(&refused, "all-or-nothing-in-the-end", TimerRule::Patient, LOST);
-        holds(&refused, "last-step-is-undone-first", TimerRule::Patient, LOST);
+        holds(&refused, "all-or-nothing-in-the-end", TimerRule::Patient, ONE_DROP);
+        holds(&refused, "last-step-is-undone-first", TimerRule::Patient, ONE_DROP);
     }
     let choreographed = "1/saga?participants=2&refuse=p2&style=choreographed";
     holds(choreographed, "all-or-nothing-in-the-end", TimerRule::Patient, RESTARTS);
 }
 
-// Transactions by messages.
+// Message-based transactions.
 
-/// Budget: one doubled message; timers patient.
+/// Budget: one duplicated message; patient timers.
 #[test]
-fn without_an_inbox_a_doubled_message_takes_effect_twice() {
+fn without_a_dedup_table_a_duplicate_is_applied_twice() {
     for protocol in ["outbox", "mq-transaction"] {
         let wrong = format!("1/{protocol}?mistake=no-inbox");
-        breaks(&wrong, "no-effect-twice", TimerRule::Patient, TWICE);
-        stands_among(10_000, &format!("1/{protocol}"), "no-effect-twice", TimerRule::Patient, TWICE);
+        counterexample(&wrong, "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
+        no_violation_within(10_000, &format!("1/{protocol}"), "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
     }
 }
 
-/// Budget: one lost message; timers patient.
+/// Budget: one dropped message; patient timers.
 #[test]
-fn a_lost_message_is_made_good_by_whoever_asks_again() {
+fn retries_recover_from_a_dropped_message() {
     for property in ["all-or-nothing-in-the-end", "acts-on-what-is-committed", "half-messages-stay-hidden"] {
-        holds("1/mq-transaction", property, TimerRule::Patient, LOST);
+        holds("1/mq-transaction", property, TimerRule::Patient, ONE_DROP);
     }
     for property in ["told-or-given-up", "no-effect-twice"] {
-        holds("1/notify", property, TimerRule::Patient, LOST);
+        holds("1/notify", property, TimerRule::Patient, ONE_DROP);
     }
 }

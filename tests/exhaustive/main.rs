@@ -1,4 +1,4 @@
-//! Every order of a protocol's actions, searched: what the reference sheets say can happen, and what cannot.
+//! Model checking of protocols over all interleavings, against results from the literature.
 
 mod atomic_commitment;
 mod flexible;
@@ -12,9 +12,9 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::{Scenario, order_search};
 
-const NOTHING: &[(Allowed, u8)] = &[];
+const NO_FAULTS: &[(Allowed, u8)] = &[];
 
-/// The worlds of the protocol that a link names with its parameters.
+/// The model of the protocol and parameters in a link.
 fn worlds_of(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)]) -> (Scenario, Worlds) {
     let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
     let properties: Vec<_> = scenario.properties().filter(|property| properties.contains(&property.id)).collect();
@@ -23,32 +23,32 @@ fn worlds_of(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowe
     (scenario, worlds)
 }
 
-/// Searches them all.
-fn searched(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)], threads: usize) -> Report<()> {
+/// Searches the whole state space.
+fn search(link: &str, properties: &[&str], rule: TimerRule, faults: &[(Allowed, u8)], threads: usize) -> Report<()> {
     let (_, worlds) = worlds_of(link, properties, rule, faults);
     let options = Options { threads, states_max: 400_000, ..Options::default() };
     Search::new(&worlds, options).run().without_states()
 }
 
-/// The property holds in every order.
+/// Asserts that the property holds in all interleavings.
 #[track_caller]
 fn holds(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) {
-    let report = searched(link, &[property], rule, faults, 1);
+    let report = search(link, &[property], rule, faults, 1);
     assert_eq!(report.end, End::Complete);
     assert_eq!(report.findings[0].outcome, Outcome::Holds);
 }
 
-/// The property is broken; gives the shortest way.
+/// Asserts that the property is violated, and returns the shortest counterexample.
 #[track_caller]
-fn breaks(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Vec<String> {
-    let report = searched(link, &[property], rule, faults, 1);
+fn counterexample(link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Vec<String> {
+    let report = search(link, &[property], rule, faults, 1);
     let Outcome::Violated { path, .. } = &report.findings[0].outcome else { panic!("{:?}", report.findings) };
     assert!(report.findings[0].why.is_some());
     path.steps.iter().map(|(name, ())| name.clone()).collect()
 }
 
-/// Searches for a break of the property until so many states are known.
-fn searched_for(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Report<()> {
+/// Searches for a violation up to a state limit.
+fn search_up_to(states_max: u32, link: &str, property: &str, rule: TimerRule, faults: &[(Allowed, u8)]) -> Report<()> {
     let (scenario, worlds) = worlds_of(link, &[property], rule, faults);
     assert!(scenario.faults.is_empty());
     Search::new(&worlds, Options { states_max, ..Options::default() }).run().without_states()

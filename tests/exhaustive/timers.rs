@@ -52,16 +52,16 @@ fn any_is_refused_where_a_lease_would_never_expire() {
         (code, String::from_utf8(err).unwrap())
     };
     assert_eq!(check("1/idempotent-request?way=lease", "patient").0, 1);
-    for way in ["lease", "fenced"] {
-        let (code, err) = check(&format!("1/idempotent-request?way={way}"), "any");
-        assert!(code == 2 && err.contains("freezes clocks"), "{way}: {code} {err}");
+    for strategy in ["lease", "fenced"] {
+        let (code, err) = check(&format!("1/idempotent-request?way={strategy}"), "any");
+        assert!(code == 2 && err.contains("freezes clocks"), "{strategy}: {code} {err}");
     }
     assert_eq!(check("1/idempotent-request?way=look-first", "any").0, 1);
 }
 
 #[test]
 fn the_replay_notices_a_lease_that_does_not_expire() {
-    let (scenario, _) = worlds_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::Patient, NOTHING);
+    let (scenario, _) = worlds_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::Patient, NO_FAULTS);
     assert!((0..20).any(|seed| divergence(&scenario, seed).is_some()));
 }
 

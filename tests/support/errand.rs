@@ -1,4 +1,5 @@
-//! A protocol for the unit tests of links, runs and the command line: a caller asks workers, who note what was asked and answer.
+//! A fixture protocol for unit tests of links, runs and the command line: a caller sends a request to workers, which
+//! persist it and respond.
 
 use faultline_check::{Judgement, Monitor, Property, PropertyKind, Says, View};
 use faultline_protocol::entry::{Change, Suggestion};
@@ -128,7 +129,7 @@ impl Role for Node {
     }
 }
 
-/// Sees whether any answer arrived.
+/// Checks whether any response arrived.
 #[derive(Clone)]
 struct Answered;
 

@@ -1,9 +1,9 @@
-//! A lease server, its clients and a store: a third protocol, in one file, that nothing under `src` names.
+//! A lease server, its clients and a store: a third-party protocol in one file, built on the public API alone.
 //!
-//! The server lends one lock for a limited time and numbers every loan (the fencing token). A client believes that it
-//! holds the lock only from the answer to a heartbeat on, and only until that heartbeat's own sending time plus the lease:
-//! so its belief ends before the server's loan does, whatever the network did. It then writes to the store, which
-//! refuses a token older than the newest it has seen. Sources: Gray and Cheriton, *Leases* (SOSP 1989).
+//! The server grants one lock for a limited time, with a fencing token. A client considers itself the holder only after
+//! a heartbeat is acknowledged, and only until that heartbeat's send time plus the lease duration, so its view of the
+//! lease expires before the server's whatever the network does. It then writes to the store, which rejects stale
+//! tokens. Source: Gray and Cheriton, *Leases* (SOSP 1989).
 
 use faultline::protocols::prelude::*;
 use std::borrow::Cow::Borrowed;
@@ -18,25 +18,25 @@ pub const CLIENT: NodeId = NodeId(2);
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// A client wants the lock for its turn of that number.
+    /// A client requests the lock for this round.
     #[request("ask", "申请", "客户端为它的这一轮申请锁。")]
     Ask { turn: u32 },
-    /// The lock is the client's once the server has heard its heartbeat.
+    /// The lock is granted, effective from the first acknowledged heartbeat.
     #[word("granted", "批准", "服务器听到心跳之后，锁就归这个客户端。")]
     Granted { token: u32 },
-    /// A datagram: "I am here", with the sender's clock.
+    /// A keep-alive datagram with the sender's clock reading.
     #[word("heartbeat", "心跳", "数据报：“我还在”，附上发送者的时钟。")]
     Heartbeat { token: u32, sent: LocalTime },
-    /// A datagram: the lease runs anew since the heartbeat that was sent then.
+    /// A datagram: the lease is renewed from that heartbeat's send time.
     #[word("extended", "续期", "数据报：租约从那次心跳发出时重新计时。")]
     Extended { token: u32, sent: LocalTime },
     /// The client has done its work.
     #[word("release", "释放", "客户端已经做完。")]
     Release { token: u32 },
-    /// A datagram: an operator took the lock away.
+    /// A datagram: an operator revoked the lock.
     #[word("revoked", "收回", "数据报：运维人员收回了锁。")]
     Revoked { token: u32 },
-    /// The work's result.
+    /// The write to the protected resource.
     #[request("put", "写入", "工作的结果。")]
     Put { token: u32 },
     /// It is durable.
@@ -49,22 +49,22 @@ pub enum Message {
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Timer {
-    /// Server: the loan of that token may be over.
+    /// Server: this token's lease may have expired.
     #[word("expiry", "到期", "服务器：这个令牌的借期可能已到。")]
     Expiry(u32),
-    /// Server: after a restart, whatever was lent before is over.
+    /// Server: every lease granted before the restart has expired.
     #[word("grace", "宽限", "服务器：重启之后，先前借出的都已到期。")]
     Grace,
     /// Client: time for another heartbeat.
     #[word("beat", "心跳时刻", "客户端：该再发一次心跳了。")]
     Beat(u32),
-    /// Client: the belief is over.
+    /// Client: the lease has expired locally.
     #[word("deadline", "截止", "客户端：不再认为自己持有锁。")]
     Deadline(u32),
-    /// Client: the work under the lock is done, and can be written.
+    /// Client: the critical section is done, and its result can be written.
     #[word("work", "工作", "客户端：持锁的工作已完成，可以写入。")]
     Work(u32),
-    /// Client: wants the lock (again).
+    /// Client: time to request the lock.
     #[word("want", "想要", "客户端：（又）想要锁。")]
     Want,
 }
@@ -79,30 +79,30 @@ settings! {
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(60)),
         /// A mistake: the server measures leases by its wall clock.
         by_wall_clock: bool = either("expiry", const { &[word("monotonic", "monotonic", "单调时钟"), wrong("wall", "wall", "墙上时钟", ONE_BELIEVER)] }),
-        /// A mistake: the server lends anew right after a restart.
-        hasty_restart: bool = either("recovery", const { &[word("patient", "patient", "先等"), wrong("hasty", "hasty", "不等", ONE_BELIEVER)] }),
-        /// A mistake: the store looks at no token.
-        trusting: bool = either("store", const { &[word("fenced", "fenced", "检查令牌"), wrong("trusting", "trusting", "不检查", FENCED)] }),
+        /// A mistake: the server grants a lease immediately after a restart.
+        skips_grace: bool = either("recovery", const { &[word("patient", "patient", "先等"), wrong("hasty", "hasty", "不等", ONE_BELIEVER)] }),
+        /// A mistake: the store does not check tokens.
+        unfenced: bool = either("store", const { &[word("fenced", "fenced", "检查令牌"), wrong("trusting", "trusting", "不检查", FENCED)] }),
     }
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
 // The server
 
-/// What the server writes down.
+/// A record in the server's log.
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Loan {
-    /// The lock is lent under that token.
+    /// A lease was granted with this token.
     #[word("lent", "借出", "锁以这个令牌借出。")]
     Lent { token: u32, to: NodeId },
-    /// That loan is over.
+    /// The lease has ended.
     #[word("ended", "归还", "这次借出已经结束。")]
     Ended { token: u32 },
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Loans {
-    /// Open loans by token.
+    /// Active leases by token.
     open: BTreeMap<u32, NodeId>,
     last_token: u32,
 }
@@ -130,7 +130,7 @@ impl Durable for Loans {
 }
 
 #[derive(Clone, Copy, Debug, Serialize)]
-struct Borrower {
+struct Leaseholder {
     node: NodeId,
     token: u32,
     until: LocalTime,
@@ -142,16 +142,16 @@ struct Borrower {
 pub struct Server {
     #[serde(skip)]
     settings: Settings,
-    borrower: Option<Borrower>,
+    leaseholder: Option<Leaseholder>,
     queue: VecDeque<NodeId>,
     last_token: u32,
-    /// After a restart nothing is lent for the length of a lease.
+    /// The grace period: after a restart, nothing is granted for one lease duration.
     grace: bool,
 }
 
 impl Server {
-    fn lend(&mut self, turn: &mut Turn<Server>) {
-        if self.grace || self.borrower.is_some() {
+    fn grant(&mut self, turn: &mut Turn<Server>) {
+        if self.grace || self.leaseholder.is_some() {
             return;
         }
         let Some(node) = self.queue.pop_front() else { return };
@@ -159,20 +159,20 @@ impl Server {
         let token = self.last_token;
         turn.write(Loan::Lent { token, to: node });
         turn.fsync();
-        self.run_from_now(node, token, turn);
+        self.renew(node, token, turn);
         turn.send_connected(node, Message::Granted { token });
     }
 
-    fn run_from_now(&mut self, node: NodeId, token: u32, turn: &mut Turn<Server>) {
+    fn renew(&mut self, node: NodeId, token: u32, turn: &mut Turn<Server>) {
         let lease = self.settings.lease;
         let (until, until_wall) = (turn.now().after(lease), turn.wall().after(lease));
-        self.borrower = Some(Borrower { node, token, until, until_wall });
+        self.leaseholder = Some(Leaseholder { node, token, until, until_wall });
         turn.set(Timer::Expiry(token), lease);
     }
 
-    /// Ends the loan, if its time is over by the clock that the server trusts.
+    /// Ends the lease if it has expired by the configured clock.
     fn expire(&mut self, turn: &mut Turn<Server>) {
-        let Some(Borrower { until, until_wall, .. }) = self.borrower else { return };
+        let Some(Leaseholder { until, until_wall, .. }) = self.leaseholder else { return };
         let over = if self.settings.by_wall_clock { turn.wall() >= until_wall } else { turn.now() >= until };
         if over {
             self.end(turn);
@@ -180,10 +180,10 @@ impl Server {
     }
 
     fn end(&mut self, turn: &mut Turn<Server>) {
-        if let Some(Borrower { token, .. }) = self.borrower.take() {
+        if let Some(Leaseholder { token, .. }) = self.leaseholder.take() {
             turn.cancel(Timer::Expiry(token));
             turn.write(Loan::Ended { token });
-            self.lend(turn);
+            self.grant(turn);
         }
     }
 }
@@ -195,26 +195,26 @@ impl Role for Server {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Server>) -> Server {
-        let grace = !turn.disk().open.is_empty() && !settings.hasty_restart;
+        let grace = !turn.disk().open.is_empty() && !settings.skips_grace;
         if grace {
             turn.set(Timer::Grace, settings.lease);
         }
         let last_token = turn.disk().last_token;
-        Server { settings: *settings, borrower: None, queue: VecDeque::new(), last_token, grace }
+        Server { settings: *settings, leaseholder: None, queue: VecDeque::new(), last_token, grace }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Server>) {
         self.expire(turn);
-        let lent = self.borrower.map(|borrower| borrower.token);
+        let lent = self.leaseholder.map(|leaseholder| leaseholder.token);
         match *message {
             Message::Ask { .. } => {
                 if !self.queue.contains(&from) {
                     self.queue.push_back(from);
                 }
-                self.lend(turn);
+                self.grant(turn);
             }
             Message::Heartbeat { token, sent } if lent == Some(token) => {
-                self.run_from_now(from, token, turn);
+                self.renew(from, token, turn);
                 turn.send(from, Message::Extended { token, sent });
             }
             Message::Heartbeat { token, .. } => turn.send(from, Message::Revoked { token }),
@@ -227,11 +227,11 @@ impl Role for Server {
         match timer {
             Timer::Grace => {
                 self.grace = false;
-                self.lend(turn);
+                self.grant(turn);
             }
-            Timer::Expiry(token) => match self.borrower {
-                // The wall clock was set back: the loan lasts longer than it should.
-                Some(Borrower { until_wall, .. }) if self.settings.by_wall_clock && turn.wall() < until_wall => {
+            Timer::Expiry(token) => match self.leaseholder {
+                // The wall clock was set back, so the lease lasts longer than it should.
+                Some(Leaseholder { until_wall, .. }) if self.settings.by_wall_clock && turn.wall() < until_wall => {
                     turn.set(Timer::Expiry(*token), until_wall.since(turn.wall()));
                 }
                 _ => self.end(turn),
@@ -240,13 +240,13 @@ impl Role for Server {
         }
     }
 
-    /// Whoever holds the lock may still believe so: only time ends a loan.
+    /// A disconnected holder may still be working, so only expiry ends its lease.
     fn disconnected(&mut self, peer: NodeId, _turn: &mut Turn<Server>) {
         self.queue.retain(|waiting| *waiting != peer);
     }
 
     fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
-        let Some(Borrower { node, token, .. }) = self.borrower else { return false };
+        let Some(Leaseholder { node, token, .. }) = self.leaseholder else { return false };
         let found = key == "revoke" && *arguments == [number_of(node)];
         if found {
             turn.send(node, Message::Revoked { token });
@@ -256,7 +256,7 @@ impl Role for Server {
     }
 
     fn face(&self, _disk: &Loans) -> Face {
-        match (self.borrower, self.grace) {
+        match (self.leaseholder, self.grace) {
             (Some(_), _) => Face::new("lent", "已借出", Mood::Busy),
             (None, true) => Face::new("waiting", "等待中", Mood::Waiting),
             (None, false) => Face::new("free", "空闲", Mood::Idle),
@@ -267,15 +267,15 @@ impl Role for Server {
 // ---------------------------------------------------------------------------------------------------------------------
 // The clients
 
-/// The lock, as far as a client knows.
+/// The client's view of its lease.
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Held {
     token: u32,
-    /// Until when it believes to hold the lock; none before the first answer to a heartbeat.
+    /// The local expiry time; `None` until the first heartbeat is acknowledged.
     until: Option<LocalTime>,
 }
 
-/// A client: asks, works, writes, releases, thinks, and asks again until it has had all its turns.
+/// A client. Each round it acquires the lock, works, writes, releases and waits for a think time.
 #[derive(Clone, Serialize)]
 pub struct Client {
     #[serde(skip)]
@@ -295,7 +295,7 @@ impl Client {
         self.turn > self.settings.turns
     }
 
-    /// Whether it believes to hold the lock at that reading of its clock.
+    /// Whether it considers itself the holder at this local time.
     fn believes(&self, now: LocalTime) -> bool {
         self.held.and_then(|held| held.until).is_some_and(|until| now < until)
     }
@@ -305,13 +305,13 @@ impl Client {
         turn.set(Timer::Want, most.sample(turn.draw("think", &[u64::from(turn.me().0), u64::from(self.turn)])));
     }
 
-    fn beat(&self, token: u32, turn: &mut Turn<Client>) {
+    fn send_heartbeat(&self, token: u32, turn: &mut Turn<Client>) {
         turn.send(SERVER, Message::Heartbeat { token, sent: turn.now() });
         turn.set(Timer::Beat(token), Span::micros(self.settings.lease.as_micros() / 3));
     }
 
-    /// Lets go of the lock; asks again later.
-    fn let_go(&mut self, turn: &mut Turn<Client>) {
+    /// Releases the lock and schedules the next request.
+    fn release(&mut self, turn: &mut Turn<Client>) {
         if let Some(Held { token, .. }) = self.held.take() {
             for timer in [Timer::Beat(token), Timer::Deadline(token), Timer::Work(token)] {
                 turn.cancel(timer);
@@ -338,9 +338,9 @@ impl Role for Client {
         if let Message::Granted { token } = *message {
             self.asking = false;
             self.held = Some(Held { token, until: None });
-            return self.beat(token, turn);
+            return self.send_heartbeat(token, turn);
         }
-        // What is about another loan comes too late.
+        // Ignore late messages about an earlier lease.
         let Some(held) = self.held.as_mut().filter(|held| message.subject() == Subject(held.token)) else { return };
         match *message {
             Message::Extended { token, sent } => {
@@ -353,9 +353,9 @@ impl Role for Client {
             }
             Message::Stored { .. } => {
                 self.turn += 1;
-                self.let_go(turn);
+                self.release(turn);
             }
-            Message::Revoked { .. } | Message::Refused { .. } => self.let_go(turn),
+            Message::Revoked { .. } | Message::Refused { .. } => self.release(turn),
             _ => {}
         }
     }
@@ -366,16 +366,16 @@ impl Role for Client {
                 self.asking = true;
                 turn.send_connected(SERVER, Message::Ask { turn: self.turn });
             }
-            Timer::Beat(token) => self.beat(token, turn),
+            Timer::Beat(token) => self.send_heartbeat(token, turn),
             Timer::Work(token) if self.believes(turn.now()) => turn.send_connected(STORE, Message::Put { token }),
-            Timer::Work(_) | Timer::Deadline(_) => self.let_go(turn),
+            Timer::Work(_) | Timer::Deadline(_) => self.release(turn),
             _ => {}
         }
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Client>) {
         if peer == STORE {
-            self.let_go(turn);
+            self.release(turn);
         } else if self.asking {
             self.asking = false;
             self.think(turn);
@@ -410,11 +410,11 @@ pub struct Written {
     by: NodeId,
 }
 
-/// The store: refuses tokens older than the newest that it has seen.
+/// The store, which rejects stale fencing tokens.
 #[derive(Clone, Serialize)]
 pub struct Store {
     #[serde(skip)]
-    trusting: bool,
+    unfenced: bool,
     newest: u32,
 }
 
@@ -426,12 +426,12 @@ impl Role for Store {
 
     fn start(settings: &Settings, turn: &mut Turn<Store>) -> Store {
         let newest = turn.disk().0.iter().map(|written| written.token).max().unwrap_or(0);
-        Store { trusting: settings.trusting, newest }
+        Store { unfenced: settings.unfenced, newest }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Store>) {
         let Message::Put { token } = *message else { return };
-        if token < self.newest && !self.trusting {
+        if token < self.newest && !self.unfenced {
             return turn.send_connected(from, Message::Refused { token });
         }
         self.newest = self.newest.max(token);
@@ -446,7 +446,7 @@ impl Role for Store {
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
-// What it promises
+// Properties
 
 const ONE_BELIEVER: Claim =
     always("one-believer", "No two clients believe that they hold the lock", "不会有两个客户端同时认为自己持有锁")
@@ -477,7 +477,7 @@ fn one_believer(_: &mut (), view: &View) -> Judgement {
     }
 }
 
-/// Remembers what the store wrote: a disk that loses it makes nothing good.
+/// Keeps its own copy of the newest token, so that a lost disk record cannot hide a violation.
 fn fenced(newest: &mut Option<(u32, NodeId)>, view: &View) -> Judgement {
     let Some(&Written { token, by }) = view.wrote().and_then(|record| record.get()) else {
         return Judgement::Unchanged;
@@ -503,19 +503,19 @@ fn served(_: &mut (), view: &View) -> Judgement {
 
 fn contended(_: &mut (), view: &View) -> Judgement {
     match view.node::<Server>(SERVER) {
-        Some((Some(server), _)) if server.borrower.is_some() && !server.queue.is_empty() => Judgement::Met,
+        Some((Some(server), _)) if server.leaseholder.is_some() && !server.queue.is_empty() => Judgement::Met,
         _ => Judgement::Unchanged,
     }
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
-// What it shows
+// Scenarios and definition
 
 const SUGGESTIONS: &[Suggestion] =
     &[Suggestion { name: Text::new("Crash the server", "让服务器宕机"), change: Change::Fault("crash=s@now") }];
 
-/// Scenarios say what differs from this one.
-const USUAL: Entry = Entry {
+/// The defaults that each scenario overrides.
+const BASE: Entry = Entry {
     question: Text {
         en: Borrowed("May two clients hold the lock?"), zh: Borrowed("会不会有两个客户端同时持锁？")
     },
@@ -524,58 +524,58 @@ const USUAL: Entry = Entry {
     seed: 8,
     until: Span::seconds(2),
     suggestions: SUGGESTIONS,
-    expected: but(&[]),
+    expected: with_overrides(&[]),
     ..Entry::EMPTY
 };
 
-const fn but(differing: &'static [Expectation]) -> Expectations {
-    const USUALLY: &[Expectation] = &[
-        ONE_BELIEVER.holds("the loan ends after the belief"),
-        FENCED.holds("tokens only grow"),
-        SERVED.holds("nobody keeps the lock"),
+const fn with_overrides(overrides: &'static [Expectation]) -> Expectations {
+    const DEFAULTS: &[Expectation] = &[
+        ONE_BELIEVER.holds("the client's view of the lease expires first"),
+        FENCED.holds("tokens increase monotonically"),
+        SERVED.holds("every holder releases the lock"),
         CONTENDED.holds("three clients want one lock"),
     ];
-    Expectations::but(USUALLY, differing)
+    Expectations::but(DEFAULTS, overrides)
 }
 
 static ENTRIES: &[Entry] = &[
-    Entry { id: "lease-calm", ..USUAL },
+    Entry { id: "lease-calm", ..BASE },
     Entry {
         id: "lease-pause",
         parameters: &[("work", "5ms")],
         faults: &["pause=c1@before:put.1:r+200ms"],
-        expected: but(&[FENCED.holds("the store has seen a newer token")]),
-        ..USUAL
+        expected: with_overrides(&[FENCED.holds("the store has seen a newer token")]),
+        ..BASE
     },
     Entry {
         id: "lease-pause-unfenced",
         parameters: &[("work", "5ms"), ("store", "trusting")],
         faults: &["pause=c1@before:put.1:r+200ms"],
-        expected: but(&[FENCED.violated("the old holder wakes and writes")]),
-        ..USUAL
+        expected: with_overrides(&[FENCED.violated("the old holder wakes and writes")]),
+        ..BASE
     },
     Entry {
         id: "lease-jump",
         parameters: &[("expiry", "wall")],
         faults: &["jump=s@after:c1:heartbeat.1+1h"],
-        expected: but(&[ONE_BELIEVER.violated("a wall clock that jumps ends the loan early")]),
-        ..USUAL
+        expected: with_overrides(&[ONE_BELIEVER.violated("a wall clock that jumps ends the lease early")]),
+        ..BASE
     },
-    Entry { id: "lease-jump-monotonic", faults: &["jump=s@after:c1:heartbeat.1+1h"], ..USUAL },
-    Entry { id: "lease-server-restart", faults: &["crash=s@after:c1:heartbeat.1", "restart=s@18ms"], ..USUAL },
+    Entry { id: "lease-jump-monotonic", faults: &["jump=s@after:c1:heartbeat.1+1h"], ..BASE },
+    Entry { id: "lease-server-restart", faults: &["crash=s@after:c1:heartbeat.1", "restart=s@18ms"], ..BASE },
     Entry {
         id: "lease-hasty",
         parameters: &[("recovery", "hasty"), ("work", "20ms")],
         faults: &["crash=s@after:extended.1:c1", "restart=s@18ms"],
-        expected: but(&[ONE_BELIEVER.violated("the old holder's belief outlives the server's memory")]),
-        ..USUAL
+        expected: with_overrides(&[ONE_BELIEVER.violated("the restarted server ignores an unexpired lease")]),
+        ..BASE
     },
     Entry {
         id: "lease-revoke",
         parameters: &[("work", "20ms")],
         faults: &["do=s@after:extended.1:c1:revoke.1", "drop=s:revoked.1:c1"],
-        expected: but(&[ONE_BELIEVER.violated("an operator does not wait for the belief to end")]),
-        ..USUAL
+        expected: with_overrides(&[ONE_BELIEVER.violated("revocation does not wait for the lease to expire")]),
+        ..BASE
     },
 ];
 
@@ -629,20 +629,21 @@ impl Definition for Lease {
     fn narrate(moment: &Moment) -> Option<Text> {
         let Message::Extended { token, .. } = moment.delivered()? else { return None };
         Some(say!(
-            "The loan with token {token} runs anew from when the heartbeat left",
+            "The lease with token {token} is renewed from the heartbeat's send time",
             "令牌 {token} 的租约从心跳发出时重新计时"
         ))
     }
 
     fn panels(moment: &Moment, world: &World, settings: &Settings) -> Vec<Panel> {
         let Some((Some(server), _)) = look::<Server>(&*world.nodes()[SERVER.index()]) else { return Vec::new() };
-        let holder = |&Borrower { node, token, until, .. }: &Borrower| {
+        let holder = |&Leaseholder { node, token, until, .. }: &Leaseholder| {
             let granted = moment.trace.sent("granted", Subject(token)).unwrap_or(world.now());
             let ends = world.now() + until.since(world.monotonic(SERVER));
             let lease = Some(faultline::sim::show::Lease { ends, length: settings.lease });
             Holder { believes: true, fencing_token: Some(u64::from(token)), lease, ..Holder::of(node, granted) }
         };
-        let lock = server.borrower.as_ref().map_or(LockState::Free, |borrower| LockState::Held(holder(borrower)));
+        let lock =
+            server.leaseholder.as_ref().map_or(LockState::Free, |leaseholder| LockState::Held(holder(leaseholder)));
         let waits_on = WaitsOn::Subscription { until: None };
         let waiter = |node: &NodeId| Waiter { node: *node, since: None, waits_on: waits_on.clone(), entry: None };
         vec![Panel::Queue(Queue::of(Text::new("The lock", "锁"), lock, server.queue.iter().map(waiter).collect()))]

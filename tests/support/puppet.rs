@@ -1,4 +1,4 @@
-//! Puppets: nodes that do what a test scripts for them, and the lines that say what happened, one per step, by names.
+//! Puppets: scripted nodes for engine tests, and a one-line rendering of each step.
 
 use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::driver::{Driver, Limits};
@@ -24,7 +24,7 @@ pub const C: NodeId = NodeId(2);
 /// The names of the nodes, in order.
 pub const NAMES: [&str; 4] = ["a", "b", "c", "d"];
 
-/// A message, record or timer: one word and what it is about.
+/// A message, record or timer: its kind and subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Word(pub &'static str, pub u32);
 
@@ -37,11 +37,11 @@ impl Named for Word {
     }
 }
 
-/// What a puppet reacts to.
+/// An event that a puppet reacts to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum On {
     Start,
-    /// Only after a crash: the disk is not empty, or the puppet has started before.
+    /// A message of this kind is delivered.
     Receive(&'static str),
     Fire(&'static str),
     Synced,
@@ -49,12 +49,12 @@ pub enum On {
     Intervene,
 }
 
-/// What it then does, in this order.
+/// An effect in a puppet's script.
 #[derive(Clone, Copy, Debug)]
 pub enum Do {
     /// A datagram.
     Send(NodeId, &'static str),
-    /// On the connection.
+    /// A message over the connection.
     Tell(NodeId, &'static str),
     Write(&'static str),
     Fsync,
@@ -64,7 +64,7 @@ pub enum Do {
 
 pub type Script = Vec<(On, Vec<Do>)>;
 
-/// How much of what it saw a puppet remembers.
+/// How many events a puppet keeps in its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Memory {
     All,
@@ -78,7 +78,7 @@ pub struct Setup {
     memory: Memory,
 }
 
-/// A puppet's volatile state: what it saw, with the readings of its clocks.
+/// A puppet's volatile state: the events that it saw, with its clock readings.
 #[derive(Clone, Serialize)]
 pub struct Puppet {
     #[serde(skip)]
@@ -86,7 +86,7 @@ pub struct Puppet {
     pub seen: Vec<(String, LocalTime, WallTime)>,
 }
 
-/// A puppet's disk: the words that became durable.
+/// A puppet's durable records.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub words: Vec<Word>,
@@ -160,7 +160,7 @@ impl Role for Puppet {
     }
 }
 
-/// Puppets on their stage.
+/// A test setup: puppets, faults and limits.
 #[derive(Clone)]
 pub struct Stage {
     pub topology: Topology,
@@ -170,7 +170,7 @@ pub struct Stage {
     pub limits: Limits,
 }
 
-/// Messages take 1 ms, fsyncs 5 ms, connections break after 50 ms unless a test says otherwise.
+/// By default messages take 1 ms, fsyncs take 5 ms, and connections time out after 50 ms.
 pub fn stage(scripts: &[Script]) -> Stage {
     let nodes = scripts.iter().enumerate().map(|(index, script)| NodeSpec {
         name: NAMES[index],
@@ -200,13 +200,13 @@ impl Stage {
         self
     }
 
-    /// Messages from one node to another take that long.
+    /// Sets the latency of one directed link.
     pub fn link(mut self, from: NodeId, to: NodeId, latency: Span) -> Stage {
         self.topology.links.push(LinkSpec { from, to, latency: Distribution::Fixed(latency) });
         self
     }
 
-    /// Puppets that forget, so that a loop closes.
+    /// Limits the puppets' memory, so that states can repeat.
     pub fn with_memory(mut self, memory: Memory, scripts: &[Script]) -> Stage {
         for (node, script) in self.topology.nodes.iter_mut().zip(scripts) {
             node.node = process::<Puppet>(Setup { script: Arc::new(script.clone()), memory });
@@ -221,7 +221,7 @@ impl Stage {
 
     pub fn run(&self) -> Played {
         let mut driver = self.driver();
-        let mut recording = Recording::new(self.topology.nodes.len(), self.faults.len(), Nobody);
+        let mut recording = Recording::new(self.topology.nodes.len(), self.faults.len(), NoWatcher);
         let ending = loop {
             if let Some(ending) = driver.advance(&mut recording) {
                 break ending;
@@ -231,9 +231,9 @@ impl Stage {
     }
 }
 
-struct Nobody;
+struct NoWatcher;
 
-impl Watcher for Nobody {
+impl Watcher for NoWatcher {
     fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
 }
 
@@ -255,27 +255,27 @@ impl Played {
         self.trace.steps.iter().filter(|step| step.node == node).map(|step| line(&self.trace, step)).collect()
     }
 
-    /// What a puppet that is up saw in its present life, without times.
+    /// The events that a running puppet has seen since it last started.
     pub fn seen(&self, node: NodeId) -> Vec<String> {
         let (puppet, _) = look::<Puppet>(&*self.driver.nodes()[node.index()]).expect("a puppet");
         puppet.map_or_else(Vec::new, |puppet| puppet.seen.iter().map(|(seen, ..)| seen.clone()).collect())
     }
 
-    /// When a puppet that is up saw it, by its two clocks, in microseconds.
+    /// A running puppet's monotonic and wall-clock readings at an event, in microseconds.
     pub fn clocks_at(&self, node: NodeId, what: &str) -> Option<(u64, i64)> {
         let (puppet, _) = look::<Puppet>(&*self.driver.nodes()[node.index()])?;
         let (_, local, wall) = puppet?.seen.iter().find(|(seen, ..)| seen == what)?;
         Some((local.as_micros(), wall.as_micros()))
     }
 
-    /// What is durable at a puppet.
+    /// A puppet's durable records.
     pub fn disk(&self, node: NodeId) -> Vec<&'static str> {
         let (_, disk) = look::<Puppet>(&*self.driver.nodes()[node.index()]).expect("a puppet");
         disk.words.iter().map(|word| word.0).collect()
     }
 }
 
-/// A step by its names, whatever else happened in the run.
+/// Renders a step by stable names rather than trace indices.
 pub fn line(trace: &Trace, step: &Step) -> String {
     let what = match step.kind {
         StepKind::Start => "starts".into(),

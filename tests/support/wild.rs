@@ -1,5 +1,5 @@
-//! Random scenarios over any protocol: random parameters, seeds and faults, the faults taken from what a run really did,
-//! so that most of them meet something.
+//! Random scenarios for any protocol: parameters, seeds and faults. Faults are derived from an actual run, so most of
+//! them trigger.
 
 use faultline::protocols::{ParameterKind, Protocol, Value};
 use faultline::scenario::Scenario;
@@ -11,13 +11,13 @@ use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, Trace};
 use proptest::prelude::*;
 
-/// Runs that end within a few thousandths of a second.
+/// Limits that keep a run to a few milliseconds.
 pub const LIMITS: Limits = Limits { events_max: 2_000, events_per_instant_max: 500 };
 
-/// Numbers that a scenario or a fault is made of; each is taken modulo whatever there is to choose from.
+/// The random inputs of one fault. Each is taken modulo the number of options.
 pub type Picks = [u32; 6];
 
-/// A parameter is random in one of three, else the default; numbers stay within ten of their minimum.
+/// Each parameter is randomised with probability 1/3. Numbers stay within ten of their minimum.
 pub fn any_scenario(protocol: &'static dyn Protocol, seed: u64, picks: &[u32]) -> Scenario {
     let mut scenario = Scenario { seed, ..Scenario::of(protocol) };
     for (parameter, pick) in protocol.parameters().iter().zip(picks) {
@@ -27,7 +27,7 @@ pub fn any_scenario(protocol: &'static dyn Protocol, seed: u64, picks: &[u32]) -
                 Value::Number(minimum + (pick % (u64::from(maximum - minimum).min(10) + 1)) as u32)
             }
             ParameterKind::Time { minimum, maximum, default } => {
-                // From a quarter of the default to four times as much: longer ones only make the run emptier.
+                // From a quarter of the default to four times the default: longer durations only add idle time.
                 let micros = default.as_micros() / 4 + pick % (default.as_micros() * 4 + 1);
                 Value::Time(Span::micros(micros.clamp(minimum.as_micros(), maximum.as_micros())))
             }
@@ -44,14 +44,14 @@ pub fn any_scenario(protocol: &'static dyn Protocol, seed: u64, picks: &[u32]) -
     scenario
 }
 
-/// A fault of any kind that is likely to meet something in a run like this one.
+/// A random fault that is likely to trigger in this run.
 pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
     let [kind, who, when, how, long, key] = picks;
     let (trace, topology) = (&run.trace, &run.topology);
     let node = NodeId((who as usize % topology.nodes.len()) as u8);
     let end = trace.end().as_micros().max(1_000);
     let at = Instant::from_micros(u64::from(when) * 1_000 % end);
-    // Half of them last about as long as a message takes, the others up to the whole run.
+    // Half last about one message latency, the others up to the whole run.
     let scale = if long % 2 == 0 { topology.base_latency.as_micros() * 4 } else { end };
     let lasting = Span::micros(u64::from(long) * 997 % scale.max(1));
     let (node, place) = match anchor(trace, when) {
@@ -70,7 +70,7 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
         6 => {
             let mut groups = vec![Vec::new(); 2 + (key % 2) as usize];
             for index in 0..topology.nodes.len() {
-                // Some nodes stand in no group.
+                // Some nodes are in no group.
                 let side = (who.rotate_right(2 * index as u32) & 3) as usize;
                 if let Some(group) = groups.get_mut(side) {
                     group.push(NodeId(index as u8));
@@ -112,13 +112,13 @@ fn place_is_at(node: NodeId, place: &Place) -> bool {
     }
 }
 
-/// Something that a node did from about there on.
+/// The first step at or after `from` that a fault can be anchored to.
 fn anchor(trace: &Trace, from: u32) -> Option<Moment> {
     let from = from as usize % trace.steps.len().max(1);
     trace.steps[from..].iter().find_map(|step| trace.moment(step.kind))
 }
 
-/// The scenario under faults made of these picks, each taken from the run that the ones before it led to.
+/// Adds one fault per set of picks, each derived from the run under the previous faults.
 pub fn with_faults(mut scenario: Scenario, picks: &[Picks]) -> Scenario {
     for picks in picks {
         let run = Run::within(scenario.clone(), LIMITS);
@@ -131,7 +131,7 @@ pub fn any_picks() -> impl Strategy<Value = Picks> {
     any::<Picks>()
 }
 
-/// The settings of every property test here: what failed is in the message, and leaves no file.
+/// The configuration of all property tests. Failures are printed, not persisted.
 pub fn cases(cases: u32) -> ProptestConfig {
     ProptestConfig { cases, failure_persistence: None, max_shrink_iters: 200, ..ProptestConfig::default() }
 }

@@ -1,4 +1,4 @@
-//! ZooKeeper's wire protocol, as far as the comparison needs it: a session on a socket, one request at a time.
+//! A minimal ZooKeeper client: one session per socket, one request at a time.
 //!
 //! Source: `zookeeper.jute` and `ClientCnxn` of ZooKeeper 3.8.
 
@@ -10,13 +10,13 @@ use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// The greatest answer that a test expects, in bytes.
-const ANSWER_MAX: usize = 1 << 20;
-/// How long a server may take to start serving, and to answer.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// How long it may take to open a session once it serves.
-const OPENING_MAX: Duration = Duration::from_secs(2);
-/// The `xid` of an event, which answers nothing.
+/// The largest expected response, in bytes.
+const RESPONSE_BYTES_MAX: usize = 1 << 20;
+/// The timeout for server startup and for each response.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// The timeout for one session handshake.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
+/// The `xid` of a watch notification.
 const EVENT: i32 = -1;
 
 /// A session with a real server.
@@ -27,42 +27,42 @@ pub struct Session {
     pub timeout_millis: i32,
 }
 
-/// What the server sent: events first, then the reply to what was asked, or its error's code.
-pub struct Heard {
+/// The watch events that preceded a reply, and the reply or its error code.
+pub struct Response {
     pub events: Vec<Event>,
     pub reply: Result<Answer, i32>,
 }
 
 impl Session {
-    /// Opens a session. A server that has just started listens before it serves: it hangs up on who is too early, or never
-    /// answers.
+    /// Opens a session, with retries: a starting server accepts connections before it serves, and closes or ignores
+    /// them.
     pub fn open(server: &Server, timeout_millis: i32) -> Session {
         let since = Instant::now();
         loop {
             let mut stream = server.connect();
-            stream.set_read_timeout(Some(OPENING_MAX)).expect("a socket");
+            stream.set_read_timeout(Some(HANDSHAKE_TIMEOUT)).expect("a socket");
             let mut frame = Frame::default();
             frame.int(0).long(0).int(timeout_millis).long(0).bytes(&[0; 16]).flag(false);
             match send(&mut stream, &frame).and_then(|()| receive(&mut stream)) {
                 Ok(mut answer) => {
                     let (_version, timeout_millis, id) = (answer.int(), answer.int(), answer.long());
-                    stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
+                    stream.set_read_timeout(Some(TIMEOUT)).expect("a socket");
                     return Session { stream, xid: 0, id, timeout_millis };
                 }
-                Err(error) => assert!(since.elapsed() < PATIENCE, "no session: {error}"),
+                Err(error) => assert!(since.elapsed() < TIMEOUT, "no session: {error}"),
             }
             sleep(Duration::from_millis(50));
         }
     }
 
-    pub fn ask(&mut self, request: &Request) -> Heard {
+    pub fn ask(&mut self, request: &Request) -> Response {
         self.xid += 1;
         let mut frame = Frame::default();
         frame.int(self.xid).int(operation(request));
         match request {
             Request::Create { path, data, mode } => {
                 let flags = i32::from(mode.ephemeral) + 2 * i32::from(mode.sequential);
-                // `create2`, which answers with the stat too. One entry of access control: anybody may do anything.
+                // `create2` also returns the stat. The ACL is `world:anyone` with all permissions.
                 frame.text(path).bytes(data.as_bytes()).int(1).int(31).text("world").text("anyone").int(flags);
             }
             Request::Delete { path, version } => drop(frame.text(path).int(guard(*version))),
@@ -86,11 +86,11 @@ impl Session {
             }
             assert_eq!(xid, self.xid, "requests are answered in order");
             let reply = if error == 0 { Ok(answer.answer(request)) } else { Err(error) };
-            return Heard { events, reply };
+            return Response { events, reply };
         }
     }
 
-    /// Reads the events that have come by now: what is answered after them is a ping.
+    /// Drains pending watch events, using a ping as a barrier.
     pub fn events(&mut self) -> Vec<Event> {
         let mut frame = Frame::default();
         frame.int(-2).int(11);
@@ -134,13 +134,13 @@ fn receive(stream: &mut TcpStream) -> io::Result<Received> {
     let mut length = [0; 4];
     stream.read_exact(&mut length)?;
     let length = u32::from_be_bytes(length) as usize;
-    assert!(length <= ANSWER_MAX, "an answer of {length} bytes");
+    assert!(length <= RESPONSE_BYTES_MAX, "an answer of {length} bytes");
     let mut bytes = vec![0; length];
     stream.read_exact(&mut bytes)?;
     Ok(Received { bytes, at: 0 })
 }
 
-/// What is sent, in network order.
+/// An outgoing frame, in network byte order.
 #[derive(Default)]
 struct Frame(Vec<u8>);
 
@@ -171,7 +171,7 @@ impl Frame {
     }
 }
 
-/// What was received, read from its beginning on.
+/// An incoming frame with a read cursor.
 struct Received {
     bytes: Vec<u8>,
     at: usize,
@@ -192,7 +192,7 @@ impl Received {
     }
 
     fn text(&mut self) -> Word {
-        // No data at all has the length -1.
+        // Null data has length -1.
         let length = self.int().max(0) as usize;
         String::from_utf8(self.take(length).to_vec()).expect("text").into()
     }
@@ -214,7 +214,7 @@ impl Received {
         Zxid { epoch: (zxid >> 32) as u32, counter: zxid as u32 }
     }
 
-    /// A node's stat; of its owner's number the lower half, which tells the sessions of one test apart.
+    /// A znode's stat. The low 32 bits of the owner are enough to distinguish the sessions of one test.
     fn stat(&mut self) -> Stat {
         let (created, modified) = (self.zxid(), self.zxid());
         let (_created_at, _modified_at) = (self.long(), self.long());

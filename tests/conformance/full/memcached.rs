@@ -1,7 +1,7 @@
-//! The model's memcached against a real one.
+//! Differential tests of the memcached model against a real server.
 
 use super::process::{Server, installed};
-use super::sequence::{Choices, Clock, enough};
+use super::sequence::{Choices, Clock, assert_most_finished};
 use faultline::protocols::parts::Word;
 use faultline::protocols::parts::memcached::meta::{self, Lease};
 use faultline::protocols::parts::memcached::{Command, Memcached, RELATIVE_SECONDS_MAX, RUN_START_UNIX_SECONDS, Reply};
@@ -14,23 +14,23 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// Memcached's clock ticks once a second.
 const MARGIN: Duration = Duration::from_millis(1_100);
-/// A Unix time is reckoned from when the server started, in whole seconds, on a clock that began within another one.
+/// Absolute expiry is relative to the server's start time, which is itself rounded to a second.
 const UNIX_MARGIN: Duration = Duration::from_millis(2_100);
 
-/// One connection, by the text protocol.
+/// A text-protocol connection.
 struct Connection {
     reader: BufReader<TcpStream>,
-    /// The Unix time, in seconds, that the model takes for the start of its run.
+    /// The real Unix time, in seconds, that corresponds to the start of the model's run.
     run_start: i64,
-    /// The real number of each item whose number the model has told.
+    /// Maps the model's CAS tokens to the server's.
     uniques: BTreeMap<u64, u64>,
 }
 
-/// What came over the wire: the first line, and the value if there is one.
+/// A raw response: the first line, and the value if there is one.
 type Answer = (String, Option<String>);
 
 impl Connection {
-    /// Begins at the turn of a second: so the run starts at a whole Unix time, as the model's does.
+    /// Waits for the next second, so that the run starts at a whole Unix time like the model's.
     fn new(server: &Server) -> Connection {
         let unix = || SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970");
         let reader = BufReader::new(server.connect());
@@ -38,12 +38,12 @@ impl Connection {
         Connection { reader, run_start: unix().as_secs() as i64, uniques: BTreeMap::new() }
     }
 
-    /// An expiry time as the real server must be told it.
+    /// Translates a model expiry time for the real server.
     fn expires(&self, expires: i64) -> i64 {
         if expires > RUN_START_UNIX_SECONDS / 2 { expires - RUN_START_UNIX_SECONDS + self.run_start } else { expires }
     }
 
-    /// The real number for the model's; for one that no item ever had, one that no item ever has.
+    /// Translates a model CAS token. An unknown token maps to one that no item has.
     fn unique(&self, unique: u64) -> u64 {
         self.uniques.get(&unique).copied().unwrap_or(u64::MAX)
     }
@@ -73,8 +73,8 @@ impl Connection {
         (first, Some(value))
     }
 
-    /// Sends a meta command, with its value if it has one, and reads the answer.
-    fn say(&mut self, request: &str) -> Answer {
+    /// Sends a meta command, with its value if it has one, and reads the response.
+    fn send_raw(&mut self, request: &str) -> Answer {
         self.reader.get_mut().write_all(format!("{request}\r\n").as_bytes()).expect("the server listens");
         let first = self.line();
         let value = first.starts_with("VA ").then(|| self.line());
@@ -97,18 +97,18 @@ impl Connection {
                 format!("md {key} I{}{}", timed('T', expires), flag(" x", empties))
             }
         };
-        self.say(&request)
+        self.send_raw(&request)
     }
 
-    /// As [`Connection::agrees`], for a meta command.
-    fn agrees_meta(&mut self, reply: &meta::Reply, (first, real_value): &Answer) -> bool {
+    /// As [`Connection::matches_model`], for a meta command.
+    fn matches_model_meta(&mut self, reply: &meta::Reply, (first, real_value): &Answer) -> bool {
         match reply {
             meta::Reply::Miss => first == "EN",
             meta::Reply::Done => first == "HD",
             meta::Reply::Exists => first == "EX",
             meta::Reply::NotFound => first == "NF",
             meta::Reply::Value { value, unique, is_stale, lease } => {
-                let Some(real) = number_in(first) else { return false };
+                let Some(real) = cas_token(first) else { return false };
                 let flags = ["W", "Z", "X"].map(|flag| first.split(' ').any(|word| word == flag));
                 flags == [*lease == Some(Lease::Won), *lease == Some(Lease::Taken), *is_stale]
                     && real_value.as_deref() == Some(value)
@@ -119,12 +119,12 @@ impl Connection {
 
     fn line(&mut self) -> String {
         let mut line = String::new();
-        self.reader.read_line(&mut line).expect("an answer in time");
+        self.reader.read_line(&mut line).expect("a response before the timeout");
         line.trim_end().into()
     }
 
-    /// Whether the real answer says what the model's reply says. Numbers of items differ, but each has one.
-    fn agrees(&mut self, reply: &Reply, (first, value): &Answer) -> bool {
+    /// Whether the real response matches the model's. CAS tokens may differ, but must map consistently.
+    fn matches_model(&mut self, reply: &Reply, (first, value): &Answer) -> bool {
         let said = |words: &[&str]| words.contains(&first.as_str());
         match reply {
             Reply::Stored => said(&["STORED"]),
@@ -143,18 +143,18 @@ impl Connection {
     }
 }
 
-/// The item's number in the answer to an `mg`.
-fn number_in(line: &str) -> Option<u64> {
+/// The CAS token in an `mg` response.
+fn cas_token(line: &str) -> Option<u64> {
     line.split(' ').find_map(|word| word.strip_prefix('c')?.parse().ok())
 }
 
-fn command(choices: &mut Choices, prefix: &str, expiries: &[i64], told: &[u64]) -> Command {
+fn command(choices: &mut Choices, prefix: &str, expiries: &[i64], seen_tokens: &[u64]) -> Command {
     let key = Word::from(format!("{prefix}{}", choices.one_of(&["a", "b"])));
     let value = Word::from(choices.one_of(&["c1.1", "c2.1", "c2.2"]));
     let expires = choices.one_of(expiries);
-    // One of the numbers told lately, or one that no item has.
-    let lately = choices.below(3) as usize;
-    let unique = told.iter().rev().nth(lately).copied().unwrap_or(u64::MAX);
+    // A recently returned CAS token, or an invalid one.
+    let recent = choices.below(3) as usize;
+    let unique = seen_tokens.iter().rev().nth(recent).copied().unwrap_or(u64::MAX);
     match choices.below(10) {
         0..=2 => Command::Add { key, value, expires },
         3 => Command::Set { key, value, expires },
@@ -166,16 +166,16 @@ fn command(choices: &mut Choices, prefix: &str, expiries: &[i64], told: &[u64]) 
     }
 }
 
-/// One sequence. Says whether it went through without a stall.
+/// Runs one sequence. Returns false if the machine stalled.
 fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_max: u64) -> bool {
     let (mut real, mut choices, clock) = (Connection::new(server), Choices::of(seed), Clock::start());
     let mut model = Memcached::started(LocalTime::from_micros(0), WallTime::from_micros(0), 1_000);
-    let (mut expiry_of, mut told) = (BTreeMap::new(), Vec::new());
+    let (mut expiry_of, mut seen_tokens) = (BTreeMap::new(), Vec::new());
     for step in 0..length {
         if wait_ms_max > 0 {
             sleep(Duration::from_millis(choices.below(wait_ms_max)));
         }
-        let command = command(&mut choices, &format!("{seed}:"), expiries, &told);
+        let command = command(&mut choices, &format!("{seed}:"), expiries, &seen_tokens);
         let expiry: Option<(u64, Duration)> = expiry_of.get(command.key()).copied();
         let now = expiry.map_or_else(|| clock.micros(), |(expiry, margin)| clock.clear_of(&[expiry], margin));
         let answer = real.ask(&command);
@@ -184,7 +184,7 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
         }
         let reply = model.execute(&command, LocalTime::from_micros(now));
         let what = format!("sequence {seed}, step {step}: {command:?}");
-        assert!(real.agrees(&reply, &answer), "{what}: {answer:?}, and in the model {reply:?}");
+        assert!(real.matches_model(&reply, &answer), "{what}: {answer:?}, but the model returned {reply:?}");
         match (&command, &reply) {
             (
                 Command::Set { key, expires, .. }
@@ -200,14 +200,14 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
                     expiry_of.remove(key);
                 }
             },
-            (_, Reply::ValueWithUnique(_, unique)) => told.push(*unique),
+            (_, Reply::ValueWithUnique(_, unique)) => seen_tokens.push(*unique),
             _ => {}
         }
     }
     true
 }
 
-/// When an item of this expiry time ends, in microseconds of the run, if it does so at a time ahead.
+/// When an item expires, in microseconds since the start of the run, if that is in the future.
 fn ends(expires: i64, now_micros: u64) -> Option<u64> {
     match expires {
         1..=RELATIVE_SECONDS_MAX => Some(now_micros + expires as u64 * 1_000_000),
@@ -223,12 +223,12 @@ fn sequences(server: &Server, seeds: std::ops::Range<u64>, length: u32, expiries
         let running: Vec<_> = seeds.map(run).collect();
         running.into_iter().map(|run| run.join().expect("a comparison failed")).filter(|finished| *finished).count()
     });
-    enough(finished, all);
+    assert_most_finished(finished, all);
 }
 
 fn start() -> Option<Server> {
     let program = installed("memcached")?;
-    // As root it wants to be told whom to run as; anybody else it lets be.
+    // memcached requires `-u` as root, and ignores it otherwise.
     let arguments =
         |port: u16| format!("-l 127.0.0.1 -p {port} -U 0 -u nobody -m 64").split(' ').map(String::from).collect();
     Some(Server::start(&program, arguments))
@@ -237,7 +237,7 @@ fn start() -> Option<Server> {
 #[test]
 fn replies_agree_over_random_sequences_in_which_nothing_expires_later() {
     let Some(server) = start() else { return };
-    // Never, in a month, at once, at a Unix time long past, at one far ahead.
+    // Never, in a month, immediately, at a past Unix time, at a distant one.
     let expiries = [0, RELATIVE_SECONDS_MAX, -1, RELATIVE_SECONDS_MAX + 1, RUN_START_UNIX_SECONDS + 90_000];
     sequences(&server, 0..12, 1_000, &expiries, 0);
 }
@@ -248,19 +248,20 @@ fn replies_agree_over_random_sequences_in_which_items_expire() {
     sequences(&server, 100..124, 40, &[0, 2, 3, RUN_START_UNIX_SECONDS + 9], 500);
 }
 
-/// The unit tests hold the model to the same table.
+/// The unit tests check the model against the same table.
 #[test]
-fn the_real_server_answers_as_the_table_of_leases_says() {
+fn the_real_server_matches_the_lease_vectors() {
     let Some(server) = start() else { return };
     let (mut real, mut tokens) = (Connection::new(&server), BTreeMap::new());
-    // The real number for each of the table's. Versions differ in how many they skip.
+    // Maps the table's CAS tokens to real ones. Versions differ in how many they skip.
     let mut numbers: BTreeMap<(String, String), u64> = BTreeMap::new();
     let table = csv::Reader::from_reader(include_str!("../../vectors/data/memcached_leases.csv").as_bytes());
     for line in table.into_deserialize() {
         let [case, who, command, expected, _]: [String; 5] = line.expect("five fields");
         let token = tokens.get(&who).map(u64::to_string).unwrap_or_default();
-        let (mut first, value) = real.say(&command.replace(&format!("<cas of {who}>"), &token).replace(" / ", "\r\n"));
-        if let Some((number, name)) = number_in(&first).zip(expected.split(' ').find(|word| word.starts_with("c<"))) {
+        let (mut first, value) =
+            real.send_raw(&command.replace(&format!("<cas of {who}>"), &token).replace(" / ", "\r\n"));
+        if let Some((number, name)) = cas_token(&first).zip(expected.split(' ').find(|word| word.starts_with("c<"))) {
             tokens.insert(who, number);
             let is_new = numbers.values().all(|known| *known < number);
             match numbers.insert((case.clone(), name.to_owned()), number) {
@@ -273,8 +274,8 @@ fn the_real_server_answers_as_the_table_of_leases_says() {
     }
 }
 
-/// Nothing expires while the test runs, and every time for a refresh is far from every expiry time.
-fn meta_command(choices: &mut Choices, prefix: &str, told: &[u64], may_empty: bool) -> meta::Command {
+/// Nothing expires during the test, and every recache threshold is far from every TTL.
+fn meta_command(choices: &mut Choices, prefix: &str, seen_tokens: &[u64], may_empty: bool) -> meta::Command {
     let key = Word::from(format!("{prefix}{}", choices.one_of(&["a", "b"])));
     let expires = choices.one_of(&[0, 1_000, 3_000]);
     match choices.below(10) {
@@ -283,8 +284,8 @@ fn meta_command(choices: &mut Choices, prefix: &str, told: &[u64], may_empty: bo
             meta::Command::Get { key, vivify: choices.one_of(&[None, Some(expires)]), recache }
         }
         5..=7 => {
-            let lately = told.iter().rev().nth(choices.below(4) as usize).copied().unwrap_or(u64::MAX);
-            let unique = choices.one_of(&[None, Some(lately), Some(lately), Some(u64::MAX)]);
+            let recent = seen_tokens.iter().rev().nth(choices.below(4) as usize).copied().unwrap_or(u64::MAX);
+            let unique = choices.one_of(&[None, Some(recent), Some(recent), Some(u64::MAX)]);
             let value = Word::from(choices.one_of(&["v0", "v1", "v2"]));
             meta::Command::Set { key, value, expires, unique, or_stale: choices.below(2) == 0 }
         }
@@ -300,26 +301,32 @@ fn meta_command(choices: &mut Choices, prefix: &str, told: &[u64], may_empty: bo
 fn leases_agree_over_random_sequences_among_classic_commands() {
     let Some(server) = start() else { return };
     let (mut real, now) = (Connection::new(&server), LocalTime::from_micros(0));
-    let may_empty = real.say("md absent I x").0 == "NF";
+    let may_empty = real.send_raw("md absent I x").0 == "NF";
     if !may_empty {
         // The test still runs, so it is not skipped. Not `eprintln!`: the runner hides what a passing test prints.
         let _ = std::io::stderr().write_all(b"note: this memcached has no x flag for md; the sequences leave it out\n");
     }
     let mut model = Memcached::started(now, WallTime::from_micros(0), 1_000);
     for seed in 200..206 {
-        let (mut choices, prefix, mut told) = (Choices::of(seed), format!("{seed}:"), Vec::new());
+        let (mut choices, prefix, mut seen_tokens) = (Choices::of(seed), format!("{seed}:"), Vec::new());
         for step in 0..1_000 {
             if choices.below(8) == 0 {
-                let command = command(&mut choices, &prefix, &[0, 1_000], &told);
+                let command = command(&mut choices, &prefix, &[0, 1_000], &seen_tokens);
                 let (answer, reply) = (real.ask(&command), model.execute(&command, now));
-                assert!(real.agrees(&reply, &answer), "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}");
+                assert!(
+                    real.matches_model(&reply, &answer),
+                    "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}"
+                );
                 continue;
             }
-            let command = meta_command(&mut choices, &prefix, &told, may_empty);
+            let command = meta_command(&mut choices, &prefix, &seen_tokens, may_empty);
             let (answer, reply) = (real.ask_meta(&command), model.execute_meta(&command, now));
-            assert!(real.agrees_meta(&reply, &answer), "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}");
+            assert!(
+                real.matches_model_meta(&reply, &answer),
+                "{seed}, step {step}: {command:?}: {answer:?}, not {reply:?}"
+            );
             if let meta::Reply::Value { unique, .. } = reply {
-                told.push(unique);
+                seen_tokens.push(unique);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! A real server as a child process: found on the path, started on a free port, ended with its owner.
+//! A real server as a child process: found on the PATH, started on a free port, killed on drop.
 
 use std::env;
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -9,11 +9,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// How long a server may take to answer its port.
+/// The timeout for a server to accept connections.
 const START_MAX: Duration = Duration::from_secs(10);
-/// How often another port is tried: somebody else may take a free one before the server does.
+/// How many ports to try: another process may take a free port first.
 const PORTS_MAX: u32 = 5;
-/// Ports that no system gives to outgoing connections by itself.
+/// Below the ephemeral port range of every OS.
 const PORTS: Range<u32> = 10_000..32_000;
 
 /// A running server.
@@ -23,7 +23,7 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts a program that is given its port by `arguments`.
+    /// Starts a program. `arguments` builds its command line from the port.
     pub fn start(program: &Path, arguments: impl Fn(u16) -> Vec<String>) -> Server {
         for _ in 0..PORTS_MAX {
             let port = free_port();
@@ -38,12 +38,12 @@ impl Server {
                 }
                 sleep(Duration::from_millis(20));
             }
-            end(&mut child);
+            kill(&mut child);
         }
         panic!("{} did not start", program.display());
     }
 
-    /// A connection that waits for no answer longer than a test may take.
+    /// Connects with a read timeout.
     pub fn connect(&self) -> TcpStream {
         let stream = TcpStream::connect(self.address).expect("the server listens");
         stream.set_nodelay(true).expect("a socket");
@@ -54,20 +54,20 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        end(&mut self.child);
+        kill(&mut self.child);
     }
 }
 
-/// Kills it, as a crash would; there is nothing left to do if it has ended by itself.
-fn end(child: &mut Child) {
+/// Errors are ignored: the process may have exited already.
+fn kill(child: &mut Child) {
     let _ = child.kill();
     let _ = child.wait();
 }
 
-/// A port that nobody answers at and that no other test of this process is given.
+/// A port with no listener, unique among the tests of this process.
 ///
-/// Listening on one to learn that it is free would not do: a process that another thread starts meanwhile holds a copy
-/// of the listener until it has become its program, and would be taken for the server.
+/// Probing by binding would be racy: a child forked by another thread inherits the listener until it calls `exec`, and
+/// would be mistaken for the server.
 fn free_port() -> u16 {
     static COUNT: AtomicU32 = AtomicU32::new(0);
     loop {
@@ -79,7 +79,7 @@ fn free_port() -> u16 {
     }
 }
 
-/// The program of that name on the path. Where there is none, reports the test as skipped.
+/// Finds a program on the PATH, or reports the test as skipped.
 pub fn installed(name: &str) -> Option<PathBuf> {
     let folders = env::var_os("PATH").unwrap_or_default();
     let found = env::split_paths(&folders).map(|folder| folder.join(name)).find(|program| program.is_file());
@@ -93,7 +93,7 @@ pub fn skip(name: &str) {
     faultline_testkit::skip(&format!("{name} is not installed"));
 }
 
-/// A folder of its own for one server's files, removed with its owner.
+/// A temporary folder for one server, removed on drop.
 pub struct Folder(pub PathBuf);
 
 impl Folder {

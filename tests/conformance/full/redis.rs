@@ -1,8 +1,8 @@
-//! The model's Redis against a real one.
+//! Differential tests of the Redis model against a real server.
 
 use super::process::{Folder, Server, installed};
-use super::resp::{Answer, Connection, agrees, words};
-use super::sequence::{Choices, Clock, enough};
+use super::resp::{Answer, Connection, matches_model, words};
+use super::sequence::{Choices, Clock, assert_most_finished};
 use faultline::protocols::parts::Word;
 use faultline::protocols::parts::redis::log::Persistence;
 use faultline::protocols::parts::redis::message::Message;
@@ -24,14 +24,14 @@ const MARGIN: Duration = Duration::from_millis(100);
 const CLIENT: NodeId = NodeId(10);
 const SUBSCRIBER: NodeId = NodeId(11);
 
-/// The model: the very role that protocols run, with its effects carried out at once.
+/// The same role that protocols use, with its effects applied immediately.
 struct Model {
     node: Arc<dyn Node>,
     me: NodeId,
     asked: u32,
 }
 
-/// What the model's server sent.
+/// A message sent by the model.
 struct Sent {
     to: NodeId,
     message: Message,
@@ -45,10 +45,10 @@ impl Model {
     }
 
     fn node(&mut self) -> &mut dyn Node {
-        Arc::get_mut(&mut self.node).expect("nobody else has it")
+        Arc::get_mut(&mut self.node).expect("the node is not shared")
     }
 
-    /// Lets the node do something, and carries out what it orders: writes and fsyncs at once, sends to whoever looks.
+    /// Runs one handler, applies its writes and fsyncs, and returns the messages that it sent.
     fn turn(&mut self, micros: u64, act: impl FnOnce(&mut dyn Node, Now, &mut Vec<Effect>)) -> Vec<Sent> {
         let wall = WallTime::from_micros(micros as i64);
         let now = Now { me: self.me, monotonic: LocalTime::from_micros(micros), wall, seed: 0 };
@@ -79,7 +79,7 @@ impl Model {
         self.turn(micros, |node, now, effects| node.receive(now, from, message, effects))
     }
 
-    /// A client's command: its reply, and what else was sent.
+    /// Executes a client command. Returns the reply and any other messages sent.
     fn ask(&mut self, micros: u64, from: NodeId, command: &Command) -> (Reply, Vec<Sent>) {
         self.asked += 1;
         let number = self.asked;
@@ -95,9 +95,9 @@ impl Model {
         role?.keys().get(key, WallTime::from_micros(micros as i64)).cloned()
     }
 
-    /// When a key expires, or did lately, in microseconds.
+    /// A key's expiry time in microseconds, even if it has just passed.
     fn expiry(&self, key: &str) -> Option<u64> {
-        // Long ago, nothing had expired.
+        // Read at the earliest time, when nothing has expired.
         let entry = look::<Role<Message>>(&*self.node)?.0?.keys().get(key, WallTime::from_micros(i64::MIN)).cloned();
         u64::try_from(entry?.expires?.as_micros()).ok()
     }
@@ -111,20 +111,20 @@ fn start(program: &Path, folder: &Folder, more: &[&str]) -> Server {
         arguments.extend(more.iter().map(ToString::to_string));
         arguments
     });
-    // It listens before it has read its file.
+    // Redis accepts connections before it has loaded its AOF.
     let mut connection = Connection::new(server.connect());
-    while connection.ask_words(&["PING"]) != Answer::Simple("PONG".into()) {
+    while connection.call_raw(&["PING"]) != Answer::Simple("PONG".into()) {
         sleep(Duration::from_millis(10));
     }
     server
 }
 
-/// One key or channel for each of what locks use, so that commands meet; a prefix keeps sequences apart.
-struct Vocabulary {
+/// A small key space, so that commands conflict. The prefix isolates sequences from each other.
+struct KeySpace {
     prefix: String,
 }
 
-impl Vocabulary {
+impl KeySpace {
     fn word(&self, name: &str) -> Word {
         format!("{}{name}", self.prefix).into()
     }
@@ -209,23 +209,23 @@ fn keys(command: &Command) -> Vec<Word> {
     }
 }
 
-/// One sequence with a subscriber beside it. Says whether it went through without a stall.
+/// Runs one sequence with a subscriber. Returns false if the machine stalled.
 fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_max: u64) -> bool {
-    let vocabulary = Vocabulary { prefix: format!("{seed}:") };
+    let key_space = KeySpace { prefix: format!("{seed}:") };
     let (mut real, mut listener) = (Connection::new(server.connect()), Connection::new(server.connect()));
     let mut choices = Choices::of(seed);
     let clock = Clock::start();
     let mut model = Model::new(NodeId(0), Persistence::None, None);
     model.start(0);
-    let subscribe = Command::Subscribe { channel: vocabulary.word("channel") };
+    let subscribe = Command::Subscribe { channel: key_space.word("channel") };
     let (reply, _) = model.ask(clock.micros(), SUBSCRIBER, &subscribe);
     let answer = listener.ask(&words(&subscribe));
-    assert!(agrees(&subscribe, &reply, &answer), "{subscribe:?}: {answer:?}, and in the model {reply:?}");
+    assert!(matches_model(&subscribe, &reply, &answer), "{subscribe:?}: {answer:?}, but the model returned {reply:?}");
     for step in 0..length {
         if wait_ms_max > 0 {
             sleep(Duration::from_millis(choices.below(wait_ms_max)));
         }
-        let command = vocabulary.command(&mut choices, expiries);
+        let command = key_space.command(&mut choices, expiries);
         let expiries: Vec<u64> = keys(&command).iter().filter_map(|key| model.expiry(key)).collect();
         let now = clock.clear_of(&expiries, MARGIN);
         let answer = real.ask(&words(&command));
@@ -234,22 +234,22 @@ fn sequence(server: &Server, seed: u64, length: u32, expiries: &[i64], wait_ms_m
         }
         let (reply, sent) = model.ask(now, CLIENT, &command);
         let what = format!("sequence {seed}, step {step}: {command:?}");
-        assert!(agrees(&command, &reply, &answer), "{what}: {answer:?}, and in the model {reply:?}");
+        assert!(matches_model(&command, &reply, &answer), "{what}: {answer:?}, but the model returned {reply:?}");
         for Sent { to, message } in sent {
             let Message::Published { channel, text } = message else { panic!("{what}: sent {message:?}") };
             let pushed = Answer::Array(["message", &channel, &text].map(|word| Answer::Text(word.into())).to_vec());
             assert_eq!((to, listener.answer()), (SUBSCRIBER, pushed), "{what}");
         }
     }
-    // Whatever else the real one had published would come before this.
-    let end = Command::Publish { channel: vocabulary.word("channel"), text: "end".into() };
+    // A sentinel: any extra message from the real server would arrive before it.
+    let end = Command::Publish { channel: key_space.word("channel"), text: "end".into() };
     real.ask(&words(&end));
     let Answer::Array(last) = listener.answer() else { panic!("sequence {seed}: no message") };
     assert_eq!(last.last(), Some(&Answer::Text("end".into())), "sequence {seed}: the model did not publish this");
     true
 }
 
-/// Sequences one beside the other: they have keys of their own, and most of their time is waiting.
+/// Runs sequences in parallel: their keys are disjoint, and they mostly sleep.
 fn sequences(server: &Server, seeds: std::ops::Range<u64>, length: u32, expiries: &[i64], wait_ms_max: u64) {
     let all = seeds.clone().count();
     let finished = scope(|scope| {
@@ -257,7 +257,7 @@ fn sequences(server: &Server, seeds: std::ops::Range<u64>, length: u32, expiries
         let running: Vec<_> = seeds.map(run).collect();
         running.into_iter().map(|run| run.join().expect("a comparison failed")).filter(|finished| *finished).count()
     });
-    enough(finished, all);
+    assert_most_finished(finished, all);
 }
 
 #[test]
@@ -280,16 +280,16 @@ fn set(key: &str, value: &str, expires_ms: Option<i64>) -> Command {
     Command::Set { key: key.into(), value: value.into(), only_new: false, expires_ms }
 }
 
-/// Compares until the machine did not stall meanwhile: nothing where a stall made it uncertain what time the server took it
-/// for.
-fn undisturbed(compare: impl Fn() -> Option<()>) {
+/// Retries a comparison until the machine does not stall. `compare` returns `None` if a stall made the server's time
+/// uncertain.
+fn retry_on_stall(compare: impl Fn() -> Option<()>) {
     const TRIES_MAX: usize = 5;
     let found = (0..TRIES_MAX).find_map(|_| compare());
     assert!(found.is_some(), "this machine stalled in each of {TRIES_MAX} tries");
 }
 
 #[test]
-fn a_restart_leaves_what_the_append_only_file_has_and_lengthens_nothing() {
+fn a_restart_restores_the_aof_without_extending_ttls() {
     let Some(program) = installed("redis-server") else { return };
     for (persistence, appendonly, appendfsync) in [
         (Persistence::None, "no", "no"),
@@ -298,11 +298,11 @@ fn a_restart_leaves_what_the_append_only_file_has_and_lengthens_nothing() {
         (Persistence::Always, "yes", "always"),
     ] {
         let more = ["--appendonly", appendonly, "--appendfsync", appendfsync];
-        undisturbed(|| restart(&program, persistence, &more));
+        retry_on_stall(|| restart(&program, persistence, &more));
     }
 }
 
-/// What a restart leaves, with and without a file.
+/// Compares the state after a restart.
 fn restart(program: &Path, persistence: Persistence, more: &[&str]) -> Option<()> {
     let folder = Folder::new();
     let mut server = start(program, &folder, more);
@@ -311,12 +311,12 @@ fn restart(program: &Path, persistence: Persistence, more: &[&str]) -> Option<()
     let hash = Command::Hincrby { key: "hash".into(), field: "c1:1".into(), by: 2 };
     let mut real = Connection::new(server.connect());
     for command in [set("stays", "1", None), set("goes", "2", Some(300)), set("long", "3", Some(60_000)), hash] {
-        both(&mut real, &mut model, clock, &command)?;
+        compare_replies(&mut real, &mut model, clock, &command)?;
     }
-    written(&mut real);
+    wait_for_aof_write(&mut real);
     drop(server);
     let unsynced = model.node.unsynced();
-    // Only the process dies: what it wrote is with the operating system.
+    // A process crash: unsynced writes survive in the page cache.
     model.node().crash(unsynced);
     sleep(Duration::from_millis(500));
     server = start(program, &folder, more);
@@ -326,43 +326,43 @@ fn restart(program: &Path, persistence: Persistence, more: &[&str]) -> Option<()
     let left = Command::Pttl { key: "long".into() };
     let field = Command::Hget { key: "hash".into(), field: "c1:1".into() };
     for command in [get("stays"), get("goes"), left, field] {
-        both(&mut real, &mut model, clock, &command)?;
+        compare_replies(&mut real, &mut model, clock, &command)?;
     }
     Some(())
 }
 
 #[test]
-fn a_replica_reads_refuses_writes_and_forgets_what_it_never_received() {
+fn a_replica_is_read_only_and_misses_writes_after_failover() {
     let Some(program) = installed("redis-server") else { return };
-    undisturbed(|| fail_over(&program));
+    retry_on_stall(|| failover(&program));
 }
 
-fn fail_over(program: &Path) -> Option<()> {
+fn failover(program: &Path) -> Option<()> {
     let (folders, clock) = ([Folder::new(), Folder::new()], Clock::start());
     let servers = [0, 1].map(|index| start(program, &folders[index], &["--appendonly", "no"]));
     let mut real = [0, 1].map(|index: usize| Connection::new(servers[index].connect()));
     let ids = [NodeId(0), NodeId(1)];
     let mut models = [Model::new(ids[0], Persistence::None, None), Model::new(ids[1], Persistence::None, Some(ids[0]))];
     models[0].start(0);
-    // A replica that starts later gets what is there already.
+    // A new replica starts with a full resynchronization.
     let [master, replica] = &mut models;
-    both(&mut real[0], master, clock, &set("before", "1", Some(60_000)))?;
+    compare_replies(&mut real[0], master, clock, &set("before", "1", Some(60_000)))?;
     let request = replica.start(clock.micros());
     let everything = master.receive(clock.micros(), ids[1], &request[0].message);
     replica.receive(clock.micros(), ids[0], &everything[0].message);
     let port = servers[0].address.port().to_string();
-    assert_eq!(real[1].ask_words(&["REPLICAOF", "127.0.0.1", &port]), Answer::Simple("OK".into()));
-    in_sync(&mut real[0]);
-    both(&mut real[1], replica, clock, &Command::Get { key: "before".into() })?;
-    both(&mut real[1], replica, clock, &Command::Pttl { key: "before".into() })?;
-    // Then every change, with its expiry time.
+    assert_eq!(real[1].call_raw(&["REPLICAOF", "127.0.0.1", &port]), Answer::Simple("OK".into()));
+    wait_for_replica(&mut real[0]);
+    compare_replies(&mut real[1], replica, clock, &Command::Get { key: "before".into() })?;
+    compare_replies(&mut real[1], replica, clock, &Command::Pttl { key: "before".into() })?;
+    // Later writes are replicated with their expiry times.
     let enter = Script::Enter { key: "lock".into(), owner: "c1:1".into(), milliseconds: 400, counter: None };
-    for change in both(&mut real[0], master, clock, &Command::Eval(enter.clone()))? {
+    for change in compare_replies(&mut real[0], master, clock, &Command::Eval(enter.clone()))? {
         replica.receive(clock.micros(), ids[0], &change.message);
     }
-    in_sync(&mut real[0]);
+    wait_for_replica(&mut real[0]);
     let field = Command::Hget { key: "lock".into(), field: "c1:1".into() };
-    both(&mut real[1], replica, clock, &field)?;
+    compare_replies(&mut real[1], replica, clock, &field)?;
     for refused in [
         set("lock", "x", None),
         Command::Del { key: "nothing".into() },
@@ -372,43 +372,44 @@ fn fail_over(program: &Path) -> Option<()> {
         Command::Eval(enter.clone()),
         Command::Eval(Script::DeleteIfMine { key: "nothing".into(), token: "t".into() }),
     ] {
-        both(&mut real[1], replica, clock, &refused)?;
+        compare_replies(&mut real[1], replica, clock, &refused)?;
     }
-    // By its own clock, what has expired is gone, and nobody has told it so.
+    // The replica hides an expired key by its own clock, without a DEL from the master.
     sleep(Duration::from_millis(600));
-    both(&mut real[1], replica, clock, &field)?;
-    // Promoted, it writes; what its master takes from then on it never hears of.
-    assert_eq!(real[1].ask_words(&["REPLICAOF", "NO", "ONE"]), Answer::Simple("OK".into()));
+    compare_replies(&mut real[1], replica, clock, &field)?;
+    // Once promoted, it accepts writes and no longer receives the old master's.
+    assert_eq!(real[1].call_raw(&["REPLICAOF", "NO", "ONE"]), Answer::Simple("OK".into()));
     let sent = replica.turn(clock.micros(), |node, now, effects| {
         assert!(node.intervene(now, "fail-over", &[], effects));
     });
-    let told: BTreeSet<NodeId> = sent.iter().map(|sent| sent.to).collect();
-    assert_eq!(told, BTreeSet::from([CLIENT, ids[0]]));
-    both(&mut real[0], master, clock, &set("late", "1", Some(60_000)))?;
-    both(&mut real[1], replica, clock, &Command::Get { key: "late".into() })?;
-    both(&mut real[1], replica, clock, &Command::Eval(enter))?;
+    let notified: BTreeSet<NodeId> = sent.iter().map(|sent| sent.to).collect();
+    assert_eq!(notified, BTreeSet::from([CLIENT, ids[0]]));
+    compare_replies(&mut real[0], master, clock, &set("late", "1", Some(60_000)))?;
+    compare_replies(&mut real[1], replica, clock, &Command::Get { key: "late".into() })?;
+    compare_replies(&mut real[1], replica, clock, &Command::Eval(enter))?;
     assert!(replica.entry("lock", clock.micros()).is_some());
     Some(())
 }
 
-/// Asks both the same and compares; what else the model sent, unless the machine stalled.
+/// Sends a command to both and compares the replies. Returns the model's other messages, or `None` if the machine
+/// stalled.
 #[track_caller]
-fn both(real: &mut Connection, model: &mut Model, clock: Clock, command: &Command) -> Option<Vec<Sent>> {
+fn compare_replies(real: &mut Connection, model: &mut Model, clock: Clock, command: &Command) -> Option<Vec<Sent>> {
     let now = clock.micros();
     let answer = real.ask(&words(command));
     if !clock.is_certain(now) {
         return None;
     }
     let (reply, sent) = model.ask(now, CLIENT, command);
-    assert!(agrees(command, &reply, &answer), "{command:?}: {answer:?}, and in the model {reply:?}");
+    assert!(matches_model(command, &reply, &answer), "{command:?}: {answer:?}, but the model returned {reply:?}");
     Some(sent)
 }
 
-/// Waits until the server has handed its append-only file to the operating system. With `everysec` it answers first and keeps
-/// the commands in its own memory while an earlier fsync is under way, for up to two seconds (`flushAppendOnlyFile` in aof.c).
-fn written(server: &mut Connection) {
+/// Waits until the AOF buffer is written. With `everysec`, Redis replies first and postpones the write for up to two
+/// seconds while an earlier fsync is in progress (`flushAppendOnlyFile` in aof.c).
+fn wait_for_aof_write(server: &mut Connection) {
     for _ in 0..200 {
-        let Answer::Text(info) = server.ask_words(&["INFO", "persistence"]) else { panic!("no information") };
+        let Answer::Text(info) = server.call_raw(&["INFO", "persistence"]) else { panic!("no information") };
         let waiting = info.lines().find_map(|line| line.strip_prefix("aof_buffer_length:"));
         if waiting.is_none_or(|bytes| bytes == "0") {
             return;
@@ -418,10 +419,10 @@ fn written(server: &mut Connection) {
     panic!("the append-only file is not written");
 }
 
-/// Waits until the one replica has everything.
-fn in_sync(master: &mut Connection) {
+/// Waits until the replica has caught up.
+fn wait_for_replica(master: &mut Connection) {
     for _ in 0..200 {
-        if master.ask_words(&["WAIT", "1", "1000"]) == Answer::Integer(1) {
+        if master.call_raw(&["WAIT", "1", "1000"]) == Answer::Integer(1) {
             return;
         }
         sleep(Duration::from_millis(50));

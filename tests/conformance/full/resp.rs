@@ -1,15 +1,14 @@
-//! As much of Redis's wire protocol (RESP 2) as the comparison needs.
+//! A minimal Redis client (RESP 2).
 
 use faultline::protocols::parts::redis::{Command, Failure, Reply};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 
-/// One connection.
 pub struct Connection {
     reader: BufReader<TcpStream>,
 }
 
-/// What came over the wire.
+/// A RESP value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     Simple(String),
@@ -30,7 +29,7 @@ impl Connection {
         self.answer()
     }
 
-    pub fn ask_words(&mut self, words: &[&str]) -> Answer {
+    pub fn call_raw(&mut self, words: &[&str]) -> Answer {
         self.ask(&words.iter().map(ToString::to_string).collect::<Vec<_>>())
     }
 
@@ -59,18 +58,18 @@ impl Connection {
             }
             "*" if count() < 0 => Answer::Nil,
             "*" => Answer::Array((0..count()).map(|_| self.answer()).collect()),
-            _ => panic!("no answer of Redis: {line}"),
+            _ => panic!("invalid RESP: {line}"),
         }
     }
 
     fn line(&mut self) -> String {
         let mut line = String::new();
-        self.reader.read_line(&mut line).expect("an answer in time");
+        self.reader.read_line(&mut line).expect("a response before the timeout");
         line.trim_end().into()
     }
 }
 
-/// A command as words.
+/// Encodes a command as its arguments.
 pub fn words(command: &Command) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     let mut all = |parts: &[&str]| words.extend(parts.iter().map(ToString::to_string));
@@ -112,11 +111,11 @@ pub fn words(command: &Command) -> Vec<String> {
     words
 }
 
-/// How far the time that a key has left may differ, in milliseconds: by what a reply takes, and rounding.
-const LEFT_DIFFERS_MAX: i64 = 60;
+/// The tolerance for a remaining TTL, in milliseconds: response latency plus rounding.
+const TTL_TOLERANCE_MS: i64 = 60;
 
-/// Whether the real answer says what the model's reply says.
-pub fn agrees(command: &Command, reply: &Reply, answer: &Answer) -> bool {
+/// Whether the real response matches the model's.
+pub fn matches_model(command: &Command, reply: &Reply, answer: &Answer) -> bool {
     match (reply, answer) {
         (Reply::Ok, Answer::Simple(word)) => word == "OK",
         (Reply::Nil, Answer::Nil) => true,
@@ -129,24 +128,24 @@ pub fn agrees(command: &Command, reply: &Reply, answer: &Answer) -> bool {
             let model = fields.iter().map(|(field, value)| (field.to_string(), value.to_string()));
             real == model.collect::<Vec<_>>()
         }
-        // How long a key has left: that of a missing key, or of one that stays, is exact.
-        (Reply::Integer(model), Answer::Integer(real)) if tells_time_left(command) && *model > 1 => {
-            model.abs_diff(*real) <= LEFT_DIFFERS_MAX as u64
+        // A remaining TTL is approximate. The codes for a missing or persistent key are exact.
+        (Reply::Integer(model), Answer::Integer(real)) if returns_ttl(command) && *model > 1 => {
+            model.abs_diff(*real) <= TTL_TOLERANCE_MS as u64
         }
         (Reply::Integer(model), Answer::Integer(real)) => model == real,
-        // Subscribing answers with its own name, the channel and the count.
+        // SUBSCRIBE returns its own name, the channel and the count.
         (Reply::Integer(model), Answer::Array(parts)) => parts.get(2) == Some(&Answer::Integer(*model)),
-        // A script's error is the command's, with a remark on where in the script it was.
-        (Reply::Failed(failure), Answer::Error(sentence)) => error_agrees(command, *failure, sentence),
+        // A script's error is the command's error followed by its location in the script.
+        (Reply::Failed(failure), Answer::Error(sentence)) => error_matches(command, *failure, sentence),
         _ => false,
     }
 }
 
-fn tells_time_left(command: &Command) -> bool {
+fn returns_ttl(command: &Command) -> bool {
     matches!(command, Command::Pttl { .. } | Command::Eval(_))
 }
 
-fn error_agrees(command: &Command, failure: Failure, sentence: &str) -> bool {
+fn error_matches(command: &Command, failure: Failure, sentence: &str) -> bool {
     match command {
         Command::Eval(_) => sentence.starts_with(&failure.sentence()),
         _ => sentence == failure.sentence(),

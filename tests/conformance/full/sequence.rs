@@ -1,13 +1,13 @@
-//! What random sequences of commands have in common: draws by name, the clock, and what is too close to an expiry.
+//! Helpers for random command sequences: seeded choices, and a clock that avoids expiry boundaries.
 
 use faultline::sim::random::draw;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// The longest that a reply may take for it to be clear what time the server thought it was.
+/// A slower reply leaves the server's time too uncertain to compare.
 const REPLY_MAX: Duration = Duration::from_millis(50);
 
-/// A sequence's own choices: the same in every run of the tests.
+/// Deterministic random choices for one sequence.
 pub struct Choices {
     seed: u64,
     drawn: u64,
@@ -29,7 +29,7 @@ impl Choices {
     }
 }
 
-/// Time since the server started: the model's clock reads the same.
+/// Real elapsed time, which also drives the model's clock.
 #[derive(Clone, Copy)]
 pub struct Clock {
     started: Instant,
@@ -44,7 +44,7 @@ impl Clock {
         self.started.elapsed().as_micros() as u64
     }
 
-    /// Waits until none of these expiry times, in microseconds, is less than `margin` away; says what time it is then.
+    /// Waits until every expiry time, in microseconds, is at least `margin` away, and returns the current time.
     pub fn clear_of(self, expiries: &[u64], margin: Duration) -> u64 {
         let margin = margin.as_micros() as u64;
         loop {
@@ -56,13 +56,13 @@ impl Clock {
         }
     }
 
-    /// Whether an answer to what was asked at `asked` came soon enough to be compared.
-    pub fn is_certain(self, asked: u64) -> bool {
-        self.micros() - asked <= REPLY_MAX.as_micros() as u64
+    /// Whether the response to a request sent at `sent` arrived soon enough to be compared.
+    pub fn is_certain(self, sent: u64) -> bool {
+        self.micros() - sent <= REPLY_MAX.as_micros() as u64
     }
 }
 
-/// How many sequences went through, of all that were tried: a machine that stalls makes a sequence uncertain from there on.
-pub fn enough(finished: usize, all: usize) {
+/// Asserts that most sequences finished. A sequence is abandoned when the machine stalls.
+pub fn assert_most_finished(finished: usize, all: usize) {
     assert!(finished * 2 > all, "only {finished} of {all} sequences ran without a stall of this machine: try again");
 }

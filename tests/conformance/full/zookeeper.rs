@@ -1,6 +1,6 @@
-//! The model's ZooKeeper against a real one.
+//! Differential tests of the ZooKeeper model against a real server.
 
-use super::jute::{Heard, Session};
+use super::jute::{Response, Session};
 use super::process::{Folder, Server, installed, skip};
 use super::sequence::Choices;
 use faultline::protocols::parts::Word;
@@ -19,13 +19,13 @@ use std::sync::Arc;
 const SERVER: NodeId = NodeId(0);
 /// Long enough that no session expires while a test runs.
 const TIMEOUT: Span = Span::seconds(40);
-/// Where Debian puts it.
+/// The path in Debian's package.
 const JAR: &str = "/usr/share/java/zookeeper.jar";
 
-/// The model: the very role that protocols run, alone, with its effects carried out at once.
+/// The same role that protocols use, standalone, with its effects applied immediately.
 struct Model {
     node: Arc<dyn Node>,
-    /// What was sent to each client and is not read.
+    /// Each client's unread messages.
     sent: BTreeMap<NodeId, VecDeque<ToClient>>,
     numbers: BTreeMap<NodeId, u32>,
 }
@@ -38,15 +38,15 @@ impl Model {
         model
     }
 
-    /// Lets the node do something and carries out what it orders, and what follows from that.
+    /// Runs one handler and applies its effects, transitively.
     fn turn(&mut self, act: impl FnOnce(&mut dyn Node, Now, &mut Vec<Effect>)) {
         let now = Now { me: SERVER, monotonic: LocalTime::from_micros(0), wall: WallTime::from_micros(0), seed: 0 };
         let mut effects = Vec::new();
-        let node = Arc::get_mut(&mut self.node).expect("nobody else has it");
+        let node = Arc::get_mut(&mut self.node).expect("the node is not shared");
         act(node, now, &mut effects);
         let mut effects = VecDeque::from(effects);
         while let Some(effect) = effects.pop_front() {
-            let node = Arc::get_mut(&mut self.node).expect("nobody else has it");
+            let node = Arc::get_mut(&mut self.node).expect("the node is not shared");
             match effect {
                 Effect::Write { record } => node.write(&*record),
                 Effect::Fsync => {
@@ -64,20 +64,20 @@ impl Model {
         }
     }
 
-    fn say(&mut self, client: NodeId, said: FromClient) {
+    fn send(&mut self, client: NodeId, said: FromClient) {
         let message = Message::FromClient { connection: 1, said };
         self.turn(|node, now, effects| node.receive(now, client, &message, effects));
     }
 
     fn open(&mut self, client: NodeId) -> SessionId {
-        self.say(client, FromClient::Connect { session: None, timeout: TIMEOUT, seen: Zxid::default() });
+        self.send(client, FromClient::Connect { session: None, timeout: TIMEOUT, seen: Zxid::default() });
         match self.sent.entry(client).or_default().pop_front() {
             Some(ToClient::Connected { session, .. }) => session,
-            other => panic!("no session but {other:?}"),
+            other => panic!("expected a session, got {other:?}"),
         }
     }
 
-    /// The events that have come by now.
+    /// Drains pending watch events.
     fn events(&mut self, client: NodeId) -> Vec<Event> {
         let sent = self.sent.entry(client).or_default();
         let mut events = Vec::new();
@@ -92,7 +92,7 @@ impl Model {
         let number = self.numbers.entry(client).or_default();
         *number += 1;
         let asked = FromClient::Ask { number: *number, request: request.clone() };
-        self.say(client, asked);
+        self.send(client, asked);
         let events = self.events(client);
         match self.sent.entry(client).or_default().pop_front() {
             Some(ToClient::Reply { answer, .. }) => (events, answer),
@@ -122,7 +122,7 @@ fn start(java: &Path, folder: &Folder) -> Server {
     })
 }
 
-/// The program that runs it, if both are there.
+/// The Java launcher, if both Java and ZooKeeper are installed.
 fn java() -> Option<PathBuf> {
     let java = installed("java")?;
     if Path::new(JAR).is_file() {
@@ -132,14 +132,14 @@ fn java() -> Option<PathBuf> {
     None
 }
 
-/// The two sides' names for the same sessions and the same transactions.
-struct Dictionary {
+/// Maps the real server's session IDs and zxids to the model's.
+struct IdMap {
     sessions: Vec<(SessionId, SessionId)>,
-    /// The last transactions before the first that is compared: the model's and the real one's.
+    /// The zxid counters before the first compared transaction: the model's, then the real one.
     before: (u32, u32),
 }
 
-impl Dictionary {
+impl IdMap {
     fn zxid(&self, real: Zxid) -> Zxid {
         Zxid { counter: real.counter - self.before.1 + self.before.0, ..real }
     }
@@ -155,7 +155,7 @@ impl Dictionary {
         }
     }
 
-    /// The real answer as the model says it; children in the order of their names, since theirs means nothing.
+    /// Translates a real response. Children are sorted, because their order is unspecified.
     fn answer(&self, real: Answer) -> Answer {
         match real {
             Answer::Stat(stat) => Answer::Stat(self.stat(stat)),
@@ -170,7 +170,7 @@ impl Dictionary {
     }
 }
 
-/// A random request; its paths stand below `root`, few enough that requests meet.
+/// A random request under `root`, over few enough paths that requests conflict.
 fn request(choices: &mut Choices, root: &str) -> Request {
     let path = |choices: &mut Choices| -> Word {
         let name = choices.one_of(&["a", "b", "a/x", "b/x", "a/x/y"]);
@@ -202,7 +202,7 @@ fn code(answer: Result<Answer, Error>) -> Result<Answer, i32> {
 }
 
 #[test]
-fn random_requests_of_three_sessions_are_answered_alike() {
+fn replies_agree_over_random_requests_from_three_sessions() {
     const CLIENTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
     let Some(java) = java() else { return };
     let folder = Folder::new();
@@ -212,7 +212,7 @@ fn random_requests_of_three_sessions_are_answered_alike() {
         let mut choices = Choices::of(seed);
         let timeout_millis = (TIMEOUT.as_micros() / 1_000) as i32;
         let mut real: Vec<Session> = CLIENTS.map(|_| Session::open(&server, timeout_millis)).into();
-        assert!(real.iter().all(|session| session.timeout_millis == timeout_millis), "the time-out that was asked for");
+        assert!(real.iter().all(|session| session.timeout_millis == timeout_millis), "the requested timeout");
         let opened = CLIENTS.map(|client| model.open(client));
         let sessions = opened.into_iter().zip(&real).map(|(model, real)| (model, SessionId(real.id as u32))).collect();
         let root = format!("/seed-{seed}");
@@ -222,50 +222,50 @@ fn random_requests_of_three_sessions_are_answered_alike() {
         let root_is = Request::Exists { path: root.clone().into(), watch: false };
         let created = |answer: Option<Answer>| match answer {
             Some(Answer::Stat(stat)) => stat.created.counter,
-            other => panic!("no root but {other:?}"),
+            other => panic!("expected the root's stat, got {other:?}"),
         };
         let before = (created(model.ask(CLIENTS[0], &root_is).1.ok()), created(real[0].ask(&root_is).reply.ok()));
-        let dictionary = Dictionary { sessions, before };
+        let ids = IdMap { sessions, before };
         for step in 0..120 {
             let who = choices.below(CLIENTS.len() as u64) as usize;
             let request = request(&mut choices, &root);
             let (expected, answer) = model.ask(CLIENTS[who], &request);
-            let Heard { events, reply } = real[who].ask(&request);
-            let reply = reply.map(|reply| dictionary.answer(reply));
+            let Response { events, reply } = real[who].ask(&request);
+            let reply = reply.map(|reply| ids.answer(reply));
             assert_eq!(code(answer), reply, "seed {seed}, step {step}: session {who} asks {request:?}");
-            assert_eq!(expected, events, "seed {seed}, step {step}: session {who} hears beside {request:?}");
+            assert_eq!(expected, events, "seed {seed}, step {step}: session {who} gets events with {request:?}");
             for (client, session) in CLIENTS.iter().zip(&mut real) {
                 assert_eq!(model.events(*client), session.events(), "seed {seed}, step {step}: after {request:?}");
             }
         }
-        // Whoever leaves takes ephemeral nodes along, and the others hear of it; in which order means nothing.
+        // Closing a session deletes its ephemeral nodes and triggers the others' watches, in unspecified order.
         let sorted = |mut events: Vec<Event>| {
             events.sort();
             events
         };
         for leaving in 0..CLIENTS.len() {
             let (_, answer) = model.ask(CLIENTS[leaving], &Request::Close);
-            assert_eq!(code(answer), real[leaving].ask(&Request::Close).reply, "seed {seed}: an end");
+            assert_eq!(code(answer), real[leaving].ask(&Request::Close).reply, "seed {seed}: close");
             for other in leaving + 1..CLIENTS.len() {
                 let (model, real) = (model.events(CLIENTS[other]), real[other].events());
-                assert_eq!(sorted(model), sorted(real), "seed {seed}: session {other} hears that {leaving} left");
+                assert_eq!(sorted(model), sorted(real), "seed {seed}: session {other} sees {leaving} close");
             }
         }
     }
 }
 
 #[test]
-fn time_outs_are_granted_within_the_same_bounds() {
+fn session_timeouts_are_clamped_to_the_same_bounds() {
     let Some(java) = java() else { return };
     let folder = Folder::new();
     let server = start(&java, &folder);
     for asked in [1, 3_999, 4_000, 4_001, 30_000, 40_000, 40_001, 600_000] {
         let mut model = Model::new();
         let timeout = Span::millis(asked);
-        model.say(NodeId(1), FromClient::Connect { session: None, timeout, seen: Zxid::default() });
+        model.send(NodeId(1), FromClient::Connect { session: None, timeout, seen: Zxid::default() });
         let granted = match model.sent.entry(NodeId(1)).or_default().pop_front() {
             Some(ToClient::Connected { timeout, .. }) => timeout.as_micros() / 1_000,
-            other => panic!("no session but {other:?}"),
+            other => panic!("expected a session, got {other:?}"),
         };
         let real = Session::open(&server, asked as i32);
         assert_eq!(granted, real.timeout_millis as u64, "asked for {asked} ms");
