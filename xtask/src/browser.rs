@@ -7,7 +7,7 @@ use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// The first with `--test-concurrency` and `--test-reporter`; Debian 12 packages a later one of the same line.
+/// The first version with `--test-concurrency` and `--test-reporter`. Debian 12 ships a later 18.x.
 const NODE_MIN: (u32, u32) = (18, 19);
 const NODE_WITH_TIMEOUT: (u32, u32) = (20, 11);
 const TEST_TIME_MS_MAX: u32 = 1_200_000;
@@ -34,14 +34,14 @@ struct Node {
 }
 
 impl Browser {
-    /// One of the scripts beside the tests, which works with a browser.
+    /// The command for a script in the browser tests' folder.
     pub fn run(&self, script: &str) -> Command {
         let mut node = command(&self.node.program);
         node.current_dir(folder()).env(CHROMIUM_VARIABLE, &self.chromium).arg(script);
         node
     }
 
-    /// Node's test runner over these files, so many of them at once.
+    /// The command that runs these test files with Node's test runner.
     pub fn run_tests(&self, files: &[PathBuf], concurrency: usize, profile: Profile) -> Command {
         let mut node = command(&self.node.program);
         node.current_dir(folder()).env(CHROMIUM_VARIABLE, &self.chromium);
@@ -77,7 +77,7 @@ pub fn prepare() -> Outcome<Browser> {
     Ok(Browser { node, chromium })
 }
 
-/// The names of Debian's packages for what is not there.
+/// The Debian packages of the missing tools.
 pub fn missing_packages() -> Vec<&'static str> {
     let mut packages = Vec::new();
     if node().is_none() {
@@ -107,13 +107,13 @@ fn chromium() -> Option<PathBuf> {
     named.or_else(|| CHROMIUM_NAMES.iter().find_map(|name| find(name))).or_else(usual)
 }
 
-/// Asked only on Linux: the other systems bring such fonts with them.
+/// Checked only on Linux: other systems ship with Chinese fonts.
 fn has_chinese_fonts() -> bool {
     let fonts = || output(command(find("fc-list")?).arg(":lang=zh-cn"));
     !cfg!(target_os = "linux") || fonts().is_some_and(|fonts| !fonts.is_empty())
 }
 
-/// Installs exactly what the lock file names, once for each state of the lock file.
+/// Runs `npm ci` if the lock file has changed since the last install.
 pub fn install_node_packages() -> Outcome {
     let lock = files::read_text(&folder().join("package-lock.json"))?;
     let installed = folder().join("node_modules/.installed-lock.json");
@@ -121,7 +121,7 @@ pub fn install_node_packages() -> Outcome {
         return Ok(());
     }
     say("Installing the browser tests' packages with npm");
-    let npm = find("npm").ok_or("There is Node but no npm. Install npm.")?;
+    let npm = find("npm").ok_or("npm was not found. Install it.")?;
     run(command(npm).current_dir(folder()).args(["ci", "--no-audit", "--no-fund"]))?;
     files::write(&installed, lock)
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 /// One `<link data-trunk …>` or `<script data-trunk …></script>`.
 pub struct Directive<'a> {
-    /// Where it is in the page.
+    /// The element's byte range in the page.
     pub range: Range<usize>,
     attributes: Vec<(&'a str, &'a str)>,
 }

@@ -22,7 +22,7 @@ pub fn rename(from: &Path, to: &Path) -> Outcome {
     at(from, fs::rename(from, to))
 }
 
-/// Copies a file, or a folder with all that is in it.
+/// Copies a file, or a folder recursively.
 pub fn copy(from: &Path, to: &Path) -> Outcome {
     if !from.is_dir() {
         return at(from, fs::copy(from, to)).map(drop);

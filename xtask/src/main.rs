@@ -91,6 +91,6 @@ fn dispatch(arguments: &[&str]) -> Outcome {
             println!("{USAGE}");
             Ok(())
         }
-        _ => Err(format!("`cargo xtask {}` is not a command. These are:\n\n{USAGE}", arguments.join(" "))),
+        _ => Err(format!("`cargo xtask {}` is not a command. Usage:\n\n{USAGE}", arguments.join(" "))),
     }
 }

@@ -1,6 +1,6 @@
 //! Removes comments and indentation from the hand-written files of the site.
 
-/// A script without indentation and without the comments that stand on lines of their own, but for those at its head.
+/// Strips indentation and whole-line comments from a script, except for its header comment.
 pub fn script(script: &str) -> String {
     let is_comment = |line: &&str| ["//", "/** ", "* "].iter().any(|mark| line.starts_with(mark));
     let lines: Vec<&str> = script.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
@@ -10,7 +10,7 @@ pub fn script(script: &str) -> String {
     kept.flat_map(|line| [line, "\n"]).collect()
 }
 
-/// A style sheet without indentation and comments. No string in ours holds what begins or ends a comment.
+/// Strips indentation and comments from a style sheet. Assumes that no string contains a comment delimiter.
 pub fn style(style: &str) -> String {
     let bare = without(style, "/*", "*/");
     bare.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
@@ -22,29 +22,29 @@ pub fn page(page: &str) -> String {
     bare.lines().filter(|line| !line.trim().is_empty()).flat_map(|line| [line, "\n"]).collect()
 }
 
-/// The text without whatever stands between these marks.
-fn without(text: &str, begins: &str, ends: &str) -> String {
-    let mut pieces = text.split(begins);
+/// Removes everything between these delimiters.
+fn without(text: &str, open: &str, close: &str) -> String {
+    let mut pieces = text.split(open);
     let first = pieces.next().unwrap_or_default().to_owned();
-    pieces.filter_map(|piece| piece.split_once(ends)).fold(first, |bare, (_, rest)| bare + rest)
+    pieces.filter_map(|piece| piece.split_once(close)).fold(first, |bare, (_, rest)| bare + rest)
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_style_loses_what_only_its_readers_need() {
+    fn styles_lose_comments_and_indentation() {
         let style = "/* What\n   it is. */\n:root {\n  --ink: #14212B; /* Dark. */\n\n}\n";
         assert_eq!(super::style(style), ":root {\n--ink: #14212B;\n}\n");
     }
 
     #[test]
-    fn a_page_loses_what_only_its_readers_need() {
+    fn the_page_loses_its_comments() {
         let page = "<head>\n  <!-- Why\n  so. -->\n  <meta />\n</head>\n";
         assert_eq!(super::page(page), "<head>\n  <meta />\n</head>\n");
     }
 
     #[test]
-    fn a_script_loses_what_only_its_readers_need() {
+    fn scripts_keep_only_their_header_comment() {
         let script = "// What it is.\n// Whose it is.\n(() => {\n  // Why.\n\n  /** What\n   * for. */\n  const path = \"a // b\";\n})();\n";
         assert_eq!(
             super::script(script),

@@ -5,7 +5,7 @@ use crate::process::{Outcome, cargo, root, run, say};
 
 const TEMPLATE: &str = "xtask/template/src/note";
 const CONTENTS: &str = "crates/catalogue/src/contents.toml";
-/// What the template's subject asks, in English.
+/// The English question of the template's subject.
 const QUESTION: &str = "The response is lost. Is it stored twice?";
 
 /// Each family with its crate, and a subject of the front-page group that takes its new protocols.
@@ -22,7 +22,7 @@ const FAMILIES: [(&str, &str, &str); 10] = [
     ("consensus", "consensus", "raft"),
 ];
 
-/// The names that a protocol has.
+/// The forms of a protocol's name.
 struct Names {
     /// `read_repair`: its folder.
     folder: String,
@@ -78,9 +78,7 @@ impl Names {
             !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
         };
         if !words.iter().all(is_word) || name.starts_with(|letter: char| letter.is_ascii_digit()) {
-            return Err(format!(
-                "`{name}` is no name: write it in lower case with words joined by `_`, as in read_repair."
-            ));
+            return Err(format!("`{name}` is not a valid name: use snake case, as in read_repair."));
         }
         let capital = |word: &str| word[..1].to_ascii_uppercase() + &word[1..];
         Ok(Names {
@@ -92,7 +90,7 @@ impl Names {
     }
 }
 
-/// A file of the template under a protocol's own names.
+/// Substitutes the new protocol's names in a template file.
 fn renamed(template: &str, names: &Names, family: &str) -> String {
     let Names { folder, id, type_name, title } = names;
     template
@@ -119,9 +117,9 @@ fn with_subject(text: &str, neighbour: &str, id: &str) -> Option<String> {
     with_last_item(text, &format!("\"{neighbour}\""), "]", &format!("\"{id}\""))
 }
 
-/// The test of what answers each subject's question, with the template's.
+/// Adds the template's question to `ANSWERS` in `tests/subjects.rs`.
 fn with_answer(text: &str) -> Option<String> {
-    let answer = format!("(\"{QUESTION}\", \"drop=s:kept\", \"answered\", \"holds\")");
+    let answer = format!("(\"{QUESTION}\", \"drop=s:ack\", \"answered\", \"holds\")");
     if text.contains(&answer) { Some(text.to_owned()) } else { with_last_item(text, "ANSWERS:", "];", &answer) }
 }
 
@@ -137,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_is_said_in_four_ways() {
+    fn a_name_has_four_forms() {
         let names = Names::of("read_repair").unwrap();
         assert_eq!((&*names.folder, &*names.id), ("read_repair", "read-repair"));
         assert_eq!((&*names.type_name, &*names.title), ("ReadRepair", "Read repair"));

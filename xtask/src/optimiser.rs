@@ -1,7 +1,7 @@
-//! The WebAssembly optimiser, `wasm-opt` of Binaryen.
+//! Runs Binaryen's `wasm-opt`.
 //!
-//! A build goes on without it, and says so. Trunk's own call to it is switched off in `index.html`, because Trunk fails
-//! where the optimiser is missing or old, and repeats its work when nothing has changed.
+//! It is optional: without it the build prints a notice and continues. Trunk's own call is disabled in `index.html`,
+//! because Trunk fails if the optimiser is missing or old, and does not cache its results.
 
 use crate::process::{Outcome, command, find, in_parallel, output, processors, run, say, target};
 use crate::{files, tools};
@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Older ones fail on what today's Rust emits.
+/// Older versions fail on current Rust output.
 const VERSION_MIN: u32 = 132;
 /// Makes V8 optimise only the hottest functions of wasm-opt. By default that can take far longer than wasm-opt's own work.
 const NODE_FLAG: &str = "--wasm-tiering-budget=100000000";
@@ -52,49 +52,49 @@ pub fn optimise_worker(module: &Path) -> Outcome {
 
 struct Optimiser {
     /// The program, and its flag and script if the program is Node.
-    words: Vec<PathBuf>,
+    argv: Vec<PathBuf>,
     version: u32,
 }
 
 impl Optimiser {
-    /// The one on the PATH if it is new enough, else the one under the project, if any.
+    /// Prefers a recent enough one on the PATH to the project's own copy.
     fn find() -> Option<Self> {
         let on_path = find("wasm-opt").map(|program| vec![program]);
-        // Called through Node rather than through npm's link, which is a different thing on each system.
+        // Run through Node directly, because npm's launcher differs between systems.
         let script = folder().join("node_modules/binaryen/bin/wasm-opt");
         let installed = find("node").filter(|_| script.is_file()).map(|node| vec![node, NODE_FLAG.into(), script]);
-        on_path.into_iter().chain(installed).find_map(|words| {
+        on_path.into_iter().chain(installed).find_map(|argv| {
             // wasm-opt version 132 (version_132)
-            let text = output(command_of(&words).arg("--version"))?;
+            let text = output(command_of(&argv).arg("--version"))?;
             let version = text.split_whitespace().nth(2)?.parse().ok()?;
-            (version >= VERSION_MIN).then_some(Self { words, version })
+            (version >= VERSION_MIN).then_some(Self { argv, version })
         })
     }
 
-    /// Optimises a file in place. Results are kept, so that a build in which nothing changed takes no time.
+    /// Optimises a file in place. Results are cached by content.
     fn optimise(&self, wasm: &Path, passes: &[&str]) -> Outcome {
         let name = wasm.file_name().expect("a file has a name").to_string_lossy();
         let bytes = fs::read(wasm).map_err(|error| format!("{}: {error}.", wasm.display()))?;
         let mut hasher = DefaultHasher::new();
         (&bytes, passes, self.version).hash(&mut hasher);
-        let kept_folder = target().join("wasm-opt");
-        let kept = kept_folder.join(format!("{:016x}.wasm", hasher.finish()));
-        if !kept.is_file() {
+        let cache_folder = target().join("wasm-opt");
+        let cached = cache_folder.join(format!("{:016x}.wasm", hasher.finish()));
+        if !cached.is_file() {
             say(&format!("Optimising {name} with wasm-opt {} {}", self.version, passes.join(" ")));
             let written = || -> std::io::Result<PathBuf> {
-                fs::create_dir_all(&kept_folder)?;
-                Ok(kept.with_extension("unfinished"))
+                fs::create_dir_all(&cache_folder)?;
+                Ok(cached.with_extension("unfinished"))
             };
-            let unfinished = written().map_err(|error| format!("{}: {error}.", kept_folder.display()))?;
-            run(command_of(&self.words).args(passes).arg(wasm).arg("-o").arg(&unfinished))?;
-            fs::rename(&unfinished, &kept).map_err(|error| format!("{}: {error}.", kept.display()))?;
+            let unfinished = written().map_err(|error| format!("{}: {error}.", cache_folder.display()))?;
+            run(command_of(&self.argv).args(passes).arg(wasm).arg("-o").arg(&unfinished))?;
+            fs::rename(&unfinished, &cached).map_err(|error| format!("{}: {error}.", cached.display()))?;
         }
-        fs::copy(&kept, wasm).map_err(|error| format!("{}: {error}.", wasm.display()))?;
+        fs::copy(&cached, wasm).map_err(|error| format!("{}: {error}.", wasm.display()))?;
         Ok(())
     }
 }
 
-/// Installs the optimiser if there is none and npm is there. It is never a reason to fail.
+/// Installs the optimiser with npm if it is missing. A failed install is not an error.
 pub fn install() -> Outcome {
     if Optimiser::find().is_some() {
         return Ok(());
@@ -107,7 +107,7 @@ pub fn install() -> Outcome {
     let mut install = command(npm);
     install.args(["install", "--no-save", "--no-package-lock", "--no-audit", "--no-fund", "--fetch-retries=1"]);
     install.arg("--prefix").arg(folder()).arg(NPM_PACKAGE);
-    // npm takes a folder that is not there for a mistake.
+    // npm fails if the prefix does not exist.
     let _ = fs::create_dir_all(folder());
     if run(&mut install).is_err() || Optimiser::find().is_none() {
         say("wasm-opt could not be installed: the page is built without the optimiser.");
@@ -119,8 +119,8 @@ fn folder() -> PathBuf {
     tools::folder().join("binaryen")
 }
 
-fn command_of(words: &[PathBuf]) -> Command {
-    let mut command = command(&words[0]);
-    command.args(&words[1..]);
+fn command_of(argv: &[PathBuf]) -> Command {
+    let mut command = command(&argv[0]);
+    command.args(&argv[1..]);
     command
 }

@@ -1,4 +1,4 @@
-//! Running other programs: say what is done, and turn a failure into a sentence.
+//! Helpers for running subprocesses and parallel jobs.
 
 use std::env;
 use std::io::{BufRead, BufReader};
@@ -6,16 +6,16 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::thread;
 
-/// An error is a sentence for the person in front of the terminal; nothing else ever reads it.
+/// An error is a message for the terminal; no code inspects it.
 pub type Outcome<T = ()> = Result<T, String>;
 
-/// The project's folder: the parent of this package's.
+/// The workspace root.
 pub fn root() -> PathBuf {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
-    package.parent().expect("the package stands in a workspace").to_path_buf()
+    package.parent().expect("the package is in a workspace").to_path_buf()
 }
 
-/// Where cargo puts what it builds.
+/// Cargo's target folder.
 pub fn target() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |folder| root().join(folder))
 }
@@ -47,7 +47,7 @@ fn joined<T>(thread: thread::ScopedJoinHandle<T>) -> T {
     thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
-/// Says on standard error what is about to be done.
+/// Prints a progress message to standard error.
 pub fn say(sentence: &str) {
     eprintln!("» {sentence}");
 }
@@ -59,7 +59,7 @@ pub fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
     command
 }
 
-/// The cargo that runs this program, so that a toolchain chosen on the command line stays chosen.
+/// The Cargo that launched this program, which preserves a toolchain override.
 pub fn cargo() -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
@@ -71,23 +71,23 @@ pub fn find(name: &str) -> Option<PathBuf> {
     env::split_paths(&path).map(|folder| folder.join(&file)).find(|candidate| candidate.is_file())
 }
 
-/// Runs a command to its end, its output on the terminal.
+/// Runs a command to completion, with inherited output.
 pub fn run(command: &mut Command) -> Outcome {
     let status = command.status().map_err(|error| cannot_start(command, &error))?;
     if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status}).", line(command))) }
 }
 
-/// Runs a command to its end and returns what it printed, or nothing if it failed or is not there.
+/// A command's standard output, or `None` if it fails or cannot be started.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Runs a command, shows its standard output line by line as it comes, and hands each line to `observe`. Whether the
-/// command succeeded is the result: a test run that failed still has counts to report.
+/// Runs a command, echoing each line of its standard output and passing it to `observe`. Returns whether it succeeded,
+/// because a failed test run still has counts to report.
 pub fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Outcome<bool> {
     let mut child = command.stdout(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
-    let output = child.stdout.take().expect("standard output was asked for");
+    let output = child.stdout.take().expect("standard output is piped");
     for line in BufReader::new(output).split(b'\n') {
         let line = line.map_err(|error| format!("The output of a test run could not be read: {error}."))?;
         let line = String::from_utf8_lossy(&line);
@@ -98,7 +98,7 @@ pub fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Out
     Ok(status.success())
 }
 
-/// The command as somebody would type it.
+/// The command line, for error messages.
 pub fn line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")

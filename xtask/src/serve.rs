@@ -85,7 +85,7 @@ impl Options {
                     rest
                 }
                 [word, ..] => {
-                    return Err(format!("`serve` does not know `{word}`: it takes --port <number> and --open."));
+                    return Err(format!("Unknown option `{word}`; expected --port <number> or --open."));
                 }
             };
         }

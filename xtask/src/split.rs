@@ -45,7 +45,7 @@ pub fn split(staging: &Path, tools: Profile) -> Outcome {
     files::replace(&index, &format!("{CHUNKS_META}\"\""), &format!("{CHUNKS_META}\"{}\"", listed.join(" ")))
 }
 
-/// `page-<hash>`: how the names of the page's module and script begin in a folder.
+/// `page-<hash>`: the common prefix of the page's module and script in a folder.
 pub fn page_stem(folder: &Path) -> Outcome<String> {
     let names = files::names(folder)?;
     let stem = names.iter().filter(|name| name.starts_with("page-")).find_map(|name| name.strip_suffix("_bg.wasm"));

@@ -76,7 +76,7 @@ pub fn compile(programs: &[Program]) -> Outcome {
     run(build.args(selection))
 }
 
-/// Where tools that the machine lacks are installed.
+/// The install folder for missing tools.
 pub fn folder() -> PathBuf {
     root().join(".tools")
 }

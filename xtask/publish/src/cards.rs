@@ -74,7 +74,7 @@ impl<'a> Cards<'a> {
     }
 }
 
-/// The cache key of a picture in a font.
+/// The cache key of an SVG rendered in a font.
 fn key(svg: &str, font: &Font) -> u64 {
     let mut hasher = DefaultHasher::new();
     (env!("CARGO_PKG_VERSION"), palette::RAMPS, &font.family, svg).hash(&mut hasher);

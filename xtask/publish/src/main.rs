@@ -1,6 +1,6 @@
 //! Completes a built page for publication, and packs the result for other sites.
 //!
-//! - `publish <built page> <card cache> <undivided page> [--base <URL>]` adds the static pages, their preview cards, the
+//! - `publish <built page> <card cache> <unsplit page> [--base <URL>]` adds the static pages, their preview cards, the
 //!   single-file page and the service worker's file list.
 //! - `publish package <published folder> <archive>` writes the zip archive.
 
@@ -22,7 +22,7 @@ use std::{env, fs, io};
 type Outcome<T = ()> = Result<T, String>;
 
 const USAGE: &str = "\
-Usage: publish <built page> <card cache> <undivided page> [--base https://…]
+Usage: publish <built page> <card cache> <unsplit page> [--base https://…]
        publish package <published folder> <archive>";
 
 fn main() -> ExitCode {
@@ -30,10 +30,10 @@ fn main() -> ExitCode {
     let outcome = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["package", folder, archive] => package::write(folder.as_ref(), archive.as_ref()),
         ["package", ..] => Err(USAGE.to_owned()),
-        [folder, cache, undivided] => publish(folder.as_ref(), cache.as_ref(), undivided.as_ref(), None),
-        [folder, cache, undivided, "--base", base] if base.starts_with("https://") || base.starts_with("http://") => {
+        [folder, cache, unsplit] => publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None),
+        [folder, cache, unsplit, "--base", base] if base.starts_with("https://") || base.starts_with("http://") => {
             let base = format!("{}/", base.trim_end_matches('/'));
-            publish(folder.as_ref(), cache.as_ref(), undivided.as_ref(), Some(&base))
+            publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), Some(&base))
         }
         _ => Err(USAGE.to_owned()),
     };
@@ -49,9 +49,9 @@ fn main() -> ExitCode {
     }
 }
 
-fn publish(folder: &Path, cache: &Path, undivided: &Path, base: Option<&str>) -> Outcome<String> {
+fn publish(folder: &Path, cache: &Path, unsplit: &Path, base: Option<&str>) -> Outcome<String> {
     // These two describe the app alone, so they come before the static pages.
-    single::write(folder, undivided)?;
+    single::write(folder, unsplit)?;
     offline::write(folder)?;
     let cards = Cards::new(folder, cache)?;
     let pages = faultline_site::write_with(Catalogue(CATALOGUE), folder, base, &|listed, run| cards.write(listed, run));
@@ -75,21 +75,21 @@ fn unwritable(path: &Path, error: &io::Error) -> String {
     format!("{} cannot be written: {error}.", path.display())
 }
 
-/// The only file of a folder whose name begins and ends so.
-fn only(folder: &Path, begins: &str, ends: &str) -> Outcome<String> {
+/// The only file in a folder with this prefix and suffix.
+fn only(folder: &Path, prefix: &str, suffix: &str) -> Outcome<String> {
     let files = fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
     let names = files.flatten().map(|file| file.file_name().to_string_lossy().into_owned());
-    let mut found: Vec<String> = names.filter(|name| name.starts_with(begins) && name.ends_with(ends)).collect();
+    let mut found: Vec<String> = names.filter(|name| name.starts_with(prefix) && name.ends_with(suffix)).collect();
     match (found.pop(), found.is_empty()) {
         (Some(name), true) => Ok(name),
-        _ => Err(format!("{} has not exactly one {begins}…{ends}.", folder.display())),
+        _ => Err(format!("{} must have exactly one {prefix}…{suffix}.", folder.display())),
     }
 }
 
-/// A text with words in the place of others, which must be there exactly once.
-fn replaced(text: &str, from: &str, to: &str) -> Outcome<String> {
+/// Replaces a pattern that must occur exactly once.
+fn replace_once(text: &str, from: &str, to: &str) -> Outcome<String> {
     match text.matches(from).count() {
         1 => Ok(text.replacen(from, to, 1)),
-        count => Err(format!("`{from}` stands {count} times in what was built.")),
+        count => Err(format!("`{from}` occurs {count} times in the build; expected once.")),
     }
 }

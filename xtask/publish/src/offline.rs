@@ -1,16 +1,16 @@
-//! Tells the service worker what the page is made of: the index, what lies beside it, and the workers' folders. Nearly all
-//! of it bears its hash in its name, and is the same wherever that name stands.
+//! Writes the app's file list and version into the service worker: the top-level files and the worker folders. Nearly
+//! all have content-hashed names, so they are immutable.
 
-use crate::{Outcome, read, replaced, save, unreadable};
+use crate::{Outcome, read, replace_once, save, unreadable};
 use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const KEEPER: &str = "sw.js";
-/// Beside the page: for others than its visitors, and for scenarios' own pages, which the page itself stands for.
-const NOT_OF_THE_PAGE: [&str; 5] = [KEEPER, "fault-line.js", "faultline.html", "index.html", "scriptless.css"];
+const SERVICE_WORKER: &str = "sw.js";
+/// Top-level files that are left out of the list: they are cached separately or not used by the app.
+const EXCLUDED: [&str; 5] = [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "scriptless.css"];
 
-/// The folders of the scenarios' own pages, and of the chapters.
+/// The folders of the static scenario and chapter pages.
 const PAGES: [&str; 3] = ["s", "learn", "chapter"];
 
 pub fn write(folder: &Path) -> Outcome {
@@ -18,7 +18,7 @@ pub fn write(folder: &Path) -> Outcome {
     for (name, path) in entries(folder)? {
         if path.is_dir() && !PAGES.contains(&name.as_str()) {
             files.extend(entries(&path)?.into_iter().map(|(file, _)| format!("{name}/{file}")));
-        } else if path.is_file() && !NOT_OF_THE_PAGE.contains(&name.as_str()) {
+        } else if path.is_file() && !EXCLUDED.contains(&name.as_str()) {
             files.push(name);
         }
     }
@@ -31,13 +31,13 @@ pub fn write(folder: &Path) -> Outcome {
     }
     let version: String = version.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
     let listed: Vec<String> = files.iter().map(|file| format!("\"{file}\"")).collect();
-    let keeper = read(&folder.join(KEEPER))?;
-    let keeper = replaced(&keeper, "const version = \"\";", &format!("const version = \"{version}\";"))?;
-    let keeper = replaced(&keeper, "const files = [];", &format!("const files = [{}];", listed.join(", ")))?;
-    save(&folder.join(KEEPER), &keeper)
+    let script = read(&folder.join(SERVICE_WORKER))?;
+    let script = replace_once(&script, "const version = \"\";", &format!("const version = \"{version}\";"))?;
+    let script = replace_once(&script, "const files = [];", &format!("const files = [{}];", listed.join(", ")))?;
+    save(&folder.join(SERVICE_WORKER), &script)
 }
 
-/// What is in a folder, by name.
+/// The names and paths of a folder's entries.
 fn entries(folder: &Path) -> Outcome<Vec<(String, PathBuf)>> {
     let entries = fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
     let named = |entry: fs::DirEntry| (entry.file_name().to_string_lossy().into_owned(), entry.path());

@@ -1,7 +1,7 @@
-//! The whole page as one HTML file, which plays from a disk: browsers let such a file load no other, so that everything
-//! is inside. It asks nobody for anything, and its policy, which names every script and style by its hash, forbids it to.
+//! The single-file build, which runs from disk. Browsers do not let a `file:` page load other files, so everything is
+//! inlined. Its content security policy allows each script and style by hash, and forbids all requests.
 
-use crate::{Outcome, compress, only, read, replaced, save, unreadable};
+use crate::{Outcome, compress, only, read, replace_once, save, unreadable};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use sha2::{Digest, Sha256};
@@ -9,9 +9,9 @@ use std::fs;
 use std::path::Path;
 
 const FILE: &str = "faultline.html";
-/// Where the link stands that the file opens: whoever hands out a copy writes one in there.
+/// The placeholder for the scenario link, filled in when a copy is exported.
 const SCENARIO: &str = "<meta name=\"faultline-scenario\" content=\"\" />";
-/// What static/boot.js takes for the page's module.
+/// The module loader that static/boot.js uses instead of importing the bindings.
 const START: &str = "\
 globalThis.faultline = { default: async () => {
 const text = atob(document.getElementById(\"module\").textContent);
@@ -21,12 +21,11 @@ return __wbg_init({ module_or_path });
 } };
 ";
 
-/// Writes the file beside the page, from it and from its module and its script as they were before they were divided: a
-/// file on a disk cannot load parts later.
-pub fn write(folder: &Path, undivided: &Path) -> Outcome {
-    let name = |begins: &str, ends: &str| only(folder, begins, ends);
+/// Writes the file from the built page and the unsplit module and script, because it cannot load chunks.
+pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
+    let name = |prefix: &str, suffix: &str| only(folder, prefix, suffix);
     let (boot, icon) = (name("boot-", ".js")?, name("icon-", ".svg")?);
-    let whole = |ends: &str| only(undivided, "page-", ends).map(|name| undivided.join(name));
+    let whole = |suffix: &str| only(unsplit, "page-", suffix).map(|name| unsplit.join(name));
     let (glue, module) = (whole(".js")?, whole("_bg.wasm")?);
     let mut html = read(&folder.join("index.html"))?;
 
@@ -36,8 +35,8 @@ pub fn write(folder: &Path, undivided: &Path) -> Outcome {
     for name in ["module", "worker", "parts", "pages"] {
         html = without(&html, &format!("<meta name=\"faultline-{name}\""))?;
     }
-    let script = inside(&read(&folder.join(&boot))?, "script")?;
-    html = replaced(
+    let script = inlinable(&read(&folder.join(&boot))?, "script")?;
+    html = replace_once(
         &html,
         &format!("<script src=\"./{boot}\"></script>"),
         &format!("{SCENARIO}\n<script>{script}</script>"),
@@ -45,21 +44,22 @@ pub fn write(folder: &Path, undivided: &Path) -> Outcome {
     scripts.push(hash(&script));
     for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "front", "topics"] {
         let sheet = name(&format!("{sheet}-"), ".css")?;
-        let style = inside(&read(&folder.join(&sheet))?, "style")?;
+        let style = inlinable(&read(&folder.join(&sheet))?, "style")?;
         let link = format!("<link rel=\"stylesheet\" href=\"./{sheet}\"/>");
-        html = replaced(&html, &link, &format!("<style>{style}</style>"))?;
+        html = replace_once(&html, &link, &format!("<style>{style}</style>"))?;
         styles.push(hash(&style));
     }
-    // The page takes these for its files of those names.
+    // The app uses these instead of loading the style sheets of the same names.
     for sheet in ["sharing", "presenting", "logs", "history", "shop"] {
-        let style = inside(&read(&folder.join(format!("{sheet}.css")))?, "style")?;
-        html = replaced(&html, "</head>", &format!("<style id=\"{sheet}\">{style}</style>\n  </head>"))?;
+        let style = inlinable(&read(&folder.join(format!("{sheet}.css")))?, "style")?;
+        html = replace_once(&html, "</head>", &format!("<style id=\"{sheet}\">{style}</style>\n  </head>"))?;
         styles.push(hash(&style));
     }
     let icon_text = BASE64.encode(read(&folder.join(&icon))?);
-    html = replaced(&html, &format!("href=\"./{icon}\""), &format!("href=\"data:image/svg+xml;base64,{icon_text}\""))?;
+    html =
+        replace_once(&html, &format!("href=\"./{icon}\""), &format!("href=\"data:image/svg+xml;base64,{icon_text}\""))?;
 
-    let glue = inside(&format!("{}\n{START}", read(&glue)?), "script")?;
+    let glue = inlinable(&format!("{}\n{START}", read(&glue)?), "script")?;
     scripts.push(hash(&glue));
     let module = fs::read(&module).map_err(|error| unreadable(&module, &error))?;
     let module = without_custom_sections(&module).ok_or("The page's module is not valid WebAssembly.")?;
@@ -67,28 +67,28 @@ pub fn write(folder: &Path, undivided: &Path) -> Outcome {
     let end = format!(
         "<script id=\"module\" type=\"application/octet-stream\">{module}</script>\n<script type=\"module\">{glue}</script>\n  </body>"
     );
-    html = replaced(&html, "</body>", &end)?;
+    html = replace_once(&html, "</body>", &end)?;
     let policy = format!(
         "default-src 'none'; script-src {} 'wasm-unsafe-eval'; style-src {}; img-src data: blob:; base-uri 'none'; form-action 'none'",
         scripts.join(" "),
         styles.join(" ")
     );
     let given = between(&html, "content=\"default-src", "\"")?.to_owned();
-    html = replaced(&html, &given, &format!("content=\"{policy}\""))?;
-    html = replaced(&html, "<head>", "<head>\n    <!-- Faultline in one file: it loads nothing, and may not. -->")?;
+    html = replace_once(&html, &given, &format!("content=\"{policy}\""))?;
+    html = replace_once(&html, "<head>", "<head>\n    <!-- Faultline in one file: it loads nothing, and may not. -->")?;
     if html.contains("href=\"./") || html.contains("src=\"./") {
-        return Err(format!("{FILE} would still name a file beside it."));
+        return Err(format!("{FILE} still references an external file."));
     }
     save(&folder.join(FILE), &html)
 }
 
-/// A text without the element that begins so, which holds no other.
-fn without(html: &str, begins: &str) -> Outcome<String> {
-    let element = between(html, begins, "/>")?.to_owned();
-    replaced(html, &element, "")
+/// Removes the self-closing element that starts with this prefix.
+fn without(html: &str, prefix: &str) -> Outcome<String> {
+    let element = between(html, prefix, "/>")?.to_owned();
+    replace_once(html, &element, "")
 }
 
-/// What a text has from these words to those, both included.
+/// The substring from `from` to `to`, inclusive.
 fn between<'a>(text: &'a str, from: &str, to: &str) -> Outcome<&'a str> {
     let found = text.find(from).and_then(|start| {
         let end = start + from.len() + text[start + from.len()..].find(to)? + to.len();
@@ -97,16 +97,16 @@ fn between<'a>(text: &'a str, from: &str, to: &str) -> Outcome<&'a str> {
     found.ok_or_else(|| format!("index.html has no `{from}`."))
 }
 
-/// A text that may stand in an element as it is.
-fn inside(text: &str, element: &str) -> Outcome<String> {
+/// Checks that a text can be inlined in an element without escaping.
+fn inlinable(text: &str, element: &str) -> Outcome<String> {
     let lower = text.to_ascii_lowercase();
     match lower.contains(&format!("</{element}")) || lower.contains("<!--") {
-        true => Err(format!("A {element} of the page ends itself where it stands inside {FILE}.")),
+        true => Err(format!("A {element} cannot be inlined in {FILE}: it has a closing tag or a comment opener.")),
         false => Ok(text.to_owned()),
     }
 }
 
-/// How a policy names what stands in an element.
+/// The CSP hash of an inline script or style.
 fn hash(text: &str) -> String {
     format!("'sha256-{}'", BASE64.encode(Sha256::digest(text)))
 }

@@ -1,13 +1,13 @@
-//! Boundaries: functions to which code of a first run refers, but which no first run calls. The rest of the page ends at them.
+//! Split points: functions that the initial load references but never calls. The main module ends at them.
 //!
-//! They are the functions of modules that `modules.txt` names, which is written by hand. Implementations of `Protocol` are
-//! boundaries by themselves, but for those that the front page shows, and so are those of `Debug`. What is behind no boundary stays in the rest.
+//! They are the functions of the modules listed in `modules.txt`, all `Debug` implementations, and all protocols except
+//! those on the front page. Everything reachable without crossing a boundary stays in the main module.
 
 use crate::graph::Graph;
 use crate::names;
 
-/// The sections of the file: the folders of protocols that the front page's first run shows; modules that first runs behind a
-/// link call, although that of the front page does not; and modules that no first run calls.
+/// The file's sections: the protocols that the front page shows, the modules that only a deep link's initial load
+/// calls, and the modules that no initial load calls.
 const FRONT: &str = "[front]";
 const LINKED: &str = "[linked]";
 const LATER: &str = "[later]";
@@ -29,36 +29,38 @@ impl Boundaries {
                 (LINKED, _) => section = Some(&mut boundaries.linked),
                 (LATER, _) => section = Some(&mut boundaries.later),
                 (path, Some(section)) => section.push(path.to_owned()),
-                _ => return Err(format!("modules.txt: `{line}` stands before the first section.")),
+                _ => return Err(format!("modules.txt: `{line}` comes before the first section.")),
             }
         }
         Ok(boundaries)
     }
 
-    /// Whether the front page's first run does without this function.
+    /// Whether the front page's initial load does not need this function.
     pub fn has(&self, name: &str) -> bool {
-        longest(&self.linked, name) + longest(&self.later, name) > 0 || self.is_elsewhere(name) || names::is_debug(name)
+        longest(&self.linked, name) + longest(&self.later, name) > 0
+            || self.is_other_protocol(name)
+            || names::is_debug(name)
     }
 
-    /// Whether every first run does.
+    /// Whether no initial load needs this function.
     pub fn is_later(&self, name: &str) -> bool {
         longest(&self.later, name) > longest(&self.linked, name)
     }
 
-    /// Whether this leads to a protocol that the front page does not show.
-    fn is_elsewhere(&self, name: &str) -> bool {
+    /// Whether the function belongs to a protocol that the front page does not show.
+    fn is_other_protocol(&self, name: &str) -> bool {
         names::protocol(name).is_some_and(|folder| !self.front.contains(&folder))
     }
 
-    /// The lines that lead nowhere: no function of that module is left.
-    pub fn gone(&self, graph: &Graph) -> Vec<&str> {
+    /// The listed modules that no longer contain any function.
+    pub fn stale(&self, graph: &Graph) -> Vec<&str> {
         let names = graph.all_names();
-        let is_gone = |path: &&String| !names.iter().any(|name| names::is_in(name, path));
-        self.linked.iter().chain(&self.later).filter(is_gone).map(String::as_str).collect()
+        let is_stale = |path: &&String| !names.iter().any(|name| names::is_in(name, path));
+        self.linked.iter().chain(&self.later).filter(is_stale).map(String::as_str).collect()
     }
 }
 
-/// How long the longest of the paths is in which a function stands; 0 if it stands in none.
+/// The length of the longest path that contains a function, or 0 if none does.
 fn longest(paths: &[String], name: &str) -> usize {
     paths.iter().filter(|path| names::is_in(name, path)).map(String::len).max().unwrap_or(0)
 }
@@ -68,9 +70,9 @@ mod tests {
     use super::Boundaries;
 
     #[test]
-    fn a_module_is_a_door_with_all_that_is_in_it() {
+    fn every_function_of_a_listed_module_is_a_boundary() {
         let text = "# Why.\n[front]\nlocks/lease\n[linked]\na::b\na::c::d\n[later]\na::c\n";
-        let boundaries = Boundaries::read(text).expect("it is well written");
+        let boundaries = Boundaries::read(text).expect("a valid list");
         for (name, has, is_later) in [
             ("a::b::make", true, false),
             ("<a::b::B as core::clone::Clone>::clone", true, false),

@@ -1,8 +1,8 @@
-//! Cuts a module along a plan.
+//! Splits a module according to a plan.
 //!
-//! Whoever calls a function of another part has a stand-in for it, which sees to it that the part is there and calls the
-//! function through a slot of the function table that the part fills. So the rest does not grow with what parts ask of each
-//! other. A part imports everything else that it uses from the rest's exports: memory, stack and tables are shared.
+//! A call into another chunk goes through a stub, which loads that chunk if necessary and then calls through a function
+//! table slot that the chunk fills. Each caller has its own stubs, so calls between chunks do not enlarge the main
+//! module. Chunks import everything else from the main module, and share its memory, stack and tables.
 
 use crate::data;
 use crate::graph::{LOADER, slots};
@@ -15,124 +15,127 @@ use walrus::{
     ImportKind, ImportedFunction, InstrSeqBuilder, LocalId, Module, ModuleConfig, RefType, TableId, ValType, passes,
 };
 
-/// The module's name under which a part imports the rest's exports.
-const REST: &str = "rest";
-/// The name of the rest's table of the functions that parts import.
+/// The import module name under which chunks see the main module's exports (`static/boot.js`).
+const MAIN_MODULE: &str = "rest";
+/// The export name of the table of functions that chunks import.
 const FUNCTIONS: &str = "functions";
 
-/// What became of a module.
-pub struct Divided {
-    pub rest: Vec<u8>,
-    pub parts: Vec<Vec<u8>>,
+/// The result of a split.
+pub struct Split {
+    pub main_module: Vec<u8>,
+    pub chunks: Vec<Vec<u8>>,
 }
 
 pub fn parse(bytes: &[u8]) -> Result<Module, String> {
     let module = ModuleConfig::new().generate_producers_section(false).parse(bytes);
     let mut module = module.map_err(|error| error.to_string())?;
-    // What the linker left about another numbering.
+    // The linker's metadata refers to outdated indices.
     for section in ["linking", "reloc.CODE", "reloc.DATA"] {
         module.customs.remove_raw(section);
     }
     Ok(module)
 }
 
-/// Cuts a module, which is also given as its bytes: every part begins as a copy of the whole.
-pub fn divide(bytes: &[u8], mut rest: Module, plan: &Plan, places: &[Range<u32>]) -> Result<Divided, String> {
-    let loader = rest.exports.get_func(LOADER).map_err(|error| error.to_string())?;
-    let table =
-        rest.tables.main_function_table().map_err(|error| error.to_string())?.ok_or("it has no function table.")?;
-    let whole_table = rest.tables.get_mut(table);
-    let (first_slot, slot_count) = (whole_table.initial, plan.awaited.len() as u64);
+/// Splits a module. Each chunk starts as a fresh parse of `bytes`, the same module in binary form.
+pub fn split(bytes: &[u8], mut main_module: Module, plan: &Plan, places: &[Range<u32>]) -> Result<Split, String> {
+    let loader = main_module.exports.get_func(LOADER).map_err(|error| error.to_string())?;
+    let table = main_module
+        .tables
+        .main_function_table()
+        .map_err(|error| error.to_string())?
+        .ok_or("the module has no function table.")?;
+    let whole_table = main_module.tables.get_mut(table);
+    let (first_slot, slot_count) = (whole_table.initial, plan.stubbed.len() as u64);
     whole_table.initial += slot_count;
     whole_table.maximum = whole_table.maximum.map(|maximum| maximum.max(first_slot + slot_count));
-    let awaited: Vec<Vec<FunctionId>> = (0..plan.parts.len())
-        .map(|part| plan.awaited.iter().copied().filter(|id| plan.part(*id) == Some(part)).collect())
+    let stubbed: Vec<Vec<FunctionId>> = (0..plan.chunks.len())
+        .map(|chunk| plan.stubbed.iter().copied().filter(|id| plan.chunk(*id) == Some(chunk)).collect())
         .collect();
-    let new_slots: Vec<(u64, FunctionId)> = (first_slot..).zip(awaited.concat()).collect();
-    let loaded = see_to(&mut rest, table, loader, first_slot, &awaited)?;
-    // Functions are told by their number in the whole: every copy has the same.
+    let new_slots: Vec<(u64, FunctionId)> = (first_slot..).zip(stubbed.concat()).collect();
+    let slot_loader = add_slot_loader(&mut main_module, table, loader, first_slot, &stubbed)?;
+    // Functions are identified by index, which is the same in every parse.
     let numbers: BTreeMap<usize, FunctionId> =
-        rest.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
+        main_module.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
 
     let mut exports = Exports::default();
-    let old_slots = slots(&rest)?;
-    let parts = (0..plan.parts.len())
-        .map(|part| {
-            let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.part(*id) == Some(part));
-            let old = old_slots.iter().filter(|(_, id)| plan.fills(Some(part), **id)).map(|(slot, id)| (*slot, *id));
+    let old_slots = slots(&main_module)?;
+    let chunks = (0..plan.chunks.len())
+        .map(|chunk| {
+            let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.chunk(*id) == Some(chunk));
+            let old = old_slots.iter().filter(|(_, id)| plan.fills(Some(chunk), **id)).map(|(slot, id)| (*slot, *id));
             let contents = Contents {
-                belongs: &|number| plan.part(numbers[&number]) == Some(part),
+                belongs: &|number| plan.chunk(numbers[&number]) == Some(chunk),
                 filled: old.chain(own).map(|(slot, id)| (slot, id.index())).collect(),
                 foreign: foreign.into_iter().map(|(slot, id)| (slot, id.index())).collect(),
-                loaded: loaded.index(),
+                slot_loader: slot_loader.index(),
             };
             let mut module = parse(bytes)?;
-            data::keep(&mut module, places, |piece| plan.brings(part, piece), false)?;
-            write_part(module, &contents, &mut exports)
+            data::keep(&mut module, places, |piece| plan.contains_piece(chunk, piece), false)?;
+            write_chunk(module, &contents, &mut exports)
         })
         .collect::<Result<Vec<_>, String>>()?;
 
     for (slot, id) in new_slots {
-        stand_in(&mut rest, id, table, to_i32(slot)?, loaded);
+        replace_with_stub(&mut main_module, id, table, to_i32(slot)?, slot_loader);
     }
     let kept = old_slots.into_iter().filter(|(_, id)| plan.fills(None, *id));
-    refill(&mut rest, table, &kept.collect())?;
-    data::keep(&mut rest, places, |piece| plan.keeps(piece), true)?;
-    exports.add_to(&mut rest, &numbers)?;
-    passes::gc::run(&mut rest);
-    Ok(Divided { rest: rest.emit_wasm(), parts })
+    refill(&mut main_module, table, &kept.collect())?;
+    data::keep(&mut main_module, places, |piece| plan.keeps(piece), true)?;
+    exports.add_to(&mut main_module, &numbers)?;
+    passes::gc::run(&mut main_module);
+    Ok(Split { main_module: main_module.emit_wasm(), chunks })
 }
 
 fn to_i32(number: u64) -> Result<i32, String> {
     i32::try_from(number).map_err(|error| error.to_string())
 }
 
-/// A function that takes a slot and returns once the part is loaded that fills it. Parts have their slots one after the
-/// other, from the first on.
-fn see_to(
-    rest: &mut Module,
+/// Adds a function that takes a slot and loads its chunk if the slot is empty. Each chunk's slots are contiguous, in
+/// chunk order from `first_slot`.
+fn add_slot_loader(
+    main_module: &mut Module,
     table: TableId,
     loader: FunctionId,
     first_slot: u64,
-    awaited: &[Vec<FunctionId>],
+    stubbed: &[Vec<FunctionId>],
 ) -> Result<FunctionId, String> {
     let mut ends = Vec::new();
     let mut end = first_slot;
-    for functions in awaited {
+    for functions in stubbed {
         end += functions.len() as u64;
         ends.push(to_i32(end)?);
     }
-    let slot = rest.locals.add(ValType::I32);
-    let mut builder = FunctionBuilder::new(&mut rest.types, &[ValType::I32], &[]);
+    let slot = main_module.locals.add(ValType::I32);
+    let mut builder = FunctionBuilder::new(&mut main_module.types, &[ValType::I32], &[]);
     let mut body = builder.func_body();
     body.local_get(slot).table_get(table).ref_is_null();
     body.if_else(
         None,
         |missing| {
-            part_of_slot(missing, slot, &ends);
+            chunk_of_slot(missing, slot, &ends);
             missing.call(loader);
         },
         |_| {},
     );
-    Ok(rest.funcs.add_local(builder.local_func(vec![slot])))
+    Ok(main_module.funcs.add_local(builder.local_func(vec![slot])))
 }
 
-/// Counts the parts whose slots end before this one: that is the number of its part.
-fn part_of_slot(body: &mut InstrSeqBuilder, slot: LocalId, ends: &[i32]) {
+/// Emits code that computes a slot's chunk number by counting the chunks that end before it.
+fn chunk_of_slot(body: &mut InstrSeqBuilder, slot: LocalId, ends: &[i32]) {
     body.i32_const(0);
     for end in &ends[..ends.len().saturating_sub(1)] {
         body.local_get(slot).i32_const(*end).binop(BinaryOp::I32GeU).binop(BinaryOp::I32Add);
     }
 }
 
-/// Replaces a function's body by one that calls it where it went.
-fn stand_in(module: &mut Module, id: FunctionId, table: TableId, slot: i32, loaded: FunctionId) {
+/// Replaces a function's body with a stub that loads its chunk and calls through the slot.
+fn replace_with_stub(module: &mut Module, id: FunctionId, table: TableId, slot: i32, slot_loader: FunctionId) {
     let ty = module.funcs.get(id).ty();
     let (takes, returns) = (module.types.get(ty).params().to_vec(), module.types.get(ty).results().to_vec());
     let arguments: Vec<_> = takes.iter().map(|takes| module.locals.add(*takes)).collect();
     let mut builder = FunctionBuilder::new(&mut module.types, &takes, &returns);
     let mut body = builder.func_body();
-    body.i32_const(slot).call(loaded);
+    body.i32_const(slot).call(slot_loader);
     for argument in &arguments {
         body.local_get(*argument);
     }
@@ -140,75 +143,78 @@ fn stand_in(module: &mut Module, id: FunctionId, table: TableId, slot: i32, load
     module.funcs.get_mut(id).kind = FunctionKind::Local(builder.local_func(arguments));
 }
 
-/// What a part is made of. Functions are told by their numbers in the whole.
+/// The contents of a chunk. Functions are identified by their index in the unsplit module.
 struct Contents<'a> {
     belongs: &'a dyn Fn(usize) -> bool,
     /// The slots that it fills.
     filled: BTreeMap<u64, usize>,
-    /// The slots through which functions of other parts are called.
+    /// The slots through which it calls other chunks.
     foreign: BTreeMap<u64, usize>,
-    /// The rest's function that loads the part of a slot.
-    loaded: usize,
+    /// The main module's function that loads a slot's chunk.
+    slot_loader: usize,
 }
 
-/// Keeps in a copy of the whole only what belongs to one part, and its stand-ins; everything else is imported.
-fn write_part(mut part: Module, contents: &Contents, exports: &mut Exports) -> Result<Vec<u8>, String> {
-    let table =
-        part.tables.main_function_table().map_err(|error| error.to_string())?.ok_or("it has no function table.")?;
-    part.start = None;
-    // The rest has done all of this by the time a part is loaded.
-    for export in part.exports.iter().map(walrus::Export::id).collect::<Vec<_>>() {
-        part.exports.delete(export);
+/// Reduces a copy of the unsplit module to one chunk and its stubs. Everything else is imported.
+fn write_chunk(mut chunk: Module, contents: &Contents, exports: &mut Exports) -> Result<Vec<u8>, String> {
+    let table = chunk
+        .tables
+        .main_function_table()
+        .map_err(|error| error.to_string())?
+        .ok_or("the module has no function table.")?;
+    chunk.start = None;
+    // The main module already provides the start function and the exports.
+    for export in chunk.exports.iter().map(walrus::Export::id).collect::<Vec<_>>() {
+        chunk.exports.delete(export);
     }
     let foreign: BTreeSet<usize> = contents.foreign.values().copied().collect();
-    import_all(&mut part, &|number| (contents.belongs)(number) || foreign.contains(&number));
+    import_all(&mut chunk, &|number| (contents.belongs)(number) || foreign.contains(&number));
     let ids: BTreeMap<usize, FunctionId> =
-        part.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
-    let takes_slot = part.types.add(&[ValType::I32], &[]);
-    let (loaded, _) = part.add_import_func(REST, "", takes_slot);
+        chunk.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
+    let takes_slot = chunk.types.add(&[ValType::I32], &[]);
+    let (slot_loader, _) = chunk.add_import_func(MAIN_MODULE, "", takes_slot);
     for (slot, number) in &contents.foreign {
-        stand_in(&mut part, ids[number], table, to_i32(*slot)?, loaded);
+        replace_with_stub(&mut chunk, ids[number], table, to_i32(*slot)?, slot_loader);
     }
-    refill(&mut part, table, &contents.filled.iter().map(|(slot, number)| (*slot, ids[number])).collect())?;
-    // What a part asks of the table that it gets is the least; how large it is, is the rest's business.
-    part.tables.get_mut(table).maximum = None;
-    passes::gc::run(&mut part);
-    for import in part.imports.iter_mut() {
-        import.module = REST.to_owned();
+    refill(&mut chunk, table, &contents.filled.iter().map(|(slot, number)| (*slot, ids[number])).collect())?;
+    // An import states only the minimum size; the main module owns the table.
+    chunk.tables.get_mut(table).maximum = None;
+    passes::gc::run(&mut chunk);
+    for import in chunk.imports.iter_mut() {
+        import.module = MAIN_MODULE.to_owned();
         import.name = match import.kind {
-            ImportKind::Function(id) if id == loaded => exports.place(contents.loaded),
+            ImportKind::Function(id) if id == slot_loader => exports.place(contents.slot_loader),
             ImportKind::Function(id) => exports.place(id.index()),
             ImportKind::Table(id) => exports.name(Shared::Table(id.index())),
             ImportKind::Memory(id) => exports.name(Shared::Memory(id.index())),
             ImportKind::Global(id) => exports.name(Shared::Global(id.index())),
-            ImportKind::Tag(_) => return Err("it uses exceptions.".to_owned()),
+            ImportKind::Tag(_) => return Err("the module uses exceptions.".to_owned()),
         };
     }
-    Ok(part.emit_wasm())
+    Ok(chunk.emit_wasm())
 }
 
-/// Turns everything that does not belong to a part into an import; those that nothing uses are dropped afterwards.
-fn import_all(part: &mut Module, belongs: &dyn Fn(usize) -> bool) {
-    for id in part.tables.iter().map(walrus::Table::id).collect::<Vec<_>>() {
-        part.tables.get_mut(id).import = Some(part.imports.add(REST, "", id));
+/// Turns everything outside the chunk into an import. Unused imports are removed later.
+fn import_all(chunk: &mut Module, belongs: &dyn Fn(usize) -> bool) {
+    for id in chunk.tables.iter().map(walrus::Table::id).collect::<Vec<_>>() {
+        chunk.tables.get_mut(id).import = Some(chunk.imports.add(MAIN_MODULE, "", id));
     }
-    for id in part.memories.iter().map(walrus::Memory::id).collect::<Vec<_>>() {
-        part.memories.get_mut(id).import = Some(part.imports.add(REST, "", id));
+    for id in chunk.memories.iter().map(walrus::Memory::id).collect::<Vec<_>>() {
+        chunk.memories.get_mut(id).import = Some(chunk.imports.add(MAIN_MODULE, "", id));
     }
-    for id in part.globals.iter().map(walrus::Global::id).collect::<Vec<_>>() {
-        if matches!(part.globals.get(id).kind, GlobalKind::Local(_)) {
-            part.globals.get_mut(id).kind = GlobalKind::Import(part.imports.add(REST, "", id));
+    for id in chunk.globals.iter().map(walrus::Global::id).collect::<Vec<_>>() {
+        if matches!(chunk.globals.get(id).kind, GlobalKind::Local(_)) {
+            chunk.globals.get_mut(id).kind = GlobalKind::Import(chunk.imports.add(MAIN_MODULE, "", id));
         }
     }
-    let local: Vec<FunctionId> = part.funcs.iter_local().map(|(id, _)| id).collect();
+    let local: Vec<FunctionId> = chunk.funcs.iter_local().map(|(id, _)| id).collect();
     for id in local.into_iter().filter(|id| !belongs(id.index())) {
-        let ty = part.funcs.get(id).ty();
-        let import = part.imports.add(REST, "", id);
-        part.funcs.get_mut(id).kind = FunctionKind::Import(ImportedFunction { import, ty });
+        let ty = chunk.funcs.get(id).ty();
+        let import = chunk.imports.add(MAIN_MODULE, "", id);
+        chunk.funcs.get_mut(id).kind = FunctionKind::Import(ImportedFunction { import, ty });
     }
 }
 
-/// Fills these slots of the function table as soon as the module is there, and no others.
+/// Replaces the element segments, so that instantiation fills exactly these slots.
 fn refill(module: &mut Module, table: TableId, filled: &BTreeMap<u64, FunctionId>) -> Result<(), String> {
     for element in module.elements.iter().map(walrus::Element::id).collect::<Vec<_>>() {
         module.elements.delete(element);
@@ -231,7 +237,7 @@ fn refill(module: &mut Module, table: TableId, filled: &BTreeMap<u64, FunctionId
     Ok(())
 }
 
-/// What else of the rest parts use, by its number in the whole.
+/// A non-function item that chunks import, by its index in the unsplit module.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Shared {
     Table(usize),
@@ -239,11 +245,11 @@ enum Shared {
     Global(usize),
 }
 
-/// What the rest offers to parts. Functions are thousands, and their names would weigh more than their numbers: they stand in one
-/// table, and a part imports each by its place there (`static/boot.js`).
+/// The main module's exports for chunks. Names for thousands of functions would be too large, so they are exported in
+/// one table and imported by position (`static/boot.js`).
 #[derive(Default)]
 struct Exports {
-    /// The place of each function in that table, by its number in the whole.
+    /// Each function's position in that table, by its index in the unsplit module.
     functions: BTreeMap<usize, usize>,
     others: BTreeMap<Shared, String>,
 }
@@ -259,31 +265,31 @@ impl Exports {
         self.others.entry(shared).or_insert_with(|| format!("_{count:x}")).clone()
     }
 
-    fn add_to(self, rest: &mut Module, functions: &BTreeMap<usize, FunctionId>) -> Result<(), String> {
+    fn add_to(self, main_module: &mut Module, functions: &BTreeMap<usize, FunctionId>) -> Result<(), String> {
         let places: BTreeMap<usize, FunctionId> =
             self.functions.iter().map(|(number, place)| (*place, functions[number])).collect();
         let size = places.len() as u64;
-        let table = rest.tables.add_local(false, size, Some(size), RefType::FUNCREF);
+        let table = main_module.tables.add_local(false, size, Some(size), RefType::FUNCREF);
         let all = ElementKind::Active { table, offset: ConstExpr::Value(Value::I32(0)) };
-        let all = rest.elements.add(all, ElementItems::Functions(places.into_values().collect()));
-        rest.tables.get_mut(table).elem_segments.insert(all);
-        rest.exports.add(FUNCTIONS, table);
+        let all = main_module.elements.add(all, ElementItems::Functions(places.into_values().collect()));
+        main_module.tables.get_mut(table).elem_segments.insert(all);
+        main_module.exports.add(FUNCTIONS, table);
         for (shared, name) in self.others {
             let item = match shared {
                 Shared::Table(number) => {
-                    let found = rest.tables.iter().find(|table| table.id().index() == number);
-                    ExportItem::Table(found.ok_or("a table is gone.")?.id())
+                    let found = main_module.tables.iter().find(|table| table.id().index() == number);
+                    ExportItem::Table(found.ok_or("a table is missing.")?.id())
                 }
                 Shared::Memory(number) => {
-                    let found = rest.memories.iter().find(|memory| memory.id().index() == number);
-                    ExportItem::Memory(found.ok_or("a memory is gone.")?.id())
+                    let found = main_module.memories.iter().find(|memory| memory.id().index() == number);
+                    ExportItem::Memory(found.ok_or("a memory is missing.")?.id())
                 }
                 Shared::Global(number) => {
-                    let found = rest.globals.iter().find(|global| global.id().index() == number);
-                    ExportItem::Global(found.ok_or("a global is gone.")?.id())
+                    let found = main_module.globals.iter().find(|global| global.id().index() == number);
+                    ExportItem::Global(found.ok_or("a global is missing.")?.id())
                 }
             };
-            rest.exports.add(&name, item);
+            main_module.exports.add(&name, item);
         }
         Ok(())
     }

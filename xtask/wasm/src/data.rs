@@ -1,14 +1,14 @@
-//! Which bytes of the module's data a part brings along.
+//! Splits data segments between the main module and the chunks.
 
 use crate::references::Piece;
 use std::ops::Range;
 use walrus::ir::Value;
 use walrus::{ConstExpr, DataKind, Module};
 
-/// Between two runs of bytes that are kept, so many are kept too: a run of its own would take as many to say where.
+/// Gaps of up to this many bytes are kept, because a new segment's header would cost as much.
 const GAP: usize = 8;
 
-/// Keeps in a module the data of some pieces, and what belongs to no piece if that is wanted.
+/// Keeps only the wanted pieces of data and, if `loose`, the bytes that belong to no piece.
 pub fn keep(
     module: &mut Module,
     places: &[Range<u32>],
@@ -19,7 +19,7 @@ pub fn keep(
     for id in segments {
         let segment = module.data.get(id);
         let DataKind::Active { memory, offset: ConstExpr::Value(Value::I32(start)) } = segment.kind else {
-            return Err("a segment of data has no place of its own.".to_owned());
+            return Err("a data segment has no constant address.".to_owned());
         };
         let start = start as u32;
         let mut kept = vec![loose; segment.value.len()];
@@ -42,7 +42,7 @@ pub fn keep(
     Ok(())
 }
 
-/// Runs of bytes that are kept, with small gaps closed.
+/// The ranges of kept bytes, with small gaps merged.
 fn runs(kept: &[bool]) -> Vec<Range<usize>> {
     let mut runs: Vec<Range<usize>> = Vec::new();
     for (at, _) in kept.iter().enumerate().filter(|(_, kept)| **kept) {

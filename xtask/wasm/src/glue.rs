@@ -1,15 +1,15 @@
-//! The script that wasm-bindgen has written for the module. The two call each other by long names that end in hashes,
-//! which no compression takes away: they become short in both.
+//! Minifies the wasm-bindgen glue. Import and export names end in incompressible hashes, so they are shortened in both
+//! the script and the module.
 
 use std::collections::BTreeMap;
 use walrus::Module;
 
-/// The module's name under which it imports what the script gives it.
+/// The import module name of the glue script.
 const SCRIPT: &str = "./page_bg.js";
-/// Names of so many letters at most stay.
+/// Names up to this length are not shortened.
 const LONG: usize = 12;
 
-/// Gives the module's imports and exports short names, and returns them by the old ones.
+/// Shortens the module's import and export names, and returns the map from old to new.
 pub fn shorten(module: &mut Module) -> BTreeMap<String, String> {
     let mut short = BTreeMap::new();
     let imports = module.imports.iter_mut().filter(|import| import.module == SCRIPT).map(|import| &mut import.name);
@@ -21,7 +21,7 @@ pub fn shorten(module: &mut Module) -> BTreeMap<String, String> {
     short
 }
 
-/// Gives a script's words their short names, and leaves out what only its readers need.
+/// Applies the short names to a script, and strips comments and indentation.
 pub fn rewrite(script: &str, short: &BTreeMap<String, String>) -> String {
     let mut written = String::with_capacity(script.len());
     let mut in_comment = false;

@@ -1,4 +1,4 @@
-//! Who needs whom in the page's module: functions and constant data, and what each refers to.
+//! The reference graph of the page's functions and data.
 
 use crate::names;
 use crate::references::{Piece, References, Uses};
@@ -6,19 +6,20 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use walrus::ir::{Const, Value, Visitor, dfs_in_order};
 use walrus::{ConstExpr, ElementItems, ElementKind, ExportItem, FunctionId, Module};
 
-/// Functions of fewer instructions are not worth a boundary: what stands in for them would be as long.
+/// Functions with fewer instructions are not worth a boundary: the stub would be as long.
 const SMALL: u64 = 12;
-/// Unless they lead to so many bytes of data: `entries` of a protocol is an address, and behind it are all its texts.
+/// A small function may still be a boundary if it reaches this much data: a protocol's `entries` returns one address,
+/// with all its texts behind it.
 const MUCH_DATA_BYTES: usize = 256;
 
 /// The compiler merges identical functions and names the result after any of them, so the name of a short function says
 /// little about its module. Only protocols, which are reached through many short methods, take it at its word.
 const MAYBE_MERGED: u64 = 40;
 
-/// Copying a slice is one function for all types of a size, named after any of them: its name says nothing of who needs it.
+/// Slice copies are merged across all types of one size, so their names say nothing about their callers.
 const COPY: &str = "ConvertVec>::to_vec";
 
-/// The rest exports this function, which takes a part's number and returns once that part is loaded.
+/// The exported function that loads a chunk synchronously, given its number.
 pub const LOADER: &str = "load_part";
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -28,20 +29,20 @@ pub enum Symbol {
 }
 
 pub struct Graph {
-    /// What each refers to.
+    /// The outgoing references of each symbol.
     uses: HashMap<Symbol, BTreeSet<Symbol>>,
-    /// What is there whatever anybody refers to.
+    /// Symbols that are always in the main module.
     roots: Vec<Symbol>,
-    /// Functions to which something refers by their address, with all that does.
+    /// Address-taken functions, with the symbols that take their address.
     addressed: HashMap<FunctionId, Vec<Symbol>>,
-    /// Lasting names.
+    /// Stable function names.
     names: HashMap<FunctionId, String>,
-    /// Functions that are never behind a boundary.
-    open: HashSet<FunctionId>,
-    /// Where constant data stands in memory; pieces that are written to are here too, as roots.
+    /// Functions that are never boundaries.
+    pinned: HashSet<FunctionId>,
+    /// The memory range of each piece. Mutable pieces are included, as roots.
     pub places: Vec<std::ops::Range<u32>>,
     /// Data that is read only when a panic is printed.
-    pub of_panics: BTreeSet<Piece>,
+    pub panic_data: BTreeSet<Piece>,
 }
 
 impl Graph {
@@ -49,7 +50,7 @@ impl Graph {
         let mut by_name: HashMap<&str, Vec<FunctionId>> = HashMap::new();
         for function in module.funcs.iter() {
             if let Some(name) = &function.name {
-                by_name.entry(names::shared(name)).or_default().push(function.id());
+                by_name.entry(names::without_suffix(name)).or_default().push(function.id());
             }
         }
         let mut graph = Graph {
@@ -57,23 +58,23 @@ impl Graph {
             roots: Vec::new(),
             addressed: HashMap::new(),
             names: HashMap::new(),
-            open: HashSet::new(),
+            pinned: HashSet::new(),
             places: references.places,
-            of_panics: BTreeSet::new(),
+            panic_data: BTreeSet::new(),
         };
         for (id, function) in module.funcs.iter_local() {
-            let mut seen = Seen { places: &graph.places, callees: BTreeSet::new(), pieces: BTreeSet::new() };
-            dfs_in_order(&mut seen, function, function.entry_block());
-            let Seen { callees, pieces, .. } = seen;
+            let mut collector = Collector { places: &graph.places, callees: BTreeSet::new(), pieces: BTreeSet::new() };
+            dfs_in_order(&mut collector, function, function.entry_block());
+            let Collector { callees, pieces, .. } = collector;
             let user = Symbol::Function(id);
             let name = module.funcs.get(id).name.as_deref().unwrap_or_default();
             graph.uses.entry(user).or_default().extend(callees.into_iter().map(Symbol::Function));
-            match references.functions.get(names::shared(name)) {
+            match references.functions.get(names::without_suffix(name)) {
                 Some(uses) => graph.add(user, uses, &by_name),
-                // Of a function that the linker did not know, any number that may be an address is taken for one.
+                // Without relocations, conservatively treat any constant that could be an address as one.
                 None => graph.uses.entry(user).or_default().extend(pieces.into_iter().map(Symbol::Piece)),
             }
-            graph.names.insert(id, names::lasting(name));
+            graph.names.insert(id, names::stable(name));
         }
         for (piece, uses) in references.pieces.iter().enumerate() {
             graph.add(Symbol::Piece(piece), uses, &by_name);
@@ -81,13 +82,13 @@ impl Graph {
                 graph.roots.push(Symbol::Piece(piece));
             }
         }
-        graph.set_apart(&references.locations);
+        graph.separate_panic_data(&references.locations);
         let limit = |id| if names::protocol(graph.name(id)).is_some() { SMALL } else { MAYBE_MERGED };
         let small = module.funcs.iter_local().filter(|(id, function)| function.size() < limit(*id)).map(|(id, _)| id);
-        let open: Vec<FunctionId> = small.filter(|id| graph.data_bytes(*id) < MUCH_DATA_BYTES).collect();
-        graph.open.extend(open);
+        let pinned: Vec<FunctionId> = small.filter(|id| graph.data_bytes(*id) < MUCH_DATA_BYTES).collect();
+        graph.pinned.extend(pinned);
         let is_copy = |id: &FunctionId| module.funcs.get(*id).name.as_deref().is_some_and(|name| name.contains(COPY));
-        graph.open.extend(module.funcs.iter_local().map(|(id, _)| id).filter(is_copy));
+        graph.pinned.extend(module.funcs.iter_local().map(|(id, _)| id).filter(is_copy));
         graph.find_roots(module, &references.loose, &by_name)?;
         Ok(graph)
     }
@@ -95,23 +96,23 @@ impl Graph {
     fn add(&mut self, user: Symbol, uses: &Uses, by_name: &HashMap<&str, Vec<FunctionId>>) {
         let used = self.uses.entry(user).or_default();
         used.extend(uses.pieces.iter().map(|piece| Symbol::Piece(*piece)));
-        for id in uses.functions.iter().filter_map(|name| by_name.get(names::shared(name))).flatten() {
+        for id in uses.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten() {
             used.insert(Symbol::Function(*id));
             self.addressed.entry(*id).or_default().push(user);
         }
     }
 
-    /// Where panics stand in the sources, with the names of their files, is handed on by many and read by none of them.
-    fn set_apart(&mut self, locations: &BTreeSet<Piece>) {
-        self.of_panics = self.reach_pieces(locations.iter().copied().map(Symbol::Piece)).collect();
+    /// Removes panic locations and their file names from the graph: many functions pass them on, but none reads them.
+    fn separate_panic_data(&mut self, locations: &BTreeSet<Piece>) {
+        self.panic_data = self.reach_pieces(locations.iter().copied().map(Symbol::Piece)).collect();
         let is_location = |symbol: &Symbol| matches!(symbol, Symbol::Piece(piece) if locations.contains(piece));
         self.uses.retain(|user, _| !is_location(user));
         for used in self.uses.values_mut() {
             used.retain(|symbol| !is_location(symbol));
-            // The linker may have let a text share its bytes with a file's name.
+            // The linker may have merged a string with a file name.
             for symbol in used.iter() {
                 if let Symbol::Piece(piece) = symbol {
-                    self.of_panics.remove(piece);
+                    self.panic_data.remove(piece);
                 }
             }
         }
@@ -129,17 +130,17 @@ impl Graph {
                 self.roots.push(Symbol::Function(id));
             }
         }
-        // Who refers to these is not known.
+        // The users of these are unknown.
         self.roots.extend(loose.pieces.iter().map(|piece| Symbol::Piece(*piece)));
-        let named = loose.functions.iter().filter_map(|name| by_name.get(names::shared(name))).flatten();
+        let named = loose.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten();
         self.roots.extend(named.map(|id| Symbol::Function(*id)));
-        let nobody = slots(module)?.into_values().filter(|id| !self.addressed.contains_key(id));
-        self.roots.extend(nobody.map(Symbol::Function));
-        // Loading a part must not need one; and what is called from outside is there.
-        self.open.extend(self.roots.iter().filter_map(Symbol::function));
-        let loader = module.exports.get_func(LOADER).map_err(|_| format!("it exports no `{LOADER}`."))?;
+        let unreferenced = slots(module)?.into_values().filter(|id| !self.addressed.contains_key(id));
+        self.roots.extend(unreferenced.map(Symbol::Function));
+        // Roots are called from outside, and the loader must not itself need a chunk.
+        self.pinned.extend(self.roots.iter().filter_map(Symbol::function));
+        let loader = module.exports.get_func(LOADER).map_err(|_| format!("the module exports no `{LOADER}`."))?;
         let needed = self.reach([Symbol::Function(loader)], |_| false);
-        self.open.extend(needed.iter().filter_map(Symbol::function));
+        self.pinned.extend(needed.iter().filter_map(Symbol::function));
         Ok(())
     }
 
@@ -159,14 +160,14 @@ impl Graph {
         self.uses.get(&symbol).into_iter().flatten().copied()
     }
 
-    /// These pieces and all to which they refer, directly or by others.
+    /// These pieces and all that they transitively reference.
     pub fn reach_pieces(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Piece> {
-        let (mut reached, mut ahead) = (BTreeSet::new(), from.into_iter().collect::<Vec<_>>());
-        while let Some(symbol) = ahead.pop() {
+        let (mut reached, mut stack) = (BTreeSet::new(), from.into_iter().collect::<Vec<_>>());
+        while let Some(symbol) = stack.pop() {
             if let Symbol::Piece(piece) = symbol
                 && reached.insert(piece)
             {
-                ahead.extend(self.used_by(symbol));
+                stack.extend(self.used_by(symbol));
             }
         }
         reached.into_iter()
@@ -177,31 +178,31 @@ impl Graph {
         self.reach_pieces(self.used_by(Symbol::Function(id))).map(|piece| self.places[piece].len()).sum()
     }
 
-    /// Everything that refers to a function by its address.
+    /// The symbols that take a function's address.
     pub fn addressing(&self, id: FunctionId) -> &[Symbol] {
         self.addressed.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// All that is reached from outside without going through a boundary.
-    pub fn rest(&self, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
+    /// The symbols of the main module: those reachable from the roots without crossing a boundary.
+    pub fn main_module(&self, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
         self.reach(self.roots.iter().copied(), is_boundary)
     }
 
-    /// All that is reached from these without going through a boundary.
+    /// The symbols reachable from these without crossing a boundary.
     pub fn reach(&self, from: impl IntoIterator<Item = Symbol>, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
         let mut reached = HashSet::new();
-        let mut ahead: Vec<Symbol> = from.into_iter().collect();
-        while let Some(symbol) = ahead.pop() {
-            if !self.is_shut(symbol, &is_boundary) && reached.insert(symbol) {
-                ahead.extend(self.uses.get(&symbol).into_iter().flatten());
+        let mut stack: Vec<Symbol> = from.into_iter().collect();
+        while let Some(symbol) = stack.pop() {
+            if !self.stops_at(symbol, &is_boundary) && reached.insert(symbol) {
+                stack.extend(self.uses.get(&symbol).into_iter().flatten());
             }
         }
         reached
     }
 
-    fn is_shut(&self, symbol: Symbol, is_boundary: &impl Fn(&str) -> bool) -> bool {
-        // What is imported has no name here, and cannot leave.
-        let name = symbol.function().filter(|id| !self.open.contains(id)).and_then(|id| self.names.get(&id));
+    fn stops_at(&self, symbol: Symbol, is_boundary: &impl Fn(&str) -> bool) -> bool {
+        // Imported functions have no name here, and cannot move.
+        let name = symbol.function().filter(|id| !self.pinned.contains(id)).and_then(|id| self.names.get(&id));
         name.is_some_and(|name| is_boundary(name))
     }
 }
@@ -215,7 +216,7 @@ impl Symbol {
     }
 }
 
-/// What stands in the function table, by slot.
+/// The contents of the function table, by slot.
 pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
     let mut slots = BTreeMap::new();
     for element in module.elements.iter() {
@@ -232,19 +233,19 @@ pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
     });
     let count: usize = functions.sum();
     if slots.len() != count {
-        return Err("its function table is filled in a way that is not known here.".to_owned());
+        return Err("the function table has an unsupported element segment.".to_owned());
     }
     Ok(slots)
 }
 
-/// What a function's instructions name: functions, and pieces at numbers that may be addresses.
-struct Seen<'a> {
+/// Collects a function's callees, and the pieces that its constants may point to.
+struct Collector<'a> {
     places: &'a [std::ops::Range<u32>],
     callees: BTreeSet<FunctionId>,
     pieces: BTreeSet<Piece>,
 }
 
-impl Seen<'_> {
+impl Collector<'_> {
     fn number(&mut self, number: u32) {
         let after = self.places.partition_point(|place| place.start <= number);
         if after > 0 && self.places[after - 1].contains(&number) {
@@ -253,7 +254,7 @@ impl Seen<'_> {
     }
 }
 
-impl<'instructions> Visitor<'instructions> for Seen<'_> {
+impl<'instructions> Visitor<'instructions> for Collector<'_> {
     fn visit_function_id(&mut self, id: &FunctionId) {
         self.callees.insert(*id);
     }

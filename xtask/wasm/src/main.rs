@@ -21,7 +21,7 @@ mod references;
 use boundaries::Boundaries;
 use graph::Graph;
 use plan::Plan;
-use record::Noted;
+use record::Recording;
 use references::References;
 use std::path::Path;
 use std::process::ExitCode;
@@ -31,9 +31,9 @@ fn main() -> ExitCode {
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match words.as_slice() {
         ["bindgen", module, folder, name] => bindgen::generate(module, folder, name),
-        ["split", module, script, linked, boundaries, folder] => divide(module, script, linked, boundaries, folder),
+        ["split", module, script, linked, boundaries, folder] => split(module, script, linked, boundaries, folder),
         ["watch", module] => watch(module),
-        ["record", module, linked, boundaries, noted] => record(module, linked, boundaries, noted),
+        ["record", module, linked, boundaries, recording] => record(module, linked, boundaries, recording),
         _ => Err("invalid arguments; see xtask/wasm/src/main.rs.".to_owned()),
     };
     match outcome {
@@ -58,7 +58,7 @@ fn read_boundaries(path: &str) -> Result<Boundaries, String> {
     Boundaries::read(&String::from_utf8_lossy(&read(path)?))
 }
 
-fn divide(path: &str, script: &str, linked: &str, boundaries: &str, folder: &str) -> Result<(), String> {
+fn split(path: &str, script: &str, linked: &str, boundaries: &str, folder: &str) -> Result<(), String> {
     let mut module = cut::parse(&read(path)?)?;
     let short = glue::shorten(&mut module);
     write(script, glue::rewrite(&String::from_utf8_lossy(&read(script)?), &short))?;
@@ -66,18 +66,18 @@ fn divide(path: &str, script: &str, linked: &str, boundaries: &str, folder: &str
     let module = cut::parse(&bytes)?;
     let graph = Graph::of(&module, References::read(&read(linked)?)?)?;
     let boundaries = read_boundaries(boundaries)?;
-    for path in boundaries.gone(&graph) {
-        eprintln!("modules.txt names {path}, of which nothing is left in the page.");
+    for path in boundaries.stale(&graph) {
+        eprintln!("modules.txt lists {path}, but the page has no function from it.");
     }
     let plan = Plan::of(&module, &graph, &boundaries);
-    let divided = cut::divide(&bytes, module, &plan, &graph.places)?;
+    let split = cut::split(&bytes, module, &plan, &graph.places)?;
     std::fs::create_dir_all(folder).map_err(|error| format!("{folder}: {error}."))?;
-    for (number, part) in divided.parts.iter().enumerate() {
-        write(Path::new(folder).join(format!("{number}.wasm")), part)?;
+    for (number, chunk) in split.chunks.iter().enumerate() {
+        write(Path::new(folder).join(format!("{number}.wasm")), chunk)?;
         let needs: String = plan.needs[number].iter().map(|needed| format!("+{needed}")).collect();
-        println!("{number} {} {} {needs}", plan.parts[number], part.len());
+        println!("{number} {} {} {needs}", plan.chunks[number], chunk.len());
     }
-    write(path, divided.rest)
+    write(path, split.main_module)
 }
 
 fn watch(path: &str) -> Result<(), String> {
@@ -86,19 +86,19 @@ fn watch(path: &str) -> Result<(), String> {
     write(path, module.emit_wasm())
 }
 
-fn record(path: &str, linked: &str, boundaries: &str, noted: &str) -> Result<(), String> {
+fn record(path: &str, linked: &str, boundaries: &str, recording: &str) -> Result<(), String> {
     let module = cut::parse(&read(path)?)?;
     let graph = Graph::of(&module, References::read(&read(linked)?)?)?;
     let boundaries = read_boundaries(boundaries)?;
     let plan = Plan::of(&module, &graph, &boundaries);
-    let noted = read(noted)?;
-    let noted = String::from_utf8_lossy(&noted);
-    let noted = Noted::read(&noted);
-    for line in record::missed(&module, &graph, &plan, &noted) {
+    let recording = read(recording)?;
+    let recording = String::from_utf8_lossy(&recording);
+    let recording = Recording::read(&recording);
+    for line in record::missed(&module, &graph, &plan, &recording) {
         println!("{line}");
     }
-    println!("Lines that could join the list:");
-    for line in record::proposals(&module, &graph, &boundaries, &noted) {
+    println!("Modules that could be added to the list:");
+    for line in record::proposals(&module, &graph, &boundaries, &recording) {
         println!("{line}");
     }
     Ok(())

@@ -1,9 +1,10 @@
-//! What goes into which part.
+//! The assignment of functions and data to chunks.
 //!
-//! What is reached without going through a boundary stays. Of the others, what only one protocol needs goes into its part: all
-//! that is reached through its implementation of `Protocol`, as nothing else names it. What several protocols need goes into a part of their family, or of the folder that they share; all
-//! else that first runs behind a link call, into `linked`, on which all other parts stand; the rest into `later`. Constant
-//! data goes with those that refer to it, in several copies if these have nothing in common.
+//! Everything reachable without crossing a boundary stays in the main module. Code that only one protocol reaches,
+//! through its `Protocol` implementation, goes into that protocol's chunk. Code that several protocols need goes into a
+//! chunk for their family or shared component. Other code that a deep link's initial load calls goes into `linked`,
+//! which all other chunks depend on, and the remainder into `later`. Constant data goes with its users, and is
+//! duplicated if they have no chunk in common.
 
 use crate::boundaries::Boundaries;
 use crate::graph::{Graph, Symbol};
@@ -12,7 +13,7 @@ use crate::references::Piece;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use walrus::{FunctionId, Module};
 
-/// The parts that are always there, by their numbers.
+/// The numbers of the chunks that always exist.
 const LINKED: usize = 0;
 pub const LATER: usize = 1;
 const ALWAYS: [&str; 2] = ["linked", "later"];
@@ -24,145 +25,147 @@ const SHARED_INSTRUCTIONS_MIN: u64 = 4_000;
 type Folders<'a> = BTreeSet<&'a str>;
 
 pub struct Plan {
-    /// The parts' names, by their numbers: a protocol's is its folder.
-    pub parts: Vec<String>,
-    /// What must be there before a part is used, beside the rest and `linked`, by their numbers.
+    /// Chunk names, by number. A protocol's chunk is named after its folder.
+    pub chunks: Vec<String>,
+    /// The chunks that must be loaded before each chunk is used.
     pub needs: Vec<BTreeSet<usize>>,
     functions: HashMap<FunctionId, usize>,
     pieces: HashMap<Piece, BTreeSet<usize>>,
-    /// Functions of parts for which others need a stand-in.
-    pub awaited: BTreeSet<FunctionId>,
-    /// Functions of parts, each with who has its address: a part, or none for the rest.
+    /// Functions that are referenced from outside their chunk, and so need a stub.
+    pub stubbed: BTreeSet<FunctionId>,
+    /// Pairs of a stubbed function and a chunk that takes its address; `None` is the main module.
     addressed: HashSet<(FunctionId, Option<usize>)>,
 }
 
 impl Plan {
     pub fn of(module: &Module, graph: &Graph, boundaries: &Boundaries) -> Plan {
-        let rest = graph.rest(|name| boundaries.has(name));
-        let leaving = module.funcs.iter_local().map(|(id, _)| id).filter(|id| !rest.contains(&Symbol::Function(*id)));
+        let main_module = graph.main_module(|name| boundaries.has(name));
+        let leaving =
+            module.funcs.iter_local().map(|(id, _)| id).filter(|id| !main_module.contains(&Symbol::Function(*id)));
         let users = Users::of(module, graph, boundaries);
         let home = |id: FunctionId| (id, users.home(Symbol::Function(id), graph.name(id)));
         let mut functions: BTreeMap<FunctionId, String> = leaving.map(home).collect();
         merge_small_shared(module, &mut functions);
-        let pieces = pieces(graph, &rest, &functions);
+        let pieces = pieces(graph, &main_module, &functions);
         let mut plan = Plan {
-            parts: ALWAYS.map(str::to_owned).to_vec(),
+            chunks: ALWAYS.map(str::to_owned).to_vec(),
             needs: Vec::new(),
             functions: HashMap::new(),
             pieces: HashMap::new(),
-            awaited: BTreeSet::new(),
+            stubbed: BTreeSet::new(),
             addressed: HashSet::new(),
         };
         let named: BTreeSet<&String> = functions.values().chain(pieces.values().flatten()).collect();
-        plan.parts.extend(named.into_iter().filter(|name| !ALWAYS.contains(&name.as_str())).cloned());
-        let numbers: HashMap<&str, usize> = plan.parts.iter().enumerate().map(|(part, name)| (&**name, part)).collect();
+        plan.chunks.extend(named.into_iter().filter(|name| !ALWAYS.contains(&name.as_str())).cloned());
+        let numbers: HashMap<&str, usize> =
+            plan.chunks.iter().enumerate().map(|(chunk, name)| (&**name, chunk)).collect();
         plan.functions = functions.iter().map(|(id, name)| (*id, numbers[&**name])).collect();
         let numbered = |names: &BTreeSet<String>| names.iter().map(|name| numbers[&**name]).collect();
         plan.pieces = pieces.iter().map(|(piece, names)| (*piece, numbered(names))).collect();
-        plan.pieces.extend(graph.of_panics.iter().map(|piece| (*piece, BTreeSet::from([LATER]))));
-        plan.look_from_outside(graph);
+        plan.pieces.extend(graph.panic_data.iter().map(|piece| (*piece, BTreeSet::from([LATER]))));
+        plan.find_stubs(graph);
         plan.needs = plan.needs(graph);
         plan
     }
 
-    fn look_from_outside(&mut self, graph: &Graph) {
+    fn find_stubs(&mut self, graph: &Graph) {
         for (user, used) in graph.uses() {
             if let Some(id) = used.function()
-                && let Some(part) = self.part(id)
-                && !self.is_only_in(user, part)
+                && let Some(chunk) = self.chunk(id)
+                && !self.is_only_in(user, chunk)
             {
-                self.awaited.insert(id);
+                self.stubbed.insert(id);
             }
         }
         let mut addressed = HashSet::new();
-        for (id, user) in self.awaited.iter().flat_map(|id| graph.addressing(*id).iter().map(|user| (*id, *user))) {
-            let parts = self.parts_of(user);
-            addressed.extend(parts.is_empty().then_some((id, None)));
-            addressed.extend(parts.into_iter().map(|part| (id, Some(part))));
+        for (id, user) in self.stubbed.iter().flat_map(|id| graph.addressing(*id).iter().map(|user| (*id, *user))) {
+            let chunks = self.chunks_of(user);
+            addressed.extend(chunks.is_empty().then_some((id, None)));
+            addressed.extend(chunks.into_iter().map(|chunk| (id, Some(chunk))));
         }
         self.addressed = addressed;
     }
 
-    /// Data must be there before who refers to it; `later` has its own copy of what it shares with protocols. A function that
-    /// is called would come by itself, but protocols should not have to wait for what they share.
+    /// Each chunk's dependencies. Data must be loaded before its users; `later` has its own copy of what it shares with
+    /// protocols. Functions would load on demand, but a protocol should not block on shared code.
     fn needs(&self, graph: &Graph) -> Vec<BTreeSet<usize>> {
-        let mut needs = vec![BTreeSet::from([LINKED]); self.parts.len()];
+        let mut needs = vec![BTreeSet::from([LINKED]); self.chunks.len()];
         for (user, used) in graph.uses() {
-            let homes = self.parts_of(used);
-            // A part with its own copy of some data needs nobody else's.
-            for user in self.parts_of(user).into_iter().filter(|user| *user != LATER && !homes.contains(user)) {
-                needs[user].extend(homes.iter().filter(|part| is_shared(&self.parts[**part])));
+            let homes = self.chunks_of(used);
+            // A chunk with its own copy of the data needs no other.
+            for user in self.chunks_of(user).into_iter().filter(|user| *user != LATER && !homes.contains(user)) {
+                needs[user].extend(homes.iter().filter(|chunk| is_shared(&self.chunks[**chunk])));
             }
         }
-        // What is needed may need others in turn, and those again.
-        for _ in &self.parts {
+        // The transitive closure.
+        for _ in &self.chunks {
             let direct = needs.clone();
             for needs in &mut needs {
                 let indirect: BTreeSet<usize> = needs.iter().flat_map(|needed| &direct[*needed]).copied().collect();
                 needs.extend(indirect);
             }
         }
-        for (part, needs) in needs.iter_mut().enumerate() {
-            needs.remove(&part);
+        for (chunk, needs) in needs.iter_mut().enumerate() {
+            needs.remove(&chunk);
         }
         needs
     }
 
-    fn parts_of(&self, symbol: Symbol) -> BTreeSet<usize> {
+    fn chunks_of(&self, symbol: Symbol) -> BTreeSet<usize> {
         match symbol {
-            Symbol::Function(id) => self.part(id).into_iter().collect(),
+            Symbol::Function(id) => self.chunk(id).into_iter().collect(),
             Symbol::Piece(piece) => self.pieces.get(&piece).cloned().unwrap_or_default(),
         }
     }
 
-    fn is_only_in(&self, symbol: Symbol, part: usize) -> bool {
-        self.parts_of(symbol) == BTreeSet::from([part])
+    fn is_only_in(&self, symbol: Symbol, chunk: usize) -> bool {
+        self.chunks_of(symbol) == BTreeSet::from([chunk])
     }
 
-    pub fn part(&self, id: FunctionId) -> Option<usize> {
+    pub fn chunk(&self, id: FunctionId) -> Option<usize> {
         self.functions.get(&id).copied()
     }
 
-    /// Whether a part, or the rest, fills the slot that is a function's address: with the function or with a stand-in.
-    pub fn fills(&self, part: Option<usize>, id: FunctionId) -> bool {
-        self.part(id) == part || self.addressed.contains(&(id, part))
+    /// Whether a chunk, or the main module, fills a function's address slot, with the function or with a stub.
+    pub fn fills(&self, chunk: Option<usize>, id: FunctionId) -> bool {
+        self.chunk(id) == chunk || self.addressed.contains(&(id, chunk))
     }
 
-    /// Whether a part brings a piece.
-    pub fn brings(&self, part: usize, piece: Piece) -> bool {
-        self.pieces.get(&piece).is_some_and(|parts| parts.contains(&part))
+    /// Whether a chunk contains a piece.
+    pub fn contains_piece(&self, chunk: usize, piece: Piece) -> bool {
+        self.pieces.get(&piece).is_some_and(|chunks| chunks.contains(&chunk))
     }
 
-    /// Whether a piece stays in the rest.
+    /// Whether a piece stays in the main module.
     pub fn keeps(&self, piece: Piece) -> bool {
         !self.pieces.contains_key(&piece)
     }
 }
 
-/// Who needs what in first runs behind a link.
+/// The symbols that a deep link's initial load needs.
 struct Users {
-    /// What is needed whatever the protocol.
+    /// Needed for every protocol.
     all: HashSet<Symbol>,
-    /// What each protocol needs, by its folder.
+    /// Needed for each protocol, by folder.
     each: BTreeMap<String, HashSet<Symbol>>,
 }
 
 impl Users {
     fn of(module: &Module, graph: &Graph, boundaries: &Boundaries) -> Users {
-        let mut faces: BTreeMap<String, Vec<Symbol>> = BTreeMap::new();
+        let mut entry_points: BTreeMap<String, Vec<Symbol>> = BTreeMap::new();
         for (id, _) in module.funcs.iter_local().filter(|(id, _)| !boundaries.is_later(graph.name(*id))) {
-            if let Some(folder) = names::face(graph.name(id)) {
-                faces.entry(folder).or_default().push(Symbol::Function(id));
+            if let Some(folder) = names::entry_point(graph.name(id)) {
+                entry_points.entry(folder).or_default().push(Symbol::Function(id));
             }
         }
-        let needs = |faces: Vec<Symbol>| graph.reach(faces, |name| boundaries.is_later(name));
+        let needs = |entry_points: Vec<Symbol>| graph.reach(entry_points, |name| boundaries.is_later(name));
         Users {
-            all: graph.rest(|name| boundaries.is_later(name) || names::protocol(name).is_some()),
-            each: faces.into_iter().map(|(folder, faces)| (folder, needs(faces))).collect(),
+            all: graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some()),
+            each: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
         }
     }
 
-    /// The part of something that leaves the rest.
+    /// The chunk for a symbol that leaves the main module.
     fn home(&self, symbol: Symbol, name: &str) -> String {
         if self.all.contains(&symbol) {
             return ALWAYS[LINKED].to_owned();
@@ -187,42 +190,42 @@ fn merge_small_shared(module: &Module, functions: &mut BTreeMap<FunctionId, Stri
     }
 }
 
-/// What several parts have in common: the part itself or, if all are of one family, that.
-fn common(parts: &Folders) -> Option<String> {
-    let first = parts.first()?;
+/// The only chunk in the set or, if all are in one family, that family's chunk.
+fn common(chunks: &Folders) -> Option<String> {
+    let first = chunks.first()?;
     let family = first.split('/').next()?;
-    let is_of_family = |part: &&str| part.split('/').next() == Some(family);
-    match parts.len() {
+    let is_of_family = |chunk: &&str| chunk.split('/').next() == Some(family);
+    match chunks.len() {
         1 => Some((*first).to_owned()),
-        _ => parts.iter().all(is_of_family).then(|| family.to_owned()),
+        _ => chunks.iter().all(is_of_family).then(|| family.to_owned()),
     }
 }
 
-/// Whether a part is of several protocols.
-fn is_shared(part: &str) -> bool {
-    !ALWAYS.contains(&part) && (!part.contains('/') || part.starts_with(names::SHARED))
+/// Whether several protocols share a chunk.
+fn is_shared(chunk: &str) -> bool {
+    !ALWAYS.contains(&chunk) && (!chunk.contains('/') || chunk.starts_with(names::SHARED))
 }
 
-/// Into which parts each piece goes that does not stay.
+/// The chunks of each piece that leaves the main module.
 fn pieces(
     graph: &Graph,
-    rest: &HashSet<Symbol>,
+    main_module: &HashSet<Symbol>,
     functions: &BTreeMap<FunctionId, String>,
 ) -> BTreeMap<Piece, BTreeSet<String>> {
     let mut owners: BTreeMap<&str, Vec<Symbol>> = BTreeMap::new();
-    for (id, part) in functions {
+    for (id, chunk) in functions {
         let used = graph.used_by(Symbol::Function(*id)).filter(|used| used.function().is_none());
-        owners.entry(part).or_default().extend(used);
+        owners.entry(chunk).or_default().extend(used);
     }
     let mut users: BTreeMap<Piece, Folders> = BTreeMap::new();
     for (owner, used) in owners {
-        for piece in graph.reach_pieces(used).filter(|piece| !rest.contains(&Symbol::Piece(*piece))) {
+        for piece in graph.reach_pieces(used).filter(|piece| !main_module.contains(&Symbol::Piece(*piece))) {
             users.entry(piece).or_default().insert(owner);
         }
     }
     let of_functions: Folders = functions.values().map(String::as_str).collect();
-    let homes = |users: &Folders| match common(users).filter(|part| of_functions.contains(part.as_str())) {
-        Some(part) => BTreeSet::from([part]),
+    let homes = |users: &Folders| match common(users).filter(|chunk| of_functions.contains(chunk.as_str())) {
+        Some(chunk) => BTreeSet::from([chunk]),
         None if users.contains(ALWAYS[LINKED]) => BTreeSet::from([ALWAYS[LINKED].to_owned()]),
         None => users.iter().map(|user| (*user).to_owned()).collect(),
     };

@@ -1,22 +1,22 @@
-//! Who refers to what, as the linker left it in the page's module (`--emit-relocs`, see `build.rs`).
+//! References between functions and data, read from the linker's relocations (`--emit-relocs`, see `build.rs`).
 //!
-//! The module that is divided is a later one, from which wasm-bindgen has dropped this, with its functions numbered anew.
-//! What joins the two are the functions' names and the addresses of data, which stay.
+//! The module that is split is wasm-bindgen's output, which has no relocations and renumbered functions. Function names
+//! and data addresses are unchanged, and connect the two.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use wasmparser::{DataKind, KnownCustom, Linking, Name, Operator, Parser, Payload, RelocationEntry, SymbolInfo};
 
-/// Segments of this name hold what nothing ever writes: only such data can come later, as it comes once more where a
-/// part is loaded twice.
+/// The prefix of read-only segments. Only these can move to a chunk, because loading a chunk twice initialises its data
+/// again.
 const CONSTANT: &str = ".rodata";
 
-/// The place of a panic in the sources is so many bytes: address and length of its file's name, line, column.
+/// The size of a panic location: the file name's address and length, the line and the column.
 const LOCATION_BYTES: usize = 16;
-/// How that name ends. No text of the program has a zero at its end.
+/// The suffix of a location's file name. No other string in the program ends in a NUL.
 const LOCATION_FILE_END: &[u8] = b".rs\0";
 
-/// A piece of data that is referred to as a whole, by its place among those of a module.
+/// The index of a piece: a range of data that is referenced as a unit.
 pub type Piece = usize;
 
 /// What a function or a piece of data refers to.
@@ -41,19 +41,19 @@ enum Target {
     Piece(Piece),
 }
 
-/// Who refers to what in a module.
+/// The references within a module.
 pub struct References {
-    /// By function's name.
+    /// By function name.
     pub functions: BTreeMap<String, Uses>,
     /// By piece of data.
     pub pieces: Vec<Uses>,
-    /// Where each piece stands in memory, in this order, without overlaps.
+    /// The memory range of each piece, sorted and disjoint.
     pub places: Vec<Range<u32>>,
     /// Which pieces are never written.
     pub constant: Vec<bool>,
-    /// What is referred to from bytes that belong to no piece.
+    /// References from bytes that belong to no piece.
     pub loose: Uses,
-    /// The places of panics in the sources.
+    /// Panic locations.
     pub locations: BTreeSet<Piece>,
 }
 
@@ -63,15 +63,15 @@ impl References {
     }
 }
 
-/// A module's sections, as far as they matter here.
+/// The relevant sections of a module.
 #[derive(Default)]
 struct Sections<'a> {
     imported: u32,
-    /// By the functions' numbers.
+    /// By function index.
     names: BTreeMap<u32, &'a str>,
-    /// Where in the code section each function's body stands, in order.
+    /// The range of each function's body in the code section, in order.
     bodies: Vec<Range<u32>>,
-    /// Where each segment stands in memory, and in the data section.
+    /// Each segment's memory address, and its range in the data section.
     segments: Vec<(u32, Range<u32>)>,
     segment_bytes: Vec<&'a [u8]>,
     segment_names: Vec<&'a str>,
@@ -104,9 +104,9 @@ fn read(bytes: &[u8]) -> wasmparser::Result<Result<References, String>> {
                     let address = match segment.kind {
                         DataKind::Active { offset_expr, .. } => match offset_expr.get_operators_reader().read()? {
                             Operator::I32Const { value } => value as u32,
-                            _ => return Ok(Err("a segment of data stands at an address that is computed.".to_owned())),
+                            _ => return Ok(Err("a data segment has a computed address.".to_owned())),
                         },
-                        DataKind::Passive => return Ok(Err("a segment of data is passive.".to_owned())),
+                        DataKind::Passive => return Ok(Err("a data segment is passive.".to_owned())),
                     };
                     sections.segments.push((address, start as u32..end as u32));
                     sections.segment_bytes.push(segment.data);
@@ -159,7 +159,7 @@ fn read(bytes: &[u8]) -> wasmparser::Result<Result<References, String>> {
 impl Sections<'_> {
     fn references(&self) -> Result<References, String> {
         if self.in_code.is_empty() || self.symbols.is_empty() {
-            return Err("the linker has left no relocations in it.".to_owned());
+            return Err("the linked module has no relocations.".to_owned());
         }
         let places = self.places();
         let constant = places.iter().map(|place| self.is_constant(place.start)).collect();
@@ -171,7 +171,7 @@ impl Sections<'_> {
         for entry in &self.in_code {
             let Some(target) = self.target(entry, &places)? else { continue };
             let number = self.bodies.partition_point(|body| body.end <= entry.offset);
-            let name = names.get(number).ok_or("a relocation stands behind all code.")?;
+            let name = names.get(number).ok_or("a relocation points past the code section.")?;
             functions.entry(name.clone()).or_default().add(&target);
         }
         for entry in &self.in_data {
@@ -191,7 +191,7 @@ impl Sections<'_> {
         Ok(References { functions, pieces, places, constant, loose, locations })
     }
 
-    /// What stands at a place in memory when the module starts.
+    /// The initial contents of a memory range.
     fn bytes(&self, place: &Range<u32>) -> Option<&[u8]> {
         self.segments.iter().zip(&self.segment_bytes).find_map(|((start, _), bytes)| {
             bytes.get(place.start.checked_sub(*start)? as usize..(place.end - start) as usize)
@@ -199,7 +199,7 @@ impl Sections<'_> {
     }
 
     fn name(&self, function: u32) -> Result<String, String> {
-        let name = self.names.get(&function).ok_or(format!("its function {function} has no name."))?;
+        let name = self.names.get(&function).ok_or(format!("function {function} has no name."))?;
         Ok(rustc_demangle::try_demangle(name).map_or_else(|_| (*name).to_owned(), |name| name.to_string()))
     }
 
@@ -209,18 +209,19 @@ impl Sections<'_> {
         segment.and_then(|segment| self.segment_names.get(segment)).is_some_and(|name| name.starts_with(CONSTANT))
     }
 
-    /// Where symbols say that there is data. Those that overlap are one: the linker lets equal ends of texts share bytes.
+    /// The ranges of the data symbols. Overlapping ones are joined, because the linker merges strings with a common
+    /// suffix.
     fn places(&self) -> Vec<Range<u32>> {
         let mut places: Vec<Range<u32>> = self.symbols.iter().filter_map(|symbol| self.place(symbol)).collect();
         places.sort_by_key(|place| (place.start, place.end));
-        let mut apart: Vec<Range<u32>> = Vec::new();
+        let mut disjoint: Vec<Range<u32>> = Vec::new();
         for place in places {
-            match apart.last_mut() {
+            match disjoint.last_mut() {
                 Some(last) if place.start < last.end => last.end = last.end.max(place.end),
-                _ => apart.push(place),
+                _ => disjoint.push(place),
             }
         }
-        apart
+        disjoint
     }
 
     fn place(&self, symbol: &SymbolInfo) -> Option<Range<u32>> {
@@ -229,7 +230,7 @@ impl Sections<'_> {
         (data.size > 0).then(|| start + data.offset..start + data.offset + data.size)
     }
 
-    /// What a relocation refers to; none if it is neither an address of a function nor one of data.
+    /// A relocation's target; `None` unless it is the address of a function or of data.
     fn target(&self, entry: &RelocationEntry, places: &[Range<u32>]) -> Result<Option<Target>, String> {
         use wasmparser::RelocationType::*;
         let symbol = self.symbols.get(entry.index as usize);
@@ -240,14 +241,14 @@ impl Sections<'_> {
             (MemoryAddrSleb | MemoryAddrLeb | MemoryAddrI32, Some(symbol)) => {
                 self.place(symbol).and_then(|place| piece_at(places, place.start)).map(Target::Piece)
             }
-            // Calls are read from the instructions, and the others name nothing that could leave.
+            // Calls are read from the instructions, and the other kinds name nothing that can move.
             (FunctionIndexLeb | TypeIndexLeb | GlobalIndexLeb | TableNumberLeb, _) => None,
-            (kind, _) => return Err(format!("a relocation of kind {kind:?} is not known here.")),
+            (kind, _) => return Err(format!("unsupported relocation kind {kind:?}.")),
         })
     }
 }
 
-/// The piece in which an address lies.
+/// The piece that contains an address.
 fn piece_at(places: &[Range<u32>], address: u32) -> Option<Piece> {
     let after = places.partition_point(|place| place.start <= address);
     (after > 0 && places[after - 1].contains(&address)).then(|| after - 1)

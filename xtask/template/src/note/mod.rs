@@ -1,98 +1,99 @@
 //! # Note
 //!
-//! **The problem.** A client wants something to be kept, and what it sends may get lost, or the answer.
+//! **The problem.** A client wants to store a note, but the request or the response may be lost.
 //!
-//! **The idea.** The server answers once it has it on its disk. The client sends again until it hears so.
+//! **The idea.** The server acknowledges only after an fsync. The client retries until it gets the acknowledgement, and
+//! the server deduplicates retries by ID.
 //!
-//! **What can go wrong.** Nothing that another attempt does not mend, as long as the server comes back.
+//! **What can go wrong.** The client retries forever if the server never comes back.
 
 use faultline_components::timing::{FSYNC, LATENCY};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 
-// What travels and what is waited for. The comment is what the page says of it, in English; the attribute has the word that
-// links use, and the Chinese. Each is about its first field.
+// Messages, timers and records. The doc comment is the English gloss in the app; the attribute has the name used in
+// links, then the Chinese label and gloss. The first field is the subject, as in `put.1`.
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// The client wants this kept.
-    #[request("keep", "保存（keep）", "客户端请求保存这条内容。")]
-    Keep { number: u32 },
-    /// It is on the server's disk.
-    #[word("kept", "已保存（kept）", "这条内容已在服务器落盘。")]
-    Kept { number: u32 },
+    /// The client asks the server to store a note.
+    #[request("put", "写入（put）", "客户端请求服务器保存一条便签。")]
+    Put { id: u32 },
+    /// The server confirms that the note is durable.
+    #[word("ack", "确认（ack）", "服务器确认便签已落盘。")]
+    Ack { id: u32 },
 }
 
-/// The client has waited long enough for an answer.
+/// The client's timeout for a response.
 #[derive(Clone, Debug, Serialize, Named)]
-#[word("again", "重发", "客户端等答复超时，再发一次。")]
-pub struct Again(u32);
+#[word("timeout", "超时", "客户端等待响应超时。")]
+pub struct Timeout(u32);
 
-/// What the server was asked to keep.
+/// A note in the server's log.
 #[derive(Clone, Debug, Serialize, Named)]
-#[word("written", "已写入（written）", "服务器要保存的内容。")]
+#[word("written", "已写入（written）", "服务器日志中的一条便签。")]
 pub struct Written {
-    number: u32,
+    id: u32,
 }
 
-// What may be set: the page makes a form of it.
+// The parameters. The app generates its settings form from them.
 
 settings! {
     pub struct Settings {
-        patience: Span = time("patience", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
-            .named("Patience", "等待时长")
-            .help("How long the client waits before it sends again.", "客户端等多久没有答复就重发。"),
+        timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
+            .named("Client timeout", "客户端超时")
+            .help("How long the client waits before it retries.", "客户端等待多久没有响应就重试。"),
         latency: Span = LATENCY,
         fsync: Span = FSYNC,
     }
 }
 
-// Who does what: a state, what is durable, and one function for each thing that can happen.
+// The roles. Each has volatile state, durable state and a handler for each kind of event.
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);
-/// The only thing to keep.
-const NUMBER: u32 = 1;
+/// The ID of the only note.
+const NOTE_ID: u32 = 1;
 
 #[derive(Clone, Serialize)]
 pub struct Client {
     #[serde(skip)]
-    patience: Span,
-    is_answered: bool,
+    timeout: Span,
+    is_acknowledged: bool,
 }
 
 impl Client {
-    fn ask(&self, turn: &mut Turn<Client>) {
-        turn.send(SERVER, Message::Keep { number: NUMBER });
-        turn.set(Again(NUMBER), self.patience);
+    fn send_request(&self, turn: &mut Turn<Client>) {
+        turn.send(SERVER, Message::Put { id: NOTE_ID });
+        turn.set(Timeout(NOTE_ID), self.timeout);
     }
 }
 
 impl Role for Client {
     type Message = Message;
-    type Timer = Again;
+    type Timer = Timeout;
     type Durable = Diskless;
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Client>) -> Client {
-        let client = Client { patience: settings.patience, is_answered: false };
-        client.ask(turn);
+        let client = Client { timeout: settings.timeout, is_acknowledged: false };
+        client.send_request(turn);
         client
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Client>) {
-        if let Message::Kept { number } = *message {
-            self.is_answered = true;
-            turn.cancel(Again(number));
+        if let Message::Ack { id } = *message {
+            self.is_acknowledged = true;
+            turn.cancel(Timeout(id));
         }
     }
 
-    fn fire(&mut self, _timer: &Again, turn: &mut Turn<Client>) {
-        self.ask(turn);
+    fn fire(&mut self, _timer: &Timeout, turn: &mut Turn<Client>) {
+        self.send_request(turn);
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        match self.is_answered {
+        match self.is_acknowledged {
             true => Face::new("Done", "已完成", Mood::Idle),
             false => Face::new("Waiting", "等待响应", Mood::Waiting),
         }
@@ -104,7 +105,7 @@ pub struct Server;
 
 impl Role for Server {
     type Message = Message;
-    type Timer = Again;
+    type Timer = Timeout;
     type Durable = Records<Written>;
     type Setup = Settings;
 
@@ -113,12 +114,12 @@ impl Role for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Server>) {
-        let Message::Keep { number } = *message else { return };
-        if !turn.disk().0.iter().any(|written| written.number == number) {
-            turn.write(Written { number });
+        let Message::Put { id } = *message else { return };
+        if !turn.disk().0.iter().any(|written| written.id == id) {
+            turn.write(Written { id });
             turn.fsync();
         }
-        turn.send(from, Message::Kept { number });
+        turn.send(from, Message::Ack { id });
     }
 
     fn face(&self, disk: &Records<Written>) -> Face {
@@ -129,22 +130,22 @@ impl Role for Server {
     }
 }
 
-// What is judged at every step, and said in one sentence.
+// The properties, which are checked after every step.
 
-const ANSWERED: Claim = eventually("answered", "The client gets its answer", "客户端最终得到答复")
-    .so_far("The client has no answer yet", "客户端还没得到答复")
-    .broken("The client got no answer", "客户端一直没得到答复")
-    .held("The client has its answer", "客户端得到了答复")
-    .source("RFC 9110, §9.2.2: what is idempotent can be repeated when no answer comes");
+const ANSWERED: Claim = eventually("answered", "The client eventually gets a response", "客户端最终收到响应")
+    .so_far("The client has no response yet", "客户端尚未收到响应")
+    .broken("The client got no response", "客户端一直没有收到响应")
+    .held("The client got a response", "客户端收到了响应")
+    .source("RFC 9110, §9.2.2: an idempotent request can be retried if no response arrives");
 
 fn answered(_: &mut (), view: &View) -> Judgement {
     match view.node::<Client>(CLIENT) {
-        Some((Some(client), _)) if client.is_answered => Judgement::Met,
-        _ => Judgement::Pending(Text::new("the client waits for its answer", "客户端在等答复")),
+        Some((Some(client), _)) if client.is_acknowledged => Judgement::Met,
+        _ => Judgement::Pending(Text::new("the client is waiting for a response", "客户端正在等待响应")),
     }
 }
 
-/// The protocol of this folder.
+/// The protocol definition.
 pub struct Note;
 
 faultline_protocol::scenarios!(Note, "note");
@@ -155,12 +156,12 @@ impl Definition for Note {
     const FAMILY: Family = Family::Transactions;
     const NAME: Text = Text::new("Note", "便签");
     const SUMMARY: Text = Text::new(
-        "The server keeps what a client sends, and the client repeats it until it hears so.",
-        "服务器保存客户端发来的内容；客户端没听到答复就一直重发。",
+        "The server stores a note, and the client retries until it is acknowledged.",
+        "服务器保存便签；客户端不断重试，直到收到确认。",
     );
-    const MODELLED: &'static [Text] = &[Text::new("Messages that get lost, and a disk.", "会丢失的消息，以及磁盘。")];
+    const MODELLED: &'static [Text] = &[Text::new("Message loss and durable storage.", "消息丢失与持久化。")];
     const NOT_MODELLED: &'static [Text] = &[Text::new("More than one client.", "多个客户端。")];
-    const TERMS: &'static [Term] = terms![Message::TERMS, Written::TERMS, Again::TERMS];
+    const TERMS: &'static [Term] = terms![Message::TERMS, Written::TERMS, Timeout::TERMS];
     const PROPERTIES: &'static [Property] = &[ANSWERED.watched(|| watching((), answered))];
     const ENTRIES: &'static [Entry] = scenarios::ENTRIES;
 
@@ -177,9 +178,9 @@ impl Definition for Note {
     fn cards(moment: &Moment, _world: &World, _settings: &Settings) -> Vec<Card> {
         let view = moment.view();
         let client = view.node::<Client>(CLIENT).and_then(|(client, _)| client);
-        let response = client.filter(|client| client.is_answered).map(|_| Text::new("kept", "已保存"));
+        let response = client.filter(|client| client.is_acknowledged).map(|_| Text::new("ack", "确认"));
         let stored = view.node::<Server>(SERVER).map_or(0, |(_, disk)| disk.0.len());
-        let band = Band::new(BandKind::Value, Text::new("note on disk", "内容已落盘"), Text::new("on disk", "已落盘"));
+        let band = Band::new(BandKind::Value, Text::new("note on disk", "便签已落盘"), Text::new("on disk", "已落盘"));
         vec![
             Card::new(Icon::Client).optional(Text::new("response", "响应"), response),
             Card::new(Icon::Database)
@@ -188,22 +189,22 @@ impl Definition for Note {
         ]
     }
 
-    /// What each arrow says.
+    /// The label of each message's arrow.
     fn label(message: &trace::Message, _moment: &Moment, _settings: &Settings) -> Option<MessageLabel> {
         Some(match message.payload.get()? {
-            Message::Keep { .. } => {
-                MessageLabel::new(Text::new("keep this note", "保存这条内容"), Text::new("keep", "保存"))
-            }
-            Message::Kept { .. } => MessageLabel::of(Text::new("kept", "已保存")),
+            Message::Put { .. } => MessageLabel::new(Text::new("put note", "写入便签"), Text::new("put", "写入")),
+            Message::Ack { .. } => MessageLabel::of(Text::new("ack", "确认")),
         })
     }
 
-    /// More than the arrow says, where there is more to say.
+    /// Narrates an event; `None` falls back to the generic text. Nodes are called by their display names, and
+    /// `{node:#}` inserts the Chinese name in the Chinese literal.
     fn narrate(moment: &Moment) -> Option<Text> {
-        let Message::Keep { .. } = moment.delivered()? else { return None };
-        Some(Text::new(
-            "The server answers only when it is on its disk: who hears the answer can rely on it",
-            "服务器落盘之后才答复：听到答复，就可以放心",
+        let Message::Put { .. } = moment.delivered()? else { return None };
+        let (client, server) = (moment.display_name(CLIENT), moment.display_name(SERVER));
+        Some(say!(
+            "{server} acknowledges the note to {client} only once it is on disk",
+            "{server:#}在便签落盘后才向{client:#}返回确认"
         ))
     }
 }
