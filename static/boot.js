@@ -184,9 +184,7 @@
   async function preface(address) {
     if (!isElsewhere) return seen;
     const id = /^#1[/]([\w-]+)/.exec(address)?.[1];
-    // The front page's protocol is in the main module, and has no part.
-    const protocols = parts.length ? ["redis-lock", ...parts.map(({ name }) => name)] : [];
-    if (isKept || !plain.test(address.slice(1)) || !protocols.some((name) => id?.startsWith(`${name}-`))) return undefined;
+    if (isKept || !plain.test(address.slice(1)) || !parts.some(({ name }) => id?.startsWith(`${name}-`))) return undefined;
     const own = /lang=(en|zh)/.exec(address)?.[1] ?? root.lang;
     const response = await fetch(new URL(`s/${id}/${/^zh/.test(own) ? "zh/" : ""}`, keeper));
     const page = new DOMParser().parseFromString(response.ok ? await response.text() : "", "text/html");

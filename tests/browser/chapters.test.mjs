@@ -79,9 +79,9 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await page.getByRole("button", { name: "The write succeeds and overwrites Client 2's data" }).click();
   assert.ok(await page.locator(".because").isHidden());
   for (let step = 2; step < 4; step++) await page.keyboard.press("Enter");
-  await page.locator(".because", { hasText: "You were right" }).waitFor();
+  await page.locator(".because", { hasText: "Correct." }).waitFor();
   await tears(page, "guess").waitFor();
-  await page.getByRole("button", { name: "How is it cured?" }).click();
+  await page.getByRole("button", { name: "How do you fix it?" }).click();
 
   await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
   assert.equal(await tears(page, "cure").count(), 0);
@@ -139,7 +139,7 @@ test("with the n-th server about one key in n moves on the ring", async () => {
 test("the search runs in the browser, draws what it tries, and shows what it finds", async () => {
   const visit = await chapter("redis-lock", phone);
   const { page } = visit;
-  const ask = page.getByRole("button", { name: "Try the faults" });
+  const ask = page.getByRole("button", { name: "Search for a counterexample" });
   await visit.context.route("**/worker_loader.js", (route) => route.abort(), { times: 1 });
   await ask.tap();
   await headline(page, "search", "check the connection");
@@ -163,10 +163,10 @@ test("the run judges a task, the search solves it, and the solution is a link", 
   await page.getByRole("button", { name: "Crash Client 1" }).click();
   await headline(page, "task", "Not yet");
   assert.ok(await page.locator(".judging a").isHidden());
-  await page.getByRole("button", { name: "Let the search solve it" }).click();
+  await page.getByRole("button", { name: "Find a solution for me" }).click();
   await headline(page, "task", "Solved");
   await tears(page, "task").waitFor();
-  await page.getByRole("link", { name: "Send your solution" }).click();
+  await page.getByRole("link", { name: "Share your solution" }).click();
   await page.getByText("Link copied").waitFor();
   const friend = await open(browser, await page.evaluate(() => navigator.clipboard.readText()));
   await friend.page.locator(".verdict-line .violated").waitFor();
@@ -179,7 +179,7 @@ test("the top of a chapter leads to its sections, shares its link and opens the 
   const { page } = visit;
   const missing = (links) => links.map(({ hash }) => hash).filter((hash) => !document.querySelector(hash));
   assert.deepEqual(await page.locator(".chapter-contents a").evaluateAll(missing), []);
-  await page.getByRole("link", { name: "In thirty seconds" }).tap();
+  await page.getByRole("link", { name: "Thirty-second answer" }).tap();
   await page.waitForFunction(() => document.querySelector("#answer").getBoundingClientRect().top < innerHeight / 2);
 
   await page.getByRole("button", { name: "Share", exact: true }).tap();
@@ -257,7 +257,7 @@ test("while a chapter asks for a guess, its picture shows nothing of the future"
 
 test("a post has a chapter whole or one stage of it, and that stores nothing", async () => {
   const author = await chapter("tcc");
-  await author.page.getByText("Put this chapter in your post").click();
+  await author.page.getByText("Embed this chapter").click();
   const whole = await author.page.locator("#embed textarea").inputValue();
   await author.page.locator("#embed select").selectOption("guess");
   const stage = await author.page.locator("#embed textarea").inputValue();

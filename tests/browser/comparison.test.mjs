@@ -85,7 +85,7 @@ test("a comparison speaks both languages, stands in a frame, and says it where t
 test("the table of contents leads to a comparison", async () => {
   const visit = await laboratory(browser, site, "");
   const { page } = visit;
-  await page.getByRole("button", { name: "Runs: Redis or ZooKeeper?" }).click();
+  await page.getByRole("button", { name: "Scenarios: Redis or ZooKeeper?" }).click();
   await page.locator(".contents a[href*='compare/locks']").click();
   await question(page).filter({ hasText: "Redis or ZooKeeper" }).waitFor();
   visit.assertQuiet();

@@ -159,7 +159,7 @@ test("links of the post lead the frame without any script, and build nothing ane
     await frame.locator(".now", { hasText: "· 1 ms" }).waitFor();
     await frame.locator("#play").click();
     await frame.locator(".now", { hasText: "· 2.5 ms" }).waitFor();
-    await until(page, "it ends where the range does", () => frame.locator("#play").getAttribute("aria-label").then((name) => /Play|Again/.test(name)));
+    await until(page, "it ends where the range does", () => frame.locator("#play").getAttribute("aria-label").then((name) => /Play|Replay/.test(name)));
     await go("view");
     await frame.locator("#section table").waitFor();
     // It was the same page all along; it is a frame still, and what could not be broken cannot be.

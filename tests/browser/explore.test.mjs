@@ -17,7 +17,7 @@ test("a correct protocol, asked from the start: nothing breaks, and what was cov
     await page.locator("input[value=start]").check();
     await page.locator("#explore-start").click();
     const said = await answered(page);
-    assert.match(said, /Nothing broke in [\d,]+ runs with at most 2 crashes or lost messages( in the first [\d.]+ \w+)?, each watched (for [\d.]+ \w+|to its end); not a proof beyond that; not searched: restarts/);
+    assert.match(said, /No violation in [\d,]+ runs with at most 2 crashes or dropped messages( in the first [\d.]+ \w+)?, each (simulated for [\d.]+ \w+|run to completion); not a proof beyond that; not searched: restarts/);
     assert.ok(visit.requests.some(asksForWorker), "the worker searched");
     assert.equal(await page.locator("#speech").innerText(), said);
     assert.ok(await page.locator("#explore-more").isVisible(), "one fault more is offered");
@@ -50,14 +50,14 @@ test("a search is stopped at once, and another can follow", async () => {
     await page.locator("#explore-number").selectOption({ label: "1 fault" });
     for (const kind of ["restart", "delay", "twice", "cut", "pause"]) await page.locator(`input[value=${kind}]`).uncheck();
     await page.locator("#explore-start").click();
-    await page.waitForFunction(() => /Nothing broke/.test(document.querySelector("#explore-answer")?.textContent));
+    await page.waitForFunction(() => /No violation/.test(document.querySelector("#explore-answer")?.textContent));
   });
 });
 
 test("the advanced search offers what the scenario is about, also where the run has none of it any more", async () => {
   await visiting("1/redis-lock-late-but-first?t=0ms&view=explore", async (page) => {
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /with at most 1 crash, lost message or pause|It can: /);
+    assert.match(await answered(page), /with at most 1 crash, dropped message or pause|Counterexample found:/);
     assert.deepEqual(await page.locator("input[name=kind]:checked").evaluateAll((all) => all.map(({ value }) => value)), ["crash", "drop", "pause"]);
   });
 });
@@ -67,9 +67,9 @@ test("that a run is broken already is said while what else breaks is looked for"
     await page.locator("input[value=pause]").check();
     await page.locator("#explore-number").selectOption({ label: "2 faults in total" });
     await page.locator("#explore-start").click();
-    await page.locator("#explore-answer .outcome.broken", { hasText: "Your run breaks" }).waitFor({ timeout: 10_000 });
+    await page.locator("#explore-answer .outcome.broken", { hasText: "Your run already violates" }).waitFor({ timeout: 10_000 });
     await page.locator("#explore-stop").click();
-    assert.match(await answered(page), /^Your run breaks .* without a further fault\. Incomplete: stopped after/);
+    assert.match(await answered(page), /^Your run already violates .*\. Incomplete: stopped after/);
   });
 });
 
@@ -79,7 +79,7 @@ test("by keys alone: the advanced search after the playhead names its time range
     await page.locator("input[value=here]").check();
     await page.locator("#explore-start").focus();
     await page.keyboard.press("Enter");
-    assert.match(await answered(page), /lost messages between [\d.]+\sms and/);
+    assert.match(await answered(page), /dropped messages between [\d.]+\sms and/);
     await page.locator("#explore-answer").focus();
     await page.keyboard.press("Tab");
     assert.equal(await page.evaluate(() => document.activeElement.id), "explore-more");
@@ -103,7 +103,7 @@ test("where no worker can be had the page searches itself, each way", async () =
     await page.locator("input[value=seeds]").check();
     await page.locator("#explore-seeds").selectOption({ label: "100 seeds" });
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /100 seeds: no property failed/);
+    assert.match(await answered(page), /100 seeds: no violation/);
     assert.deepEqual(visit.requests.filter(asksForWorker), []);
   } finally {
     await visit.close();

@@ -123,7 +123,7 @@ test("a mistake that needs no fault opens like any other, and is said to be enou
       assert.ok((await trial.locator(".added").innerText()).includes(name));
       assert.match(await page.locator("#speech").innerText(), /is violated/);
       await page.locator("#leave-found").click();
-      assert.match(await page.locator(".gallery .outcome").innerText(), /^It can: .* is violated\. The mistake alone is enough\.$/);
+      assert.match(await page.locator(".gallery .outcome").innerText(), /^Counterexample found:.* is violated\. The mistake alone is enough\.$/);
     });
   }
 });

@@ -119,7 +119,7 @@ for (const [name, act, result] of [
   ["a press on the switch", (page) => page.getByRole("button", { name: "With fencing" }).click(), "#redis-lock-pause-fenced[aria-pressed=true]"],
   ["a press on Replay", (page) => page.getByRole("button", { name: "Replay" }).click(), "#play:has-text('Pause')"],
   ["a press on a node", (page) => page.locator(".flow:visible").click({ position: { x: 100, y: 80 } }), ".popover"],
-  ["unfolding a topic", (page) => page.getByRole("button", { name: "Runs: Saga" }).click(), ".family ul a[href*=saga]"],
+  ["unfolding a topic", (page) => page.getByRole("button", { name: "Scenarios: Saga" }).click(), ".family ul a[href*=saga]"],
   ["a search", (page) => page.getByRole("searchbox").fill("heuristic"), "a.entry"],
 ]) {
   test(`${name} before the app has loaded takes effect afterwards`, async () => {

@@ -63,7 +63,7 @@ test("a worker that gets no more memory dies; that is said, and a fresh one answ
     await page.locator("input[value=restart]").check();
     await page.locator("#explore-start").click();
     const said = await answered(page);
-    assert.match(said, /ended without an answer.*no more memory/);
+    assert.match(said, /ended without a result.*out of memory/);
     assert.equal(await page.locator("#speech").innerText(), said);
     assert.ok(visit.complaints.length > 0 && visit.complaints.every((told) => /unreachable|memory|allocation|Aborted/i.test(told)), visit.complaints.join("\n"));
 
@@ -71,7 +71,7 @@ test("a worker that gets no more memory dies; that is said, and a fresh one answ
     await page.locator("input[value=restart]").uncheck();
     await page.locator("#explore-number").selectOption({ label: "1 fault" });
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /Nothing broke/);
+    assert.match(await answered(page), /No violation/);
     assert.equal(site.requests.filter(({ path }) => /worker.*\.wasm$/.test(path)).length, 2, "the worker was fetched again");
   } finally {
     await visit.close();
@@ -89,10 +89,10 @@ test("a budget of memory that is used up is an answer: the same worker goes on",
     await page.locator("#explore-memory").selectOption({ label: "16 MB" });
     for (const kind of ["restart", "twice"]) await page.locator(`input[value=${kind}]`).check();
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /used up its memory after [\d,]+ states/);
+    assert.match(await answered(page), /reached its memory limit after [\d,]+ states/);
     await page.locator("#explore-states").selectOption({ label: "10,000 states" });
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /used up its states after 10,000 states/);
+    assert.match(await answered(page), /reached its state limit after 10,000 states/);
     assert.equal(site.requests.filter(({ path }) => /worker.*\.wasm$/.test(path)).length, 1);
     visit.assertQuiet();
   } finally {

@@ -59,7 +59,7 @@ test("a click on a message's label opens its fault menu", () =>
     const { x, y, width, height } = await page.locator("#flow text.label.request", { hasText: "prepare" }).first().boundingBox();
     for (const share of [0.1, 0.9]) {
       await page.mouse.click(x + width * share, y + height / 2);
-      await page.locator(".popover [role=menuitem]:focus", { hasText: "Lose it" }).waitFor();
+      await page.locator(".popover [role=menuitem]:focus", { hasText: "Drop" }).waitFor();
       await page.keyboard.press("Escape");
     }
   }));

@@ -203,7 +203,7 @@ test("a crash by pointing blocks the databases, and the link replays it elsewher
   assert.equal(await page.locator(".faults .fault .notation").first().inputValue().then((text) => text.startsWith("crash=c@")), true);
   await press(page, "End");
   const standing = await checked(page);
-  assert.match(standing, /(doubt|answer)[^]*not by the end/i);
+  assert.match(standing, /(doubt|answer)[^]*not met by the end/i);
   await page.locator("#share").click();
   const shared = await copiedLink(page);
   assert.match(shared, /digest=[0-9a-f]{8}/);
@@ -244,13 +244,13 @@ test("undo takes an edit back and redo makes it again", async () => {
 });
 
 const byPointing = [
-  ["Lose power", /power=/],
+  ["Power loss", /power=/],
   ["Pause", /pause=/],
-  ["Cut it off", /cut=/],
-  ["Let nothing out", /oneway=/],
-  ["Slow its links", /slow=/],
-  ["ahead", /jump=.*\+30s/],
-  ["run 10 % fast", /rate=.*\+100000/],
+  ["Isolate (partition)", /cut=/],
+  ["Block outbound messages", /oneway=/],
+  ["Slow network", /slow=/],
+  ["Clock jump: +30 s", /jump=.*\+30s/],
+  ["Clock drift: 10% fast", /rate=.*\+100000/],
 ];
 for (const [name, written] of byPointing) {
   test(`a node can be broken by pointing: ${name}`, async () => {
@@ -264,9 +264,9 @@ for (const [name, written] of byPointing) {
 }
 
 const messages = [
-  ["Lose it", /drop=/],
-  ["Delay it by 4", /delay=/],
-  ["Deliver it twice", /twice=/],
+  ["Drop", /drop=/],
+  ["Delay by 4", /delay=/],
+  ["Duplicate", /twice=/],
 ];
 for (const [name, written] of messages) {
   test(`an arrow can be broken by clicking on it: ${name}`, async () => {
@@ -291,7 +291,7 @@ async function clickDatagram(page) {
   for (let x = 100; x < 600; x += 12) {
     await page.mouse.click(coordinator.x + coordinator.width + x, y);
     if ((await page.locator(".popover").count()) === 0) continue;
-    if ((await page.locator("[role=menuitem]", { hasText: "Lose it" }).count()) > 0) return;
+    if ((await page.locator("[role=menuitem]", { hasText: "Drop" }).count()) > 0) return;
     await page.keyboard.press("Escape");
   }
   assert.fail("no datagram was hit");

@@ -15,7 +15,7 @@ test("every order: the page covers as many states as the command line, and says 
     assert.equal(await page.locator("input[value=delay]").count(), 0, "without time there is nothing to delay");
     await page.locator("#explore-start").click();
     const said = await answered(page);
-    assert.match(said, /Nothing broke in all runs of \d nodes with at most 2 crashes or lost messages, in whatever order: [\d,]+ states; not a proof beyond that/);
+    assert.match(said, /No violation in all interleavings of \d nodes with at most 2 crashes or dropped messages: [\d,]+ states; not a proof beyond that/);
     assert.equal(await page.locator("#speech").innerText(), said);
     const figures = await page.locator("#explore-answer .figures").innerText();
     for (const name of ["States", "States per second", "Depth", "Frontier", "Memory"]) assert.ok(figures.includes(name), name);
@@ -45,7 +45,7 @@ test("every order: a bound that is used up is named, and a search can be stopped
     await by(page, "orders");
     await page.locator("#explore-states").selectOption({ label: "10,000 states" });
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /used up its states after 10,000 states/);
+    assert.match(await answered(page), /reached its state limit after 10,000 states/);
     await page.locator("#explore-states").selectOption({ label: "100,000,000 states" });
     await page.locator("input[value=restart]").check();
     await page.locator("#explore-start").click();
@@ -54,7 +54,7 @@ test("every order: a bound that is used up is named, and a search can be stopped
     assert.match(await answered(page), /^Incomplete: stopped after [\d,]+ states/);
     await page.locator("#explore-states").selectOption({ label: "10,000 states" });
     await page.locator("#explore-start").click();
-    await page.waitForFunction(() => /used up its states/.test(document.querySelector("#explore-answer .outcome")?.textContent ?? ""));
+    await page.waitForFunction(() => /reached its state limit/.test(document.querySelector("#explore-answer .outcome")?.textContent ?? ""));
   });
 });
 
@@ -63,7 +63,7 @@ test("many seeds: distributions as charts and as a table, and a share that fails
   await visiting(`${link}&view=explore`, async (page) => {
     await by(page, "seeds");
     await page.locator("#explore-start").click();
-    assert.match(await answered(page), /1,000 seeds: “.+” failed in [\d.]+ % of the runs/);
+    assert.match(await answered(page), /1,000 seeds: “.+” was violated in [\d.]+ % of the runs/);
     const charts = page.locator(".survey .chart");
     assert.ok((await charts.count()) > 0);
     for (const chart of await charts.all()) {

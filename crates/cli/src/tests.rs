@@ -205,7 +205,7 @@ fn explore_links_to_a_counterexample() {
 fn explore_reports_its_coverage() {
     let (code, out, err) = cli_with_catalogue(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
-    assert!(out.contains("with at most 1 crash, each watched for 5 s; not a proof beyond that"), "{out}");
+    assert!(out.contains("with at most 1 crash, each simulated for 5 s; not a proof beyond that"), "{out}");
     let from = ["explore", "2pc", "--from", "1/2pc?until=5s&crash=c@4ms&t=1s", "--steps", "9999", "--json"];
     let report: Value = serde_json::from_str(&cli_with_catalogue(&from).1).unwrap();
     assert_eq!((&report["from_us"], &report["at_most"]), (&1_000_000.into(), &2.into()));
@@ -285,7 +285,7 @@ fn explore_walks_by_exchanges() {
     assert!(run.contains("violated  one-leader"), "{run}");
     let (code, out, err) = cli_with_catalogue(&["explore", "raft", "--by", "exchanges", "--steps", "1000"]);
     assert_eq!((code, err.as_str()), (FINE, ""));
-    assert!(out.contains("not-judged    one-leader\n") && out.contains("Nothing broke in"), "{out}");
+    assert!(out.contains("not-judged    one-leader\n") && out.contains("No violation in"), "{out}");
     for (arguments, part) in [
         (&["explore", "raft", "--by", "chance"][..], "'chance'"),
         (&["explore", "raft", "--faults", "crash", "--steps", "9"], "--by exchanges"),

@@ -30,7 +30,7 @@ pub fn compile(tree: &Tree) -> Result<String> {
 fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
     let sections = ["calm", "guess", "cure", "table", "search", "further", "task", "follow-up"];
     node.with_keys(&[&["name", "question", "begins", "answer", "terms"][..], &sections].concat())?;
-    node.optional("terms").map_or(Ok(()), |terms| check_terms(node.get("answer")?, terms))?;
+    check_terms(node.get("answer")?, node.get("terms")?)?;
     let texts = texts(node, &["name", "question", "begins", "answer"])?;
     let calm = story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?;
     let (guess, cure) = (guess(tree, node.get("guess")?)?, cure(tree, node.get("cure")?)?);
@@ -99,7 +99,7 @@ fn cure(tree: &Tree, node: Node) -> Result<String> {
         "Cure {{ {}, run: {}, is_trade_off: {} }}",
         texts(node, &["title", "words", "without", "with"])?,
         tree.link(node.get("run")?)?,
-        node.optional("trade-off").is_some()
+        node.optional("trade-off").map_or(Ok(false), Node::boolean)?
     ))
 }
 

@@ -37,6 +37,7 @@ struct Value {
 enum Kind {
     String(String),
     Integer(i64),
+    Boolean(bool),
     Array(Vec<Value>),
     /// In file order.
     Table(Vec<(String, Value)>),
@@ -83,6 +84,7 @@ fn value_of(value: &Spanned<DeValue>, line: &impl Fn(usize) -> usize) -> Value {
         DeValue::Integer(number) => {
             i64::from_str_radix(number.as_str(), number.radix()).map_or(Kind::Other, Kind::Integer)
         }
+        DeValue::Boolean(value) => Kind::Boolean(*value),
         DeValue::Array(items) => Kind::Array(items.iter().map(|item| value_of(item, line)).collect()),
         DeValue::Table(table) => table_of(table, line),
         _ => Kind::Other,
@@ -147,6 +149,13 @@ impl<'a> Node<'a> {
         match &self.value.kind {
             Kind::String(text) if !text.trim().is_empty() => Ok(text),
             _ => Err(self.error("expected a non-empty string")),
+        }
+    }
+
+    pub fn boolean(self) -> Result<bool> {
+        match self.value.kind {
+            Kind::Boolean(value) => Ok(value),
+            _ => Err(self.error("expected `true` or `false`")),
         }
     }
 

@@ -57,7 +57,7 @@ impl Family {
             Family::Locks => Text::new("Distributed locks", "分布式锁"),
             Family::Balancing => Text::new("Load balancing", "负载均衡"),
             Family::Sessions => Text::new("Sessions", "分布式会话"),
-            Family::Requests => Text::new("Idempotency and order", "幂等与顺序"),
+            Family::Requests => Text::new("Idempotency and ordering", "幂等与顺序"),
             Family::Messaging => Text::new("Messaging", "消息"),
             Family::Replication => Text::new("Replication", "副本与一致性"),
             Family::Caching => Text::new("Caching", "缓存"),

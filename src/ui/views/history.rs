@@ -10,6 +10,7 @@ use faultline::picture::marks::Group;
 use faultline::picture::path::written;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::{Explained, History, Panel};
+use faultline::sim::trace::NodeId;
 use faultline::state::verdict::Standing;
 use web_sys::Element;
 use yew::prelude::*;
@@ -46,7 +47,8 @@ fn ClientHistory(ClientHistoryProps { ctx, index }: &ClientHistoryProps) -> Html
     let container = use_node_ref();
     let space = use_space(&container);
     let steps = use_memo((ctx.run.clone(), *index), |(run, index)| steps(run, *index));
-    let name = |node| ctx.node_name(node);
+    let names: Vec<String> = (0..ctx.run.topology.nodes.len() as u8).map(|node| ctx.node_name(NodeId(node))).collect();
+    let name = |node: NodeId| names.get(node.index()).map_or("?", String::as_str);
     let history = histories(&ctx.scene).nth(*index);
     let shown = history.map(|history| Shown { history, name: &name, language: ctx.language });
     let picture = shown.as_ref().zip(space).map(|(shown, space)| {

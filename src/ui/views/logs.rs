@@ -5,7 +5,7 @@ use super::marks::{marked, rem, use_space};
 use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
-use faultline::picture::log::{Picture, Room, Shown, told};
+use faultline::picture::log::{Picture, Room, Shown, describe};
 use faultline::picture::path::written;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::{Logs, Panel};
@@ -49,17 +49,18 @@ fn Replicas(ReplicasProps { ctx, index }: &ReplicasProps) -> Html {
     let shown = Shown {
         logs,
         before: before.as_ref().and_then(|scene| self::logs(scene).nth(*index)),
-        name: &|node| ctx.node_name(node),
+        name: &|node| ctx.run.topology.name(node),
         now: ctx.at(),
         language: ctx.language,
     };
+    let name = |node| ctx.run.topology.display_name(node);
     let picture = space.map(|space| {
         let room = Room::new(space.width, space.height, logs.servers.len(), *entries);
-        let picture = Picture::of(&shown, &room);
+        let picture = Picture::named(&shown, &room, &name);
         let (width, height) = (written(picture.width), written(picture.height));
         // It scales with the browser's font size, and is hidden until its style sheet has loaded.
         html! {
-            <svg class="replicas" visibility="hidden" role="img" aria-label={ctx.text(&told(&shown))}
+            <svg class="replicas" visibility="hidden" role="img" aria-label={ctx.text(&describe(&shown, &name))}
                 width={rem(picture.width)} height={rem(picture.height)} viewBox={format!("0 0 {width} {height}")}>
                 { for picture.marks().into_iter().map(marked) }
             </svg>

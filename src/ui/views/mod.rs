@@ -86,20 +86,9 @@ impl ViewContext {
         text.in_language(self.language).to_string()
     }
 
-    /// A node's display name in the user's language. It is interned, because the log picture needs `'static` names;
-    /// there are only a few hundred in all.
-    pub fn node_name(&self, node: NodeId) -> &'static str {
-        thread_local! {
-            static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
-        }
-        let name = self.text(&self.run.topology.display_name(node));
-        NAMES.with_borrow_mut(|names| {
-            names.iter().copied().find(|known| *known == name).unwrap_or_else(|| {
-                let name = &*name.leak();
-                names.push(name);
-                name
-            })
-        })
+    /// A node's display name in the user's language.
+    pub fn node_name(&self, node: NodeId) -> String {
+        self.text(&self.run.topology.display_name(node))
     }
 
     /// The time at the playhead.

@@ -87,7 +87,7 @@ test("correct two-phase commit, three participants, up to two crashes, restarts 
           }),
       ),
     );
-    assert.match(await answered(page), /Nothing broke in [\d,]+ runs with at most 2 crashes, restarts or lost messages/);
+    assert.match(await answered(page), /No violation in [\d,]+ runs with at most 2 crashes, restarts or dropped messages/);
   }
   context.diagnostic(`from the press to the answer: ${taken.map((millis) => `${(millis / 1_000).toFixed(2)} s`).join(", ")}; the goal is under 2 s`);
   context.diagnostic(`natively just before: ${native.seconds.toFixed(2)} s`);

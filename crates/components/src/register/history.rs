@@ -2,7 +2,7 @@
 
 use super::calls::{Event, Reply, events, listed};
 use super::{Client, Keeps, Verb};
-use faultline_check::linearizable::{self, Clients, Effort, KeyValueCall, Keys, RegisterAnswer, VersionedAnswer};
+use faultline_check::linearizable::{self, Effort, KeyValueCall, Keys, NamedClients, RegisterAnswer, VersionedAnswer};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Step;
 
@@ -37,9 +37,12 @@ fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, moment: &Moment) ->
     }
     let (keys, effort) = (Keys::default(), &mut Effort::up_to(CONFIGURATIONS_MAX));
     let verdict = linearizable::verdict(&keys, &history, effort);
-    let clients =
-        Clients { all: clients, of_process: &|process| NodeId(process as u8), name: &|node| moment.name(node) };
-    linearizable::shown(&keys, &history, &verdict, clients, effort)
+    let clients = NamedClients {
+        all: clients,
+        of_process: &|process| NodeId(process as u8),
+        display_name: &|node| moment.display_name(node),
+    };
+    linearizable::history_view(&keys, &history, &verdict, clients, effort)
 }
 
 fn register_value(values: &[u32]) -> Option<String> {

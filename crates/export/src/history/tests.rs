@@ -54,7 +54,7 @@ fn a_contradiction_names_its_few_operations_and_what_was_possible() {
         // Two writes of 1 can't explain three separate reads of it.
         (
             "0 write 1 ?, 1 write 1 ?, 2 read 1, 2 write 2, 2 read 1, 2 write 3, 2 read 3, 2 read 1",
-            "No order explains that p2 read 1.",
+            "No linearization explains why p2 read 1.",
             &[0, 1, 2, 3, 4, 5],
             "3",
         ),
@@ -78,7 +78,7 @@ fn the_specification_is_found_and_a_broken_key_comes_first() {
     assert_eq!(opened.otherwise.unwrap().initial.as_deref(), Some("0"));
     assert_eq!(
         file(&format!("{keys}1 :ok :read [b 0]")).unwrap_err().en,
-        "Line 5: process 1 has an answer without a call."
+        "Line 5: process 1 has a response without an invocation."
     );
 }
 

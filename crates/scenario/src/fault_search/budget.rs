@@ -241,11 +241,7 @@ impl Budget {
                     let what = say!("the protocol defines no such fault", "该协议没有定义这种故障");
                     key.bad(what, say!("Write do. and one of {known}", "请写 do. 加上其中之一：{known}"))
                 };
-                declared
-                    .clone()
-                    .find(|declared| declared.key == key.text())
-                    .map(|declared| declared.key)
-                    .ok_or_else(unknown)
+                crate::alias::resolve(key.text(), declared.clone().map(|declared| declared.key)).ok_or_else(unknown)
             });
             let most = most.map(|most| match most.text().parse::<u8>() {
                 Ok(number) if (1..=FAULTS_IN_ALL_MAX).contains(&number) => Ok(number),

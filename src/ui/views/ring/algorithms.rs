@@ -19,7 +19,7 @@ pub struct AlgorithmComparisonProps {
     pub ctx: ViewContext,
     pub algorithms: Algorithms,
     pub ring: HashRing,
-    pub names: Vec<&'static str>,
+    pub names: Vec<String>,
     pub values: Values,
 }
 
@@ -58,7 +58,7 @@ pub fn AlgorithmComparison(
 }
 
 /// The run's algorithm, then a ring-based one if it has no ring, then the others.
-fn algorithm_keys(algorithms: Algorithms, own: &'static str) -> Vec<&'static str> {
+fn algorithm_keys(algorithms: Algorithms, own: &'static str) -> Vec<String> {
     let others = algorithms.0.beside;
     let ring = others.contains(&own).then_some(algorithms.0.with_a_ring);
     let rest = others.iter().copied().filter(|word| *word != own);
@@ -95,13 +95,7 @@ fn use_columns(algorithms: Algorithms, values: &Values, ring: &HashRing, open: b
 /// The length of the longest bar, in pixels.
 const BAR_PX: u32 = 48;
 
-fn table(
-    ctx: &ViewContext,
-    algorithms: Algorithms,
-    ring: &HashRing,
-    names: &[&'static str],
-    columns: &[Column],
-) -> Html {
+fn table(ctx: &ViewContext, algorithms: Algorithms, ring: &HashRing, names: &[String], columns: &[Column]) -> Html {
     let translate = |en, zh| ctx.text(&Text::new(en, zh));
     let head = |(key, _): &Column| html! { <th scope="col" class="number">{ name_of(ctx, algorithms, key) }</th> };
     let most = columns.iter().flat_map(|(_, placement)| &placement.shares).map(|share| share.keys).max().unwrap_or(0);

@@ -8,12 +8,12 @@ use yew::prelude::*;
 
 const DRAWN_MAX: usize = 160;
 
-pub fn lookup(ctx: &ViewContext, names: &[&'static str], table: &Lookup) -> Html {
+pub fn lookup(ctx: &ViewContext, names: &[String], table: &Lookup) -> Html {
     let size = table.now.len();
     let was = |entry: usize| table.before.as_ref().and_then(|before| before.get(entry)).copied();
     let has_changed = |(entry, owner): (usize, &u16)| was(entry).is_some_and(|was| was != *owner);
     let changed = table.now.iter().enumerate().filter(|entry| has_changed(*entry)).count();
-    let name_of = |index: u16| names.get(usize::from(index)).copied().unwrap_or("?");
+    let name_of = |index: u16| names.get(usize::from(index)).map_or("?", String::as_str);
     let shown = size.min(DRAWN_MAX);
     let mut description = match size > shown {
         true => say!("Lookup table: first {shown} of {size} entries", "查找表：共 {size} 项，以下为前 {shown} 项"),

@@ -79,7 +79,7 @@ fn Ring(RingProps { ctx, algorithms, ring }: &RingProps) -> Html {
         let dragged_number = dragged_number.clone();
         use_effect_with(ctx.run.clone(), move |_| dragged_number.set(None));
     }
-    let names: Vec<&'static str> = ring.owners.iter().map(|owner| ctx.node_name(owner.node)).collect();
+    let names: Vec<String> = ring.owners.iter().map(|owner| ctx.node_name(owner.node)).collect();
     let previewed_node = previewed.and_then(|index| {
         let index = usize::from(index);
         ring.owners.get(index).map(|owner| (ctx.run.topology.display_name(owner.node), owner.available))
@@ -188,7 +188,7 @@ fn where_it_differs(run: &Run, from: EventIndex, before: &HashRing) -> Option<Ev
 struct CircularProps {
     ctx: ViewContext,
     ring: HashRing,
-    names: Vec<&'static str>,
+    names: Vec<String>,
     keys: Rc<Keys>,
     placement: Rc<Placement>,
 }

@@ -152,8 +152,8 @@ pub fn moved(moved: Option<Moved>, previewed: Option<(Text, bool)>, keys: usize)
 /// Further moved keys are only counted.
 const LISTED_MAX: usize = 200;
 
-pub fn which(ctx: &ViewContext, names: &[&'static str], keys: &Keys, placement: &Placement) -> Html {
-    let name_of = |index: u16| names.get(usize::from(index)).copied().unwrap_or("?");
+pub fn which(ctx: &ViewContext, names: &[String], keys: &Keys, placement: &Placement) -> Html {
+    let name_of = |index: u16| names.get(usize::from(index)).map_or("?", String::as_str);
     let all = (0..keys.names.len()).filter_map(|key| Some((key, placement.moved_from(key)?)));
     let count = all.clone().count();
     let line = |(key, was): (usize, u16)| {

@@ -83,7 +83,7 @@ impl<'a> Walk<'a> {
 }
 
 /// The walk as a straight line across the panel.
-pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
+pub fn unrolled(walk: &Walk, names: &[String], full: &str) -> Html {
     let far = walk.distance_to(walk.ends().until).max(1.0);
     let at = |until: u64| START + (END - START) * walk.distance_to(until) / far;
     let mut pieces: Vec<(f64, f64, u16, &'static str)> = Vec::new();
@@ -110,7 +110,7 @@ pub fn unrolled(walk: &Walk, names: &[&'static str], full: &str) -> Html {
                 <line class="point" x1={percent(to)} x2={percent(to)} y1="14" y2="26" />
                 if (to - from >= NAME_WIDTH && from.midpoint(to) + NAME_WIDTH <= END) || class == "reached" {
                     <text x={percent(if class == "reached" { to } else { (from + to) / 2.0 })} y="42">
-                        { names.get(owner).copied().unwrap_or("?") }
+                        { names.get(owner).map_or("?", String::as_str) }
                         if class == "past" && to - from >= 1.5 * NAME_WIDTH { { format!(" {full}") } }
                     </text>
                 }
