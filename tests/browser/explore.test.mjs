@@ -98,7 +98,7 @@ test("where no worker can be had the page searches itself, each way", async () =
     for (const way of ["faults", "orders"]) {
       await page.locator(`input[value=${way}]`).check();
       await page.locator("#explore-start").click();
-      assert.match(await answered(page), /Nothing broke/, way);
+      assert.match(await answered(page), /No violation/, way);
     }
     await page.locator("input[value=seeds]").check();
     await page.locator("#explore-seeds").selectOption({ label: "100 seeds" });

@@ -88,7 +88,7 @@ test("a link leads to a part, in a language and a theme, if wanted", async () =>
   assert.equal(await page.locator("#copy-form:enabled").count(), 0);
   assert.equal(await page.locator("#to").getAttribute("aria-invalid"), "true");
   await page.locator("#to").fill("0ms");
-  await said(page, "ends before it begins").waitFor();
+  await said(page, "ends before it starts").waitFor();
   visit.assertQuiet();
   await visit.close();
 });

@@ -59,7 +59,7 @@ pub fn new_protocol(place: &str) -> Outcome {
     say("Testing it, and recording its golden trace and its links");
     let bless = |selection: &[&str]| run(cargo().args(["test", "--quiet"]).args(selection).env("FAULTLINE_BLESS", "1"));
     bless(&["--package", &format!("faultline-{package}"), &names.folder])?;
-    bless(["registry", "links", "references", "subjects"].map(|name| ["--test", name]).as_flattened())?;
+    bless(["registry", "links", "references", "subjects", "docs"].map(|name| ["--test", name]).as_flattened())?;
     println!(
         "\n{own} runs. Read it from top to bottom, and change it step by step.\n\
          See it: cargo xtask serve, then #1/{id}-answer-lost\n\

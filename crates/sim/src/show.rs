@@ -284,7 +284,7 @@ pub enum WaitsOn {
     /// A release notification, with the time at which it retries without one.
     Subscription { until: Option<Instant> },
     /// A watch on the deletion of a queue entry, with that entry's owner.
-    DigestRecorder { entry: String, of: Option<NodeId> },
+    Watch { entry: String, of: Option<NodeId> },
     /// Nothing: it is down, or does not know that it is queued.
     Nothing,
 }
