@@ -48,7 +48,7 @@ fn draw_load(ctx: &ViewContext, load: &Load) -> Html {
     let served = load.in_flight.saturating_sub(load.waiting).min(BLOCKS_MAX - waiting);
     let gone = ctx.text(&Text::new("unavailable", "不可用"));
     html! {
-        <tr key={node} class={classes!((!load.available).then_some("gone"))}>
+        <tr key={node.as_str()} class={classes!((!load.available).then_some("gone"))}>
             <th scope="row">
                 { node }
                 if !load.available { <span class="muted">{ " " }{ gone }</span> }

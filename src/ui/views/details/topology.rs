@@ -205,7 +205,7 @@ fn draw_node(ctx: &ViewContext, map: &Map, plate: f64, node: NodeId) -> Html {
     let selected = matches!(ctx.selection, Selection::Node { node: selected, .. } if selected == node);
     let name = ctx.node_name(node);
     // A long name is condensed to fit its box.
-    let name_width = (letters::width(name) > plate - NAME_MARGIN_PX).then(|| written(plate - NAME_MARGIN_PX));
+    let name_width = (letters::width(&name) > plate - NAME_MARGIN_PX).then(|| written(plate - NAME_MARGIN_PX));
     let lines = wrap(&ctx.text(&word), plate - 28.0);
     let first = y + if lines.len() > 1 { -14.0 } else { -5.0 };
     let point = point_at(ctx, node);

@@ -58,7 +58,7 @@ pub fn AlgorithmComparison(
 }
 
 /// The run's algorithm, then a ring-based one if it has no ring, then the others.
-fn algorithm_keys(algorithms: Algorithms, own: &'static str) -> Vec<String> {
+fn algorithm_keys(algorithms: Algorithms, own: &'static str) -> Vec<&'static str> {
     let others = algorithms.0.beside;
     let ring = others.contains(&own).then_some(algorithms.0.with_a_ring);
     let rest = others.iter().copied().filter(|word| *word != own);
@@ -99,7 +99,7 @@ fn table(ctx: &ViewContext, algorithms: Algorithms, ring: &HashRing, names: &[St
     let translate = |en, zh| ctx.text(&Text::new(en, zh));
     let head = |(key, _): &Column| html! { <th scope="col" class="number">{ name_of(ctx, algorithms, key) }</th> };
     let most = columns.iter().flat_map(|(_, placement)| &placement.shares).map(|share| share.keys).max().unwrap_or(0);
-    let row = |(index, name): (usize, &&'static str)| {
+    let row = |(index, name): (usize, &String)| {
         let gone = ring.owners.get(index).is_none_or(|owner| !owner.available);
         let cell = |(_, placement): &Column| {
             let keys = placement.shares.get(index).map_or(0, |share| share.keys);
@@ -113,7 +113,7 @@ fn table(ctx: &ViewContext, algorithms: Algorithms, ring: &HashRing, names: &[St
         };
         html! {
             <tr class={classes!(gone.then_some("gone"))}>
-                <th scope="row"><i class={classes!("owner", colour(index))} />{ *name }</th>
+                <th scope="row"><i class={classes!("owner", colour(index))} />{ name.as_str() }</th>
                 { for columns.iter().map(cell) }
             </tr>
         }

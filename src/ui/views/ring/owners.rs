@@ -45,7 +45,7 @@ pub fn owners(table: &Owners) -> Html {
         let gained = i64::from(share.keys) - before[usize::from(index)];
         let gained = if table.placement.before.is_some() && gained != 0 { signed(gained) } else { String::new() };
         html! {
-            <tr key={node} class={classes!((!owner.available).then_some("gone"))}>
+            <tr key={node.as_str()} class={classes!((!owner.available).then_some("gone"))}>
                 <th scope="row"><i class={classes!("owner", colour(index.into()))} />{ node }
                     if owner.full { <span class="muted">{ " " }{ table.ctx.text(&FULL) }</span> }
                 </th>
