@@ -18,13 +18,13 @@ type Turn<'a> = RoleTurn<'a, Balancer>;
 struct Effort {
     number: u32,
     key: u32,
-    /// Which try this is, from 1.
+    /// The attempt number, from 1.
     attempt: u32,
-    /// The providers that have failed it, one bit each: it is not sent there again.
+    /// Bit set of the providers that failed this request; retries skip them.
     tried: u32,
 }
 
-/// A call that is awaited.
+/// An outstanding call to a provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Awaited {
     pub provider: Index,
@@ -50,16 +50,16 @@ struct Health {
     passed: u32,
     /// Marked down by health checks, until enough of them pass.
     dead: bool,
-    /// Requests to it failed: no requests for a while.
+    /// Marked down by a passive check, until the fail timeout expires.
     suspended: bool,
-    /// Requests in a row that it has failed, and how often it was suspended for that: kept where outliers are looked for.
+    /// Consecutive failed requests, and ejections so far. Used only by outlier detection.
     failures: u32,
     ejections: u32,
-    /// When its process started, by its own word; none if that was before the run, and it is warm.
+    /// The start time derived from its reported uptime; `None` if it started before the run.
     started: Option<LocalTime>,
 }
 
-/// The balancer's memory.
+/// The balancer's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Balancer {
     #[serde(skip)]
@@ -68,7 +68,7 @@ pub struct Balancer {
     picker: Picker,
     health: Vec<Health>,
     awaited: SortedMap<u32, Awaited>,
-    /// How many calls were in flight at each provider at the last check; kept only by mistake.
+    /// In-flight counts at the last health check. Used only by the stale-counts mistake.
     counted: Vec<u32>,
     /// Availability before the last change, for display.
     #[serde(skip)]
@@ -99,7 +99,7 @@ impl Balancer {
         Some(fleet)
     }
 
-    /// The calls that it waits for, by request.
+    /// Outstanding calls, by request number.
     pub fn awaited(&self) -> impl Iterator<Item = (u32, Awaited)> {
         self.awaited.iter().map(|(number, awaited)| (*number, *awaited))
     }
@@ -110,7 +110,7 @@ impl Balancer {
         health.is_some_and(|health| health.member && !health.dead && !health.suspended)
     }
 
-    /// Whether it takes a member to be unhealthy.
+    /// Whether the provider is registered but marked down.
     pub(super) fn has_marked_down(&self, index: Index) -> bool {
         self.health.get(usize::from(index)).is_some_and(|health| health.member) && !self.believes_well(index)
     }
@@ -119,7 +119,7 @@ impl Balancer {
         &self.picks
     }
 
-    /// The in-flight counts by which it picks.
+    /// The in-flight counts that the algorithm sees.
     pub(super) fn counts(&self) -> Vec<u32> {
         match self.settings.mistake {
             Mistake::StaleCounts => self.counted.clone(),
@@ -130,11 +130,11 @@ impl Balancer {
     // -- Requests ----------------------------------------------------------------------------------------------------
 
     /// The healthy providers not yet tried for a request; backups only if there is no other.
-    fn open_to(&self, tried: u32, is_well: impl Fn(Index) -> bool) -> Vec<bool> {
-        let is_open = |place: Index| is_well(place) && tried & 1 << place == 0;
+    fn candidates(&self, tried: u32, is_healthy: impl Fn(Index) -> bool) -> Vec<bool> {
+        let is_eligible = |place: Index| is_healthy(place) && tried & 1 << place == 0;
         let is_backup = |place: Index| self.settings.is_backup(place);
-        let has_others = self.fleet.places().any(|place| is_open(place) && !is_backup(place));
-        self.fleet.places().map(|place| is_open(place) && is_backup(place) != has_others).collect()
+        let has_others = self.fleet.places().any(|place| is_eligible(place) && !is_backup(place));
+        self.fleet.places().map(|place| is_eligible(place) && is_backup(place) != has_others).collect()
     }
 
     fn dispatch(&mut self, effort: Effort, turn: &mut Turn) {
@@ -144,20 +144,20 @@ impl Balancer {
         let draw = |ordinal| turn.draw("pick", &[me, u64::from(number), u64::from(attempt), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
         if tried != 0 {
-            self.open(tried);
+            self.select_candidates(tried);
         }
         let picked = match self.settings.mistake {
             Mistake::StaleCounts => self.picker.pick(&request, &self.fleet.with_in_flight(&self.counted)),
             _ => self.picker.pick(&request, &self.fleet),
         };
         if tried != 0 {
-            self.open(0);
+            self.select_candidates(0);
         }
         let Some(provider) = picked else {
             turn.send_connected(CLIENT, Message::Failure { number });
             return;
         };
-        let open = self.open_to(tried, |place| self.believes_well(place));
+        let open = self.candidates(tried, |place| self.believes_well(place));
         let seen = Arc::new(Seen::of(&self.fleet, provider, &open));
         self.fleet.sent(provider);
         self.picks.record(key, attempt, provider, &self.settings);
@@ -166,8 +166,8 @@ impl Balancer {
         turn.set(Timer::Unanswered(number), self.settings.timeout);
     }
 
-    fn replied(&mut self, number: u32, provider: Index, attempt: u32, turn: &mut Turn) {
-        if let Some(awaited) = self.take(number, provider, attempt) {
+    fn on_reply(&mut self, number: u32, provider: Index, attempt: u32, turn: &mut Turn) {
+        if let Some(awaited) = self.take_call(number, provider, attempt) {
             turn.cancel(Timer::Unanswered(number));
             self.fleet.answered(provider, turn.now().since(awaited.sent));
             self.health[usize::from(provider)].failures = 0;
@@ -177,13 +177,13 @@ impl Balancer {
 
     /// Handles a failed attempt: retries elsewhere, and may mark the provider down.
     fn failed(&mut self, number: u32, provider: Index, attempt: u32, turn: &mut Turn) {
-        let Some(Awaited { effort, .. }) = self.take(number, provider, attempt) else { return };
+        let Some(Awaited { effort, .. }) = self.take_call(number, provider, attempt) else { return };
         turn.cancel(Timer::Unanswered(number));
         if self.settings.mistake != Mistake::NeverUncounts {
             self.fleet.given_up(provider);
         }
         self.picker.failed(provider, &self.fleet);
-        self.look_askance(provider, turn);
+        self.passive_check(provider, turn);
         if attempt < self.settings.tries {
             self.dispatch(Effort { attempt: attempt + 1, tried: effort.tried | 1 << provider, ..effort }, turn);
         } else {
@@ -192,7 +192,7 @@ impl Balancer {
     }
 
     /// The outstanding call, if it matches: a response to an earlier attempt is ignored.
-    fn take(&mut self, number: u32, provider: Index, attempt: u32) -> Option<Awaited> {
+    fn take_call(&mut self, number: u32, provider: Index, attempt: u32) -> Option<Awaited> {
         let awaited = *self.awaited.get(&number)?;
         if (awaited.provider, awaited.effort.attempt) != (provider, attempt) {
             return None;
@@ -203,11 +203,11 @@ impl Balancer {
     // -- Health ------------------------------------------------------------------------------------------------------
 
     /// Applies the passive health check to a failed request.
-    fn look_askance(&mut self, provider: Index, turn: &mut Turn) {
+    fn passive_check(&mut self, provider: Index, turn: &mut Turn) {
         let members = self.health.iter().filter(|health| health.member).count() as u32;
         let ejected = self.health.iter().filter(|health| health.suspended).count() as u32;
         let health = &mut self.health[usize::from(provider)];
-        let for_how_long = match self.settings.passive {
+        let duration = match self.settings.passive {
             PassiveChecks::Off => return,
             // nginx never marks its only server down.
             PassiveChecks::FirstFailure if members < 2 => return,
@@ -226,23 +226,24 @@ impl Balancer {
             }
         };
         health.suspended = true;
-        turn.set(Timer::TryAgain(u32::from(provider) + 1), for_how_long);
-        self.look_again();
+        turn.set(Timer::TryAgain(u32::from(provider) + 1), duration);
+        self.refresh_availability();
     }
 
-    /// Opens the fleet to a request that has tried these.
-    fn open(&mut self, tried: u32) {
+    /// Marks as available only the candidates for a request that has already tried `tried`.
+    fn select_candidates(&mut self, tried: u32) {
         let ignores_health = self.settings.mistake == Mistake::IgnoresHealth;
-        let is_well = |place| self.believes_well(place) || (ignores_health && self.health[usize::from(place)].member);
-        for (place, open) in (0..).zip(self.open_to(tried, is_well)) {
+        let is_healthy =
+            |place| self.believes_well(place) || (ignores_health && self.health[usize::from(place)].member);
+        for (place, open) in (0..).zip(self.candidates(tried, is_healthy)) {
             self.fleet.set_available(place, open);
         }
     }
 
-    /// Takes the view of health over into the fleet.
-    fn look_again(&mut self) {
+    /// Updates the fleet's availability from the health state.
+    fn refresh_availability(&mut self) {
         let before = self.availability();
-        self.open(0);
+        self.select_candidates(0);
         if before != self.availability() {
             self.earlier = Some(before);
         }
@@ -262,14 +263,14 @@ impl Balancer {
         }
     }
 
-    fn count(&mut self) {
+    fn snapshot_counts(&mut self) {
         if self.settings.mistake == Mistake::StaleCounts {
             self.counted = self.fleet.providers().iter().map(|provider| provider.in_flight).collect();
         }
     }
 
     fn check_all(&mut self, turn: &mut Turn) {
-        self.count();
+        self.snapshot_counts();
         for (index, health) in (0..).zip(&mut self.health).filter(|(_, health)| health.member) {
             if !std::mem::take(&mut health.heard) {
                 health.missed += 1;
@@ -278,11 +279,11 @@ impl Balancer {
             }
             turn.send(self.settings.provider(index), Message::Check);
         }
-        self.look_again();
+        self.refresh_availability();
         turn.set(Timer::NextCheck, self.settings.check_every);
     }
 
-    fn heard_of(&mut self, index: Index, up_for: Span, now: LocalTime) {
+    fn check_passed(&mut self, index: Index, up_for: Span, now: LocalTime) {
         let Some(health) = self.health.get_mut(usize::from(index)) else { return };
         health.heard = true;
         health.missed = 0;
@@ -293,19 +294,19 @@ impl Balancer {
             (health.suspended, health.failures) = (false, 0);
         }
         health.started = now.as_micros().checked_sub(up_for.as_micros()).map(LocalTime::from_micros);
-        self.look_again();
+        self.refresh_availability();
     }
 
     fn set_member(&mut self, index: Index, member: bool) {
         if let Some(health) = self.health.get_mut(usize::from(index)) {
-            *health = Health { member, ..WELL };
-            self.look_again();
+            *health = Health { member, ..HEALTHY };
+            self.refresh_availability();
         }
     }
 }
 
-/// A provider of which nothing bad is known.
-const WELL: Health = Health {
+/// The initial state of a healthy provider.
+const HEALTHY: Health = Health {
     member: true,
     heard: true,
     missed: 0,
@@ -326,7 +327,7 @@ impl Role for Balancer {
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         let places = settings.places();
         let fleet = places.clone().map(|place| Provider::new(settings.name(place), settings.weight(place)));
-        let health = places.map(|place| Health { member: settings.is_member_at_first(place), ..WELL });
+        let health = places.map(|place| Health { member: settings.is_member_at_first(place), ..HEALTHY });
         let mut balancer = Balancer {
             settings: *settings,
             fleet: Fleet::of(fleet.collect()),
@@ -337,8 +338,8 @@ impl Role for Balancer {
             earlier: None,
             picks: Picks::default(),
         };
-        balancer.look_again();
-        balancer.count();
+        balancer.refresh_availability();
+        balancer.snapshot_counts();
         // A provider that never joined does not count as removed.
         balancer.earlier = None;
         turn.set(Timer::NextCheck, settings.check_every);
@@ -354,9 +355,9 @@ impl Role for Balancer {
             (Message::Request { number, key }, None) => {
                 self.dispatch(Effort { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
             }
-            (Message::Reply { number, attempt }, Some(provider)) => self.replied(*number, provider, *attempt, turn),
+            (Message::Reply { number, attempt }, Some(provider)) => self.on_reply(*number, provider, *attempt, turn),
             (Message::Refusal { number, attempt }, Some(provider)) => self.failed(*number, provider, *attempt, turn),
-            (Message::Healthy { up_for }, Some(provider)) => self.heard_of(provider, *up_for, turn.now()),
+            (Message::Healthy { up_for }, Some(provider)) => self.check_passed(provider, *up_for, turn.now()),
             (Message::Join, Some(provider)) => self.set_member(provider, true),
             (Message::Leave, Some(provider)) => self.set_member(provider, false),
             _ => {}
@@ -375,7 +376,7 @@ impl Role for Balancer {
                 if let Some(health) = self.health.get_mut(*place as usize - 1) {
                     health.suspended = false;
                 }
-                self.look_again();
+                self.refresh_availability();
             }
             Timer::NewWindow => {
                 self.fleet.clear_averages();

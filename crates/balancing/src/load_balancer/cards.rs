@@ -129,10 +129,10 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         Message::Call { attempt: 2.., .. } => ("retry", "重试"),
         Message::Request { key, .. } | Message::Call { key, .. } if settings.algorithm.looks() == Looks::AtKey => {
             let client = say!("client {key}", "客户端 {key}");
-            let home = moment.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().home(key));
-            let has_moved = |home: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *home);
-            let Some(home) = home.filter(has_moved) else { return MessageLabel::of(client) };
-            let Text { en, zh } = moment.display_name(settings.provider(home));
+            let route = moment.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().route(key));
+            let has_moved = |route: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *route);
+            let Some(route) = route.filter(has_moved) else { return MessageLabel::of(client) };
+            let Text { en, zh } = moment.display_name(settings.provider(route));
             return MessageLabel::new(say!("client {key}, was on {en}", "客户端 {key}，原在{zh}"), client);
         }
         Message::Request { .. } | Message::Call { .. } => ("request", "请求"),

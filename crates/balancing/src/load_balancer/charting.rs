@@ -1,6 +1,6 @@
 //! Charts of load, latency, fairness and remapped keys, folded step by step so that long runs need no trace.
 
-mod drawn;
+mod output;
 
 use super::message::{Message, Timer};
 use super::seen::Seen as View;
@@ -29,7 +29,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
         window,
         panes: VecDeque::from([Pane::of(places)]),
         settings,
-        asked: SortedMap::new(),
+        sent_at: SortedMap::new(),
         awaited: SortedMap::new(),
         recent: Histogram::default(),
         latencies: Histogram::default(),
@@ -38,7 +38,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
         forced: Line::new(),
         moved: SortedMap::new(),
         requests: 0,
-        answered: 0,
+        succeeded: 0,
         failed: 0,
         calls: 0,
         at_once_max: 0,
@@ -48,11 +48,11 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
 /// Per-provider counters.
 #[derive(Clone, Default)]
 struct Provider {
-    /// Calls that it was sent; of them those that are awaited, and those that have come and are not answered.
+    /// Calls sent to it, calls the balancers still await, and calls it is serving or queueing.
     calls: Line,
     in_flight: Line,
-    here: u64,
-    /// Of these, those that wait for a worker.
+    concurrency: u64,
+    /// The queue length.
     waiting: Line,
 }
 
@@ -81,24 +81,24 @@ struct Load {
     settings: Settings,
     names: Topology,
     killing: Vec<bool>,
-    /// When each request was made that is not settled.
-    asked: SortedMap<u32, Instant>,
+    /// The send time of each pending request.
+    sent_at: SortedMap<u32, Instant>,
     /// The provider and attempt of each outstanding call, by balancer and request.
     awaited: SortedMap<(NodeId, u32), (Index, u32)>,
     providers: Vec<Provider>,
     window: Window,
     panes: VecDeque<Pane>,
-    /// How long answers took within the window, and in the whole run.
+    /// Latencies within the window, and over the whole run.
     recent: Histogram,
     latencies: Histogram,
-    /// Where each balancer last sent a key at the first try, and which keys it has sent elsewhere since.
+    /// The route of each key's last first attempt, per balancer, and the keys remapped so far.
     routes: SortedMap<(NodeId, u32), Route>,
     moved: SortedMap<(NodeId, u32), ()>,
-    /// How often keys moved, and how often because they had to.
+    /// All remappings, and those forced by a membership change.
     moves: Line,
     forced: Line,
     requests: u32,
-    answered: u32,
+    succeeded: u32,
     failed: u32,
     calls: u64,
     at_once_max: u64,
@@ -122,7 +122,7 @@ impl Charting for Load {
             (StepKind::Strike(fault), _) if self.killing.get(usize::from(fault)) == Some(&true) => {
                 self.abandon_calls(seen.node, None, seen.at);
                 if let Some(provider) = self.provider(seen.node) {
-                    provider.here = 0;
+                    provider.concurrency = 0;
                     provider.waiting.set(seen.at, 0);
                 }
             }
@@ -131,7 +131,7 @@ impl Charting for Load {
     }
 
     fn settled(&self) -> u32 {
-        self.answered + self.failed
+        self.succeeded + self.failed
     }
 
     fn charts(&self) -> Vec<Chart> {
@@ -151,10 +151,10 @@ impl Load {
 
     fn sent(&mut self, from: NodeId, to: NodeId, message: &Message, at: Instant) {
         match message {
-            // Asked again of another balancer, it is the same request.
+            // A request resent to another balancer counts once.
             Message::Request { number, .. } if *number > self.requests => {
                 self.requests = *number;
-                self.asked.insert(*number, at);
+                self.sent_at.insert(*number, at);
             }
             Message::Call { number, attempt, key, seen } => {
                 let Some(place) = self.settings.place(to) else { return };
@@ -173,8 +173,8 @@ impl Load {
             Message::Reply { .. } | Message::Refusal { .. } => {
                 let workers = self.settings.workers.into();
                 if let Some(provider) = self.provider(from) {
-                    provider.here = provider.here.saturating_sub(1);
-                    provider.waiting.set(at, provider.here.saturating_sub(workers));
+                    provider.concurrency = provider.concurrency.saturating_sub(1);
+                    provider.waiting.set(at, provider.concurrency.saturating_sub(workers));
                 }
             }
             _ => {}
@@ -186,27 +186,27 @@ impl Load {
             Message::Call { .. } => {
                 let workers = self.settings.workers.into();
                 let Some(provider) = self.provider(to) else { return };
-                provider.here += 1;
-                let here = provider.here;
-                provider.waiting.set(at, here.saturating_sub(workers));
-                self.at_once_max = self.at_once_max.max(here);
+                provider.concurrency += 1;
+                let concurrency = provider.concurrency;
+                provider.waiting.set(at, concurrency.saturating_sub(workers));
+                self.at_once_max = self.at_once_max.max(concurrency);
             }
             Message::Reply { number, attempt } | Message::Refusal { number, attempt } => {
                 let call = self.settings.place(from).map(|place| (place, *attempt));
                 self.end_call(to, *number, call, at);
             }
             Message::Response { number } => {
-                if let Some(asked) = self.asked.remove(number) {
-                    let took = at.since(asked).as_micros();
-                    self.answered += 1;
-                    self.latencies.add(took);
-                    self.recent.add(took);
+                if let Some(sent_at) = self.sent_at.remove(number) {
+                    let latency = at.since(sent_at).as_micros();
+                    self.succeeded += 1;
+                    self.latencies.add(latency);
+                    self.recent.add(latency);
                     if let Some(pane) = self.panes.back_mut() {
-                        pane.latencies.add(took);
+                        pane.latencies.add(latency);
                     }
                 }
             }
-            Message::Failure { number } => self.failed += u32::from(self.asked.remove(number).is_some()),
+            Message::Failure { number } => self.failed += u32::from(self.sent_at.remove(number).is_some()),
             _ => {}
         }
     }
@@ -216,8 +216,8 @@ impl Load {
         let awaited = self.awaited.get(&(balancer, number)).copied();
         let Some((place, _)) = awaited.filter(|awaited| call.is_none_or(|call| call == *awaited)) else { return };
         self.awaited.remove(&(balancer, number));
-        let flying = &mut self.providers[usize::from(place)].in_flight;
-        flying.set(at, flying.value().saturating_sub(1));
+        let in_flight = &mut self.providers[usize::from(place)].in_flight;
+        in_flight.set(at, in_flight.value().saturating_sub(1));
     }
 
     /// Ends a balancer's calls to `peer`, or all of them if the balancer crashed.
@@ -254,8 +254,7 @@ impl Load {
         }
     }
 
-    /// Jain's index in thousandths: the square of the sum, divided by n times the sum of the squares. Of fewer calls than
-    /// providers nothing can be payload.
+    /// Jain's index in thousandths: (Σx)² / (n · Σx²). `None` with fewer calls than providers.
     fn fairness(&self, calls: &[u64], among: u32) -> Option<u64> {
         if calls.iter().sum::<u64>() < u64::from(among.count_ones()) {
             return None;
@@ -265,11 +264,11 @@ impl Load {
         };
         let shares = || (0..).zip(calls).filter(|(place, _)| among & 1 << place != 0).map(share);
         let (sum, squares) = (shares().sum::<u128>(), shares().map(|share| share * share).sum::<u128>());
-        let (above, below) = (1_000 * sum * sum, shares().count() as u128 * squares);
-        (above + below / 2).checked_div(below).map(|index| index as u64)
+        let (numerator, denominator) = (1_000 * sum * sum, shares().count() as u128 * squares);
+        (numerator + denominator / 2).checked_div(denominator).map(|index| index as u64)
     }
 
-    /// Measures at the end of every pane that is over.
+    /// Takes a sample at the end of every completed pane.
     fn pass(&mut self, now: Instant) {
         while self.window.has_passed(now) {
             let mut calls = vec![0; self.providers.len()];
@@ -281,19 +280,22 @@ impl Load {
             let [low, high, highest] = [50, 95, 99].map(|hundredths| self.recent.percentile(hundredths));
             self.window.pass(vec![low, high, highest, self.fairness(&calls, available)], now);
             if self.panes.len() == PANES
-                && let Some(over) = self.panes.pop_front()
+                && let Some(expired) = self.panes.pop_front()
             {
-                self.recent.subtract(&over.latencies);
+                self.recent.subtract(&expired.latencies);
             }
             self.panes.push_back(Pane::of(self.providers.len()));
         }
     }
 }
 
-/// How long a run of that many requests may last: longer than they take to come, by all tries of the last one.
-pub(super) fn lasting(every: Span, settings: &Settings) -> Span {
-    let coming = every.times(settings.requests.into());
-    coming + Span::micros(coming.as_micros() / 4) + settings.timeout.times(settings.tries.into()) + Span::seconds(60)
+/// A load test's time limit: the arrival period, plus every attempt of the last request and a margin.
+pub(super) fn time_limit(every: Span, settings: &Settings) -> Span {
+    let arrival_period = every.times(settings.requests.into());
+    arrival_period
+        + Span::micros(arrival_period.as_micros() / 4)
+        + settings.timeout.times(settings.tries.into())
+        + Span::seconds(60)
 }
 
 #[cfg(test)]

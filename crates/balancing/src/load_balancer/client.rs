@@ -1,5 +1,5 @@
-//! The clients, all of them in one node: each request comes after a random time, from a client drawn by popularity, and goes to
-//! one balancer after the other.
+//! The client role: one node for all clients. It samples arrival times and keys, and spreads requests over the
+//! balancers by round robin.
 
 use super::message::{Arrival, Message};
 use super::settings::{Popularity, Settings};
@@ -26,7 +26,7 @@ struct Awaited {
     balancer: NodeId,
 }
 
-/// The clients' memory.
+/// The clients' volatile state.
 #[derive(Clone, Serialize)]
 pub struct Client {
     #[serde(skip)]
@@ -36,16 +36,16 @@ pub struct Client {
     awaited: SortedMap<u32, Awaited>,
     /// Requests that no provider served.
     failed: SortedSet<u32>,
-    /// It has come back from a crash and knows nothing of its requests.
+    /// Whether it has restarted and lost its request state.
     lost_its_memory: bool,
 }
 
 impl Client {
     /// The first request without a response: failed, in flight or not yet sent. Unknown after a crash.
     pub fn unanswered(&self) -> Option<u32> {
-        let to_come = (self.next <= self.setup.settings.requests || self.lost_its_memory).then_some(self.next);
+        let unsent = (self.next <= self.setup.settings.requests || self.lost_its_memory).then_some(self.next);
         let awaited = self.awaited.keys().next().copied();
-        [self.failed.first().copied(), awaited, to_come].into_iter().flatten().min()
+        [self.failed.first().copied(), awaited, unsent].into_iter().flatten().min()
     }
 
     /// The first request that the balancer failed; it is not retried.
@@ -65,18 +65,18 @@ impl Client {
         match settings.popularity {
             Popularity::Uniform => one_of(draw, u64::from(settings.keys)) as u32,
             Popularity::Zipf => self.setup.zipf.rank(draw),
-            // Half of all requests are about one key.
+            // Half of all requests are for the hot key.
             Popularity::OneHot if draw < u64::MAX / 2 => 0,
             Popularity::OneHot => one_of(draw << 1, u64::from(settings.keys)) as u32,
         }
     }
 
-    fn ask(&mut self, number: u32, key: u32, balancer: NodeId, turn: &mut Turn) {
+    fn send_request(&mut self, number: u32, key: u32, balancer: NodeId, turn: &mut Turn) {
         self.awaited.insert(number, Awaited { key, balancer });
         turn.send_connected(balancer, Message::Request { number, key });
     }
 
-    fn expect_next(&self, turn: &mut Turn) {
+    fn schedule_next(&self, turn: &mut Turn) {
         if self.next <= self.setup.settings.requests {
             let gap = self.setup.settings.arrivals().sample(turn.draw("arrival", &[u64::from(self.next)]));
             turn.set(Arrival(self.next), gap);
@@ -95,7 +95,7 @@ impl Role for Client {
         let (awaited, failed) = (SortedMap::new(), SortedSet::new());
         let client = Client { setup: setup.clone(), next: 1, awaited, failed, lost_its_memory };
         if !lost_its_memory {
-            client.expect_next(turn);
+            client.schedule_next(turn);
         }
         client
     }
@@ -117,21 +117,21 @@ impl Role for Client {
         let key = self.key(*number, turn);
         let balancer = self.setup.settings.balancer((*number - 1) % self.setup.settings.balancers);
         self.next = *number + 1;
-        self.ask(*number, key, balancer, turn);
-        self.expect_next(turn);
+        self.send_request(*number, key, balancer, turn);
+        self.schedule_next(turn);
     }
 
     /// Resends a lost balancer's requests to the next one.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
-        let again: Vec<(u32, u32)> = self
+        let to_resend: Vec<(u32, u32)> = self
             .awaited
             .iter()
             .filter(|(_, awaited)| awaited.balancer == peer)
             .map(|(number, awaited)| (*number, awaited.key))
             .collect();
         let next = self.setup.settings.balancer_after(peer);
-        for (number, key) in again {
-            self.ask(number, key, next, turn);
+        for (number, key) in to_resend {
+            self.send_request(number, key, next, turn);
         }
     }
 

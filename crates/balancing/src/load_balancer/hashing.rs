@@ -23,7 +23,7 @@ pub(super) static HASHING: Hashing = Hashing {
 
 /// Dubbo derives four virtual nodes from each MD5 digest.
 const DUBBO_POINTS: &[u32] = &[4, 8, 12, 16, 20, 28, 40, 60, 80, 120, 160, 240, 320, 480, 640, 800, 1_000];
-/// Envoy's ring has so many points in all, at least one for each provider.
+/// Total sizes of Envoy's ring; every provider gets at least one virtual node.
 const ENVOY_POINTS: &[u32] = &[1, 20, 40, 64, 128, 256, 512, 768, 1_024, 1_600, 2_048, 3_072, 4_096, 8_192, 10_000];
 
 fn points(values: &Values) -> Option<Points> {
@@ -36,12 +36,12 @@ fn points(values: &Values) -> Option<Points> {
     }
 }
 
-/// Behind one NAT there are not more addresses than those of its network.
-const ADDRESSES_OF_A_NETWORK: u32 = 256;
+/// The number of addresses in one /24 network.
+const ADDRESSES_PER_NETWORK: u32 = 256;
 
 fn keys(values: &Values) -> Keys {
     let settings = Settings::of(values);
-    let most = if settings.one_network { ADDRESSES_OF_A_NETWORK } else { u32::MAX };
+    let most = if settings.one_network { ADDRESSES_PER_NETWORK } else { u32::MAX };
     let names: Vec<String> = (0..settings.keys.min(most)).map(|key| address(key, settings.one_network)).collect();
     let picker = settings.picker();
     let positions = names.iter().map_while(|name| picker.position(name.as_bytes())).collect();
@@ -88,7 +88,7 @@ fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> b
     let table = picker.table(&fleet).map(<[Index]>::to_vec);
     let (arcs, shares, owners) = match picker.ring(&fleet) {
         Some(circle) => {
-            // Each key has been hashed once; only the walk from there depends on who is there.
+            // Key positions are precomputed; only the ring lookup depends on membership.
             let owner = |position: &u64| circle.walk(*position).find(|place| !is_full(place));
             (arcs(circle), shares(circle, ring.owners.len()), keys.positions.iter().map(owner).collect())
         }
@@ -102,7 +102,7 @@ fn picked(picker: &mut Picker, fleet: &Fleet, keys: &Keys) -> Vec<Option<Index>>
     keys.names.iter().map(request).collect()
 }
 
-/// One arc for each virtual node, in order. The last one ends where the first begins: at the last point.
+/// One arc per virtual node, in order. The first arc starts at the last point.
 fn arcs(ring: &Ring) -> Vec<Arc> {
     ring.points().iter().map(|point| Arc { until: point.position, owner: point.owner }).collect()
 }
@@ -144,13 +144,13 @@ mod tests {
         Listed { protocol: &LoadBalancer, entry }.scenario()
     }
 
-    /// There is none before the balancer has started.
+    /// `None` before the balancer has started.
     fn ring_of(scene: Scene) -> Option<HashRing> {
         scene.panels.into_iter().find_map(|panel| if let Panel::Ring(ring) = panel { Some(ring) } else { None })
     }
 
-    /// The values at the end of a scenario, who is there by then, all keys and where they belong.
-    fn at_the_end(id: &str) -> (Values, HashRing, Keys, Placement) {
+    /// A scenario's parameter values, final membership, keys and placement.
+    fn final_placement(id: &str) -> (Values, HashRing, Keys, Placement) {
         let run = Run::of(scenario(id));
         let ring = ring_of(run.scene(run.len() - 1)).unwrap();
         let values = run.scenario.values.clone();
@@ -161,7 +161,7 @@ mod tests {
 
     #[test]
     fn a_ring_shows_that_only_the_removed_providers_keys_moved() {
-        let (_, ring, keys, placement) = at_the_end("load-balancer-ring-loses-a-provider");
+        let (_, ring, keys, placement) = final_placement("load-balancer-ring-loses-a-provider");
         assert_eq!(placement.shares.iter().map(|share| share.points).collect::<Vec<_>>(), [160, 0, 160, 160]);
         assert!(placement.shares.iter().map(|share| share.millionths).sum::<u32>().abs_diff(1_000_000) < 3);
         assert!(!ring.owners[1].available && placement.arcs.iter().all(|arc| arc.owner != 1));
@@ -169,7 +169,7 @@ mod tests {
         assert!(moved.keys > 0 && moved.keys == moved.ideal, "{moved:?}");
         let from: Vec<u16> = (0..keys.names.len()).filter_map(|key| placement.moved_from(key)).collect();
         assert!(from.len() == moved.keys as usize && from.iter().all(|was| *was == 1), "{from:?}");
-        // A key belongs to the arc in which it stands, and that is where its walk ends.
+        // A key belongs to the arc that contains it, and its lookup ends there.
         for (position, owner) in keys.positions.iter().zip(&placement.now) {
             let arc = placement.arcs.iter().find(|arc| *position <= arc.until).unwrap_or(&placement.arcs[0]);
             assert_eq!(*owner, Some(arc.owner));
@@ -178,13 +178,13 @@ mod tests {
     }
 
     #[test]
-    fn modulo_has_no_ring_and_moves_more_than_it_had_to() {
-        let (_, ring, keys, placement) = at_the_end("load-balancer-modulo-loses-a-provider");
+    fn modulo_has_no_ring_and_moves_more_keys_than_necessary() {
+        let (_, ring, keys, placement) = final_placement("load-balancer-modulo-loses-a-provider");
         let moved = placement.moved(&ring).unwrap();
         assert!(placement.arcs.is_empty() && keys.positions.is_empty() && moved.keys > moved.ideal, "{moved:?}");
     }
 
-    /// Each key is placed where the algorithm itself would send its request, whatever the algorithm and whoever is there.
+    /// Placement agrees with the algorithm's own picks, for every algorithm and membership.
     #[test]
     fn keys_are_placed_where_requests_would_go() {
         let mut values = Values::defaults(LoadBalancer.parameters());
@@ -192,32 +192,36 @@ mod tests {
         values.set("table-size", Value::Number(251));
         for algorithm in Algorithm::ALL.into_iter().filter(|algorithm| algorithm.looks() == Looks::AtKey) {
             values.set("algorithm", Value::Choice(algorithm.key()));
-            for gone in [None, Some(0), Some(3), Some(6)] {
-                let ring = ring_without(gone);
+            for removed in [None, Some(0), Some(3), Some(6)] {
+                let ring = ring_without(removed);
                 let keys = keys(&values);
                 let placement = place(&values, &ring, &keys);
                 let mut fleet = fleet_of(&ring);
                 let mut picker = Settings::of(&values).picker();
-                assert_eq!(placement.now, picked(&mut picker, &fleet, &keys), "{algorithm:?} without {gone:?}");
+                assert_eq!(placement.now, picked(&mut picker, &fleet, &keys), "{algorithm:?} without {removed:?}");
                 assert_eq!(placement.shares.iter().map(|share| share.keys).sum::<u32>(), 500);
                 for place in fleet.places() {
                     fleet.set_available(place, true);
                 }
                 let before = picked(&mut Settings::of(&values).picker(), &fleet, &keys);
-                assert_eq!(placement.before, gone.map(|_| before), "{algorithm:?} before {gone:?} went");
+                assert_eq!(placement.before, removed.map(|_| before), "{algorithm:?} before removing {removed:?}");
             }
         }
     }
 
-    fn ring_without(gone: Option<u8>) -> HashRing {
+    fn ring_without(removed: Option<u8>) -> HashRing {
         let owner = |place: u8| Owner {
             node: faultline_sim::trace::NodeId(2 + place),
-            available: Some(place) != gone,
+            available: Some(place) != removed,
             was_available: true,
             weight: 1,
             full: false,
         };
-        HashRing { title: faultline_text::Text::same(""), owners: (0..7).map(owner).collect(), changed: gone.is_some() }
+        HashRing {
+            title: faultline_text::Text::same(""),
+            owners: (0..7).map(owner).collect(),
+            changed: removed.is_some(),
+        }
     }
 
     fn fleet_of(ring: &HashRing) -> Fleet {
@@ -230,13 +234,13 @@ mod tests {
         fleet
     }
 
-    /// What a request in the run walked over is what the ring shows as full, and where it went is where its key stands.
+    /// A lookup skips exactly the providers shown as full, and ends at the key's owner.
     #[test]
     fn a_bounded_ring_shows_the_providers_that_keys_skip() {
         let run = Run::of(scenario("load-balancer-bounded-load"));
         let values = run.scenario.values.clone();
         let keys = keys(&values);
-        let mut walked_past = 0;
+        let mut skipped = 0;
         for ring in run.scenes().filter_map(ring_of) {
             let placement = place(&values, &ring, &keys);
             for (position, owner) in keys.positions.iter().zip(&placement.now) {
@@ -244,14 +248,14 @@ mod tests {
                 let (last, passed) = walk.split_last().unwrap();
                 assert!(!ring.owners[usize::from(last.owner)].full && Some(last.owner) == *owner);
                 assert!(passed.iter().all(|arc| ring.owners[usize::from(arc.owner)].full), "{passed:?}");
-                walked_past += passed.len();
+                skipped += passed.len();
             }
         }
-        assert!(walked_past > 0, "some provider reaches its bound");
+        assert!(skipped > 0, "some provider reaches its bound");
     }
 
     #[test]
-    fn more_virtual_nodes_are_more_even_and_every_number_worth_trying_can_be_set() {
+    fn more_virtual_nodes_improve_balance_and_all_presets_are_valid() {
         for (algorithm, least_even) in [("dubbo-ring", 1_250), ("envoy-ring", 1_250)] {
             let mut values = Values::defaults(LoadBalancer.parameters());
             values.set("algorithm", Value::Choice(algorithm));
@@ -274,20 +278,20 @@ mod tests {
 
     #[test]
     fn maglev_placement_has_the_current_and_previous_table() {
-        let (_, ring, _, placement) = at_the_end("load-balancer-maglev-small-table");
+        let (_, ring, _, placement) = final_placement("load-balancer-maglev-small-table");
         let table = placement.table.unwrap();
         assert_eq!((table.now.len(), table.before.map(|before| before.len())), (17, Some(17)));
         assert!(table.now.iter().all(|owner| ring.owners[usize::from(*owner)].available));
     }
 
-    /// What the catalogue says of ten thousand keys: about a thousand move each time, by the remainder nearly nine in ten.
+    /// The scenario's figures: of 10,000 keys, each change moves about 10% on a ring and nearly 90% with modulo.
     #[test]
     fn of_ten_thousand_keys_a_tenth_moves_on_a_ring_and_nine_tenths_with_modulo() {
         let run = Run::of(scenario("load-balancer-ring-of-ten-thousand-keys"));
         let mut values = run.scenario.values.clone();
         let mut rings: Vec<HashRing> = run.scenes().filter_map(ring_of).filter(|ring| ring.changed).collect();
         rings.dedup();
-        assert_eq!(rings.len(), 2, "one goes, one comes");
+        assert_eq!(rings.len(), 2, "one removal and one join");
         for (ring, changed) in rings.iter().zip([3, 10]) {
             values.set("algorithm", Value::Choice("dubbo-ring"));
             let on_ring = place(&values, ring, &keys(&values));
@@ -305,7 +309,7 @@ mod tests {
         }
     }
 
-    /// Interventions that a view offers must be those that the protocol declares, and algorithms those that can be chosen.
+    /// The hashing view may offer only declared interventions and selectable algorithms.
     #[test]
     fn hashing_refers_to_declared_interventions_and_algorithms() {
         let declared = |key: &str| LoadBalancer.interventions().iter().any(|intervention| intervention.key == key);
@@ -316,9 +320,9 @@ mod tests {
         }
     }
 
-    /// Links can ask for the most keys that there are; no parameter leads to more.
+    /// The maximum key count works, but one network caps it at 256 addresses.
     #[test]
-    fn the_most_keys_behind_one_network_are_its_addresses() {
+    fn one_network_caps_the_key_count() {
         let mut values = Values::defaults(LoadBalancer.parameters());
         values.set("algorithm", Value::Choice("dubbo-ring"));
         values.set("keys", Value::Number(10_000));

@@ -11,16 +11,16 @@ use faultline_sim::trace::{Ending, Trace};
 /// Counters accumulated over the trace.
 #[derive(Default)]
 struct Counts {
-    asked: SortedMap<u32, Instant>,
-    /// How long each request took that was answered, in virtual microseconds.
+    sent_at: SortedMap<u32, Instant>,
+    /// The latency of each successful request, in virtual microseconds.
     latencies: Vec<u64>,
     failed: u64,
     /// Calls by provider.
     calls: SortedMap<NodeId, u64>,
-    /// Calls that a provider has and has not answered, and how many there were at most.
+    /// Each provider's current concurrency, and the peak.
     at_once: SortedMap<NodeId, u64>,
     at_once_max: u64,
-    /// Where a balancer last sent a key at the first try, and the keys that it has sent elsewhere since.
+    /// The route of each key's last first attempt, per balancer, and the keys remapped so far.
     routes: SortedMap<(NodeId, u32), NodeId>,
     moved: SortedSet<(NodeId, u32)>,
 }
@@ -31,7 +31,7 @@ pub(super) struct Totals {
     pub latencies: [Option<u64>; 3],
     pub requests: u64,
     pub failed: u64,
-    /// Calls of providers, those of the busiest one, and how many providers there are.
+    /// Total calls, the busiest provider's calls, and the provider count.
     pub calls: u64,
     pub busiest: u64,
     pub providers: u64,
@@ -45,7 +45,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     let is_provider = |index: &usize| is_provider(NodeId(*index as u8), topology);
     let totals = Totals {
         latencies: [50, 95, 99].map(|hundredths| nearest_rank(&counts.latencies, hundredths)),
-        requests: counts.asked.len() as u64,
+        requests: counts.sent_at.len() as u64,
         failed: counts.failed,
         calls: counts.calls.values().sum(),
         busiest: counts.calls.values().copied().max().unwrap_or(0),
@@ -105,7 +105,7 @@ impl Counts {
     fn sent(&mut self, from: NodeId, to: NodeId, message: Option<&Message>, at: Instant) {
         match message {
             Some(Message::Request { number, .. }) => {
-                self.asked.entry(*number).or_insert(at);
+                self.sent_at.entry(*number).or_insert(at);
             }
             Some(Message::Call { attempt, key, .. }) => {
                 *self.calls.entry(to).or_default() += 1;
@@ -115,8 +115,8 @@ impl Counts {
                 }
             }
             Some(Message::Reply { .. } | Message::Refusal { .. }) => {
-                let here = self.at_once.entry(from).or_default();
-                *here = here.saturating_sub(1);
+                let concurrency = self.at_once.entry(from).or_default();
+                *concurrency = concurrency.saturating_sub(1);
             }
             _ => {}
         }
@@ -125,13 +125,13 @@ impl Counts {
     fn delivered(&mut self, node: NodeId, message: Option<&Message>, at: Instant) {
         match message {
             Some(Message::Call { .. }) => {
-                let here = self.at_once.entry(node).or_default();
-                *here += 1;
-                self.at_once_max = self.at_once_max.max(*here);
+                let concurrency = self.at_once.entry(node).or_default();
+                *concurrency += 1;
+                self.at_once_max = self.at_once_max.max(*concurrency);
             }
             Some(Message::Response { number }) => {
-                let asked = self.asked.get(number);
-                self.latencies.extend(asked.map(|asked| at.since(*asked).as_micros()));
+                let sent_at = self.sent_at.get(number);
+                self.latencies.extend(sent_at.map(|sent_at| at.since(*sent_at).as_micros()));
             }
             Some(Message::Failure { .. }) => self.failed += 1,
             _ => {}

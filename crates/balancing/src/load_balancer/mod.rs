@@ -81,10 +81,10 @@ static INTERVENTIONS: &[Intervention] = &[
     },
 ];
 
-/// Zipf's exponent in thousandths: web requests have 0.64 to 0.83 (Breslau and others, 1999).
+/// The Zipf exponent in thousandths. Web requests measure 0.64 to 0.83 (Breslau et al., 1999).
 const ZIPF_EXPONENT: u32 = 800;
-/// Positions of balancers beyond the first come after all providers'.
-const FURTHER_BALANCERS: u8 = (PROVIDERS_MAX + STANDBY_MAX) as u8;
+/// Additional balancers are positioned after all providers.
+const EXTRA_BALANCERS_OFFSET: u8 = (PROVIDERS_MAX + STANDBY_MAX) as u8;
 
 impl Definition for LoadBalancer {
     type Settings = Settings;
@@ -125,7 +125,8 @@ impl Definition for LoadBalancer {
         let title = Text::new("Clients", "客户端");
         let mut nodes = vec![node::<Client>("c", title, Position::Initiator, fsync, &clients)];
         for (number, name) in (0..settings.balancers as u8).zip(BALANCER_NAMES) {
-            let position = if number == 0 { Position::Decider } else { Position::Service(FURTHER_BALANCERS + number) };
+            let position =
+                if number == 0 { Position::Decider } else { Position::Service(EXTRA_BALANCERS_OFFSET + number) };
             nodes.push(node::<Balancer>(name, Text::new("Balancer", "负载均衡器"), position, fsync, settings));
         }
         for place in settings.places() {
@@ -146,8 +147,8 @@ impl Definition for LoadBalancer {
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
         let mut values = values.clone();
         values.set("requests", Value::Number(requests));
-        let lasting = charting::lasting(values.time("every"), &Settings::of(&values));
-        Some((values, lasting))
+        let time_limit = charting::time_limit(values.time("every"), &Settings::of(&values));
+        Some((values, time_limit))
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {

@@ -51,7 +51,7 @@ impl Event<'_> {
         self.moment.display_name(settings.provider(place))
     }
 
-    /// The first message of its kind that the event's handler sent.
+    /// The first matching message that the event's handler sent.
     fn sent(&self, is: impl Fn(&Message) -> bool) -> Option<&Message> {
         self.moment.sent().map(|(_, message)| message).find(|message| is(message))
     }
@@ -258,8 +258,8 @@ impl Event<'_> {
 
     fn checks(&self) -> Text {
         let here = &self.here;
-        let asked: Vec<NodeId> = self.moment.sent::<Message>().map(|(provider, _)| provider).collect();
-        let providers = self.moment.names(&asked);
+        let checked: Vec<NodeId> = self.moment.sent::<Message>().map(|(provider, _)| provider).collect();
+        let providers = self.moment.names(&checked);
         say!("{here} sends health checks to {providers}", "{here:#} 对{providers:#}发起健康检查")
     }
 

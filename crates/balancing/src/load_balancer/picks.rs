@@ -12,12 +12,12 @@ const KEYS_MAX: u32 = 256;
 
 #[derive(Clone, Default)]
 pub(super) struct Picks {
-    /// The oldest first.
+    /// Oldest first.
     pub latest: Vec<Index>,
     pub retries: u32,
     /// Where each key's last first attempt went.
-    homes: SortedMap<u32, Index>,
-    /// The keys that have changed their provider.
+    routes: SortedMap<u32, Index>,
+    /// The remapped keys.
     pub moved: SortedSet<u32>,
 }
 
@@ -33,17 +33,18 @@ impl Picks {
         self.latest.push(provider);
         if attempt > 1 {
             self.retries += 1;
-        } else if Picks::follows_keys(settings) && self.homes.insert(key, provider).is_some_and(|home| home != provider)
+        } else if Picks::follows_keys(settings)
+            && self.routes.insert(key, provider).is_some_and(|route| route != provider)
         {
             self.moved.insert(key);
         }
     }
 
-    pub fn home(&self, key: u32) -> Option<Index> {
-        self.homes.get(&key).copied()
+    pub fn route(&self, key: u32) -> Option<Index> {
+        self.routes.get(&key).copied()
     }
 
     pub fn keys_seen(&self) -> usize {
-        self.homes.len()
+        self.routes.len()
     }
 }

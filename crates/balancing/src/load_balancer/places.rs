@@ -11,7 +11,7 @@ pub const PROVIDER_NAMES: [&str; (PROVIDERS_MAX + STANDBY_MAX) as usize] =
     ["p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8", "p9", "p10", "p11", "p12", "p13"];
 
 impl Settings {
-    /// All providers, those that join later too.
+    /// The indices of all providers, including standbys.
     pub fn places(&self) -> std::ops::Range<Index> {
         0..self.providers + self.standby
     }
@@ -25,7 +25,7 @@ impl Settings {
         place < self.providers && place + self.backups >= self.providers
     }
 
-    /// The weights of the pattern, over and over.
+    /// A provider's weight. The pattern repeats over the providers.
     pub fn weight(&self, place: Index) -> u32 {
         let weights: &[u32] = match self.weights {
             Weights::Equal => &[1],
@@ -36,12 +36,12 @@ impl Settings {
         weights[usize::from(place) % weights.len()]
     }
 
-    /// How many times as long as others that provider takes.
+    /// A provider's service time multiplier.
     pub fn slowness(&self, place: Index) -> u64 {
         if self.slow() == Some(place) { self.slow_factor.into() } else { 1 }
     }
 
-    /// The provider that is slower than the others, if one is.
+    /// The slow provider, if any.
     pub fn slow(&self) -> Option<Index> {
         match self.slow {
             SlowProvider::Nobody => None,
@@ -55,12 +55,12 @@ impl Settings {
         PROVIDER_NAMES.get(usize::from(place)).copied().unwrap_or("?")
     }
 
-    /// The balancer of that number, from 0.
+    /// The node of the balancer with this zero-based index.
     pub fn balancer(&self, number: u32) -> NodeId {
         NodeId(1 + number as u8)
     }
 
-    /// The next balancer after that one.
+    /// The next balancer in round-robin order.
     pub fn balancer_after(&self, balancer: NodeId) -> NodeId {
         self.balancer(u32::from(balancer.0) % self.balancers)
     }
@@ -74,15 +74,14 @@ impl Settings {
         NodeId(1 + self.balancers as u8 + place as u8)
     }
 
-    /// A provider's place in the fleet, if the node is one.
+    /// The node's index in the fleet, if it is a provider.
     pub fn place(&self, node: NodeId) -> Option<Index> {
         let place = u16::from(node.0).checked_sub(1 + self.balancers as u16)?;
         self.places().contains(&place).then_some(place)
     }
 }
 
-/// The address of the client of that number: what balancers take for the key. Either each is in a network of its own, or
-/// all are behind one NAT.
+/// A client's address, which balancers use as the hash key. Each client has its own /24, or all are behind one NAT.
 pub fn address(key: u32, one_network: bool) -> String {
     match one_network {
         true => format!("203.0.113.{}", key % 256),

@@ -81,7 +81,7 @@ pub mod claim {
         .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
 }
 
-/// All properties, in the order of the page.
+/// All properties, in display order.
 pub static PROPERTIES: &[Property] = &[
     claim::EXACT_CYCLES.watched(exact_cycles),
     claim::KEYS_STAY.watched(keys_stay),
@@ -120,7 +120,7 @@ fn number(index: Index) -> Index {
 /// A balancer's picks since its view last changed or the last cycle ended.
 #[derive(Clone, Default, Serialize)]
 struct Cycle {
-    /// The weights of those available, none of the others.
+    /// Each provider's weight, or 0 if it is unavailable.
     weights: Vec<u32>,
     picks: Vec<u32>,
 }
@@ -191,15 +191,15 @@ pub(super) fn bounded() -> Box<dyn Monitor> {
         let (Some(settings), Some(chosen)) = (settings, seen.chosen()) else { return Judgement::Unchanged };
         let in_flight = 1 + seen.available().map(|provider| u64::from(provider.in_flight)).sum::<u64>();
         let weights = seen.available().map(|provider| u64::from(provider.weight)).sum();
-        let most = capacity(settings.factor_hundredths, in_flight, chosen.weight, weights);
-        let has = u64::from(chosen.in_flight) + 1;
-        if !chosen.available || has <= most {
+        let bound = capacity(settings.factor_hundredths, in_flight, chosen.weight, weights);
+        let load = u64::from(chosen.in_flight) + 1;
+        if !chosen.available || load <= bound {
             return Judgement::Unchanged;
         }
         let name = number(seen.picked);
         Judgement::Broken(say!(
-            "Provider {name} now has {has} of the balancer's {in_flight} requests in flight; its bound is {most}",
-            "负载均衡器共有 {in_flight} 个在途请求，其中 {has} 个在提供者 {name}，超过上限 {most}"
+            "Provider {name} now has {load} of the balancer's {in_flight} requests in flight; its bound is {bound}",
+            "负载均衡器共有 {in_flight} 个在途请求，其中 {load} 个在提供者 {name}，超过上限 {bound}"
         ))
     })
 }
@@ -222,11 +222,11 @@ pub(super) fn least_busy() -> Box<dyn Monitor> {
     watching((), |(), view| {
         let Some(Pick { seen, .. }) = pick(view) else { return Judgement::Unchanged };
         let Some(chosen) = seen.chosen() else { return Judgement::Unchanged };
-        let idlest = (0..)
+        let least_loaded = (0..)
             .zip(&seen.providers)
             .filter(|(_, provider)| provider.available)
             .min_by_key(|(_, provider)| provider.in_flight);
-        match idlest {
+        match least_loaded {
             Some((idle, provider)) if chosen.available && provider.in_flight < chosen.in_flight => {
                 let (busy, idle) = (number(seen.picked), number(idle));
                 let (more, less) = (chosen.in_flight, provider.in_flight);

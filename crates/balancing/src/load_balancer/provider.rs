@@ -11,28 +11,28 @@ type Turn<'a> = RoleTurn<'a, Provider>;
 /// A provider's configuration: the settings and its index in the fleet.
 pub type Setup = (Settings, u16);
 
-/// A call that is being served, or waits to be.
+/// A call in service or in the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Job {
-    /// Of this process; from 1.
+    /// The job number since the last start, from 1.
     job: u32,
     balancer: NodeId,
     number: u32,
     attempt: u32,
 }
 
-/// The provider's memory.
+/// The provider's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Provider {
     #[serde(skip)]
     setup: Setup,
-    /// When it started; none if that was long before the run.
+    /// The start time; `None` if it started long before the run.
     started: Option<LocalTime>,
     /// Jobs so far.
     jobs: u32,
-    /// One for each busy worker.
+    /// One job per busy worker.
     serving: Vec<Job>,
-    /// First come, first served.
+    /// The FIFO queue.
     waiting: Vec<Job>,
     member: bool,
     /// For the state card only.
@@ -45,12 +45,12 @@ impl Provider {
         self.member
     }
 
-    /// How many calls have come to this process.
+    /// The number of calls received since the last start.
     pub fn calls(&self) -> u32 {
         self.jobs
     }
 
-    /// How many calls its workers are serving, and how many wait for one.
+    /// The number of busy workers, and the queue length.
     pub fn load(&self) -> (u32, u32) {
         (self.serving.len() as u32, self.waiting.len() as u32)
     }
@@ -58,12 +58,12 @@ impl Provider {
     fn serve(&mut self, job: Job, turn: &mut Turn) {
         let (settings, place) = self.setup;
         // Seeded by the request alone, so that every algorithm gets the same workload.
-        let takes = settings.service().sample(turn.draw("service", &[u64::from(job.number)]));
+        let service_time = settings.service().sample(turn.draw("service", &[u64::from(job.number)]));
         self.serving.push(job);
-        turn.set(Finished(job.job), takes.times(settings.slowness(place)));
+        turn.set(Finished(job.job), service_time.times(settings.slowness(place)));
     }
 
-    fn tell_balancers(&self, message: &Message, turn: &mut Turn) {
+    fn notify_balancers(&self, message: &Message, turn: &mut Turn) {
         for balancer in self.setup.0.balancer_nodes() {
             turn.send_connected(balancer, message.clone());
         }
@@ -126,7 +126,7 @@ impl Role for Provider {
         };
         let changes = std::mem::replace(&mut self.member, member) != member;
         if changes {
-            self.tell_balancers(&message, turn);
+            self.notify_balancers(&message, turn);
         }
         changes
     }

@@ -7,7 +7,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SeenProvider {
     pub weight: u32,
-    /// This balancer's requests in flight there, without the one that is being sent.
+    /// This balancer's in-flight count, excluding the request being sent.
     pub in_flight: u32,
     /// Whether it was a candidate: registered, not marked down, and not yet tried for this request.
     pub available: bool,
@@ -35,7 +35,7 @@ impl Seen {
         self.providers.get(usize::from(index))
     }
 
-    /// The one that was picked.
+    /// The picked provider.
     pub fn chosen(&self) -> Option<&SeenProvider> {
         self.at(self.picked)
     }

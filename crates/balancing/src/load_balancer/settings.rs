@@ -225,7 +225,7 @@ settings! {
     }
 }
 
-/// How often each key is asked for.
+/// The distribution of requests over keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Popularity {
     /// uniform
@@ -316,7 +316,7 @@ pub enum ServiceTimes {
     LogNormal,
 }
 
-/// Which provider is slower than the others.
+/// The slow provider, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum SlowProvider {
     /// none
@@ -334,7 +334,7 @@ pub enum SlowProvider {
 }
 
 impl Settings {
-    /// The time between two requests.
+    /// The distribution of inter-arrival times.
     pub fn arrivals(&self) -> Distribution {
         match self.poisson {
             true => Distribution::Exponential { mean: self.every },
@@ -342,7 +342,7 @@ impl Settings {
         }
     }
 
-    /// How long a worker takes for a request.
+    /// The distribution of service times.
     pub fn service(&self) -> Distribution {
         match self.service_times {
             ServiceTimes::Fixed => Distribution::Fixed(self.service_time),
@@ -351,7 +351,7 @@ impl Settings {
         }
     }
 
-    /// The algorithm in its first state.
+    /// The algorithm in its initial state.
     pub fn picker(&self) -> Picker {
         self.algorithm.picker(&Tuning {
             virtual_nodes: self.virtual_nodes,
@@ -366,9 +366,9 @@ impl Settings {
     pub fn aims_at(&self, aim: Aim) -> bool {
         let picker = self.picker();
         let mut weights = self.places().map(|place| self.weight(place));
-        let alike = weights.all(|weight| weight == self.weight(0)) && self.warm_up == Span::ZERO;
+        let has_equal_weights = weights.all(|weight| weight == self.weight(0)) && self.warm_up == Span::ZERO;
         let is_same = |aimed: Aim| match (aim, aimed) {
-            (Aim::WeightedCycles, Aim::EqualCycles) | (Aim::LeastBusy, Aim::LeastBusyByWeight) => alike,
+            (Aim::WeightedCycles, Aim::EqualCycles) | (Aim::LeastBusy, Aim::LeastBusyByWeight) => has_equal_weights,
             _ => aimed == aim,
         };
         picker.aims().iter().any(|aimed| is_same(*aimed))

@@ -1,4 +1,4 @@
-//! The providers as one balancer sees them: its view may be stale, and another balancer's differ.
+//! One balancer's view of the providers. It may be stale, and may differ between balancers.
 
 use super::Index;
 use crate::Word;
@@ -8,11 +8,11 @@ use std::sync::Arc;
 /// A provider as a balancer sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Provider {
-    /// Its address: what rings hash.
+    /// Its address, which hash rings use to place it.
     pub name: Word,
-    /// How much of the load it is meant to get, relative to the others; at least 1.
+    /// Its relative share of the load; at least 1.
     pub weight: u32,
-    /// Whether requests may go to it: it is a member, and not believed dead.
+    /// Whether it is registered and not marked down.
     pub available: bool,
     /// This balancer's outstanding requests to the provider.
     pub in_flight: u32,
@@ -22,7 +22,7 @@ pub struct Provider {
 }
 
 impl Provider {
-    /// One that is available, and idle.
+    /// An available, idle provider.
     pub fn new(name: impl Into<Word>, weight: u32) -> Provider {
         let (in_flight, answered, elapsed) = (0, 0, Span::ZERO);
         Provider { name: name.into(), weight: weight.max(1), available: true, in_flight, answered, elapsed }
@@ -34,7 +34,7 @@ impl Provider {
     }
 }
 
-/// All providers, in an order that never changes: those that leave stay in it and are not available.
+/// All providers, in a stable order. Removed providers keep their index and become unavailable.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Fleet {
     providers: Vec<Provider>,
@@ -47,7 +47,7 @@ impl Fleet {
     /// The largest number of providers.
     pub const PROVIDERS_MAX: usize = 1_000;
 
-    /// A fleet of these; providers beyond [`Fleet::PROVIDERS_MAX`] are left out.
+    /// Creates a fleet, ignoring providers beyond [`Fleet::PROVIDERS_MAX`].
     pub fn of(mut providers: Vec<Provider>) -> Fleet {
         providers.truncate(Fleet::PROVIDERS_MAX);
         Fleet { providers, generation: 1 }
@@ -61,12 +61,12 @@ impl Fleet {
         self.providers.get(usize::from(index))
     }
 
-    /// All places.
+    /// All provider indices.
     pub fn places(&self) -> std::ops::Range<Index> {
         0..self.providers.len() as Index
     }
 
-    /// Those that a request may go to.
+    /// The available providers, with their indices.
     pub fn available(&self) -> impl Iterator<Item = (Index, &Provider)> {
         (0..).zip(&self.providers).filter(|(_, provider)| provider.available)
     }
@@ -92,7 +92,7 @@ impl Fleet {
         fleet
     }
 
-    /// A request has been sent to it.
+    /// Records a request sent to the provider.
     pub fn sent(&mut self, index: Index) {
         if let Some(provider) = self.providers.get_mut(usize::from(index)) {
             provider.in_flight += 1;
@@ -100,15 +100,15 @@ impl Fleet {
     }
 
     /// Records a response and its latency.
-    pub fn answered(&mut self, index: Index, took: Span) {
+    pub fn answered(&mut self, index: Index, latency: Span) {
         if let Some(provider) = self.providers.get_mut(usize::from(index)) {
             provider.in_flight = provider.in_flight.saturating_sub(1);
             provider.answered += 1;
-            provider.elapsed += took;
+            provider.elapsed += latency;
         }
     }
 
-    /// A request to it is waited for no longer.
+    /// Records a failed or abandoned request.
     pub fn given_up(&mut self, index: Index) {
         if let Some(provider) = self.providers.get_mut(usize::from(index)) {
             provider.in_flight = provider.in_flight.saturating_sub(1);

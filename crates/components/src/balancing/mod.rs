@@ -5,12 +5,12 @@
 //!
 //! **Strategies.** *Random*: even only in the long run. *Round robin*: exact in every cycle, but blind to how
 //! fast a provider is. *Least loaded*: adapts to capacity, from a local view only. *Hash the key*:
-//! the same key always goes to the same provider, so that its cache is warm, and the question is how many keys move
-//! when a provider comes or goes: all but 1/n by the remainder, as few as can be on a ring.
+//! a key always goes to the same provider, which keeps its cache warm. A membership change remaps all but 1/n of the
+//! keys with modulo hashing, and only the minimum with a ring.
 //!
-//! **Where to read.** [`Balancer`] is what every algorithm is: a pick among a [`Fleet`]. Each algorithm has a file of its
-//! own under [`algorithms`], which names its source. Where a product's answer depends on rounding, [`rounding`] has
-//! its floating-point numbers in integers, so that the browser agrees with the product as well as with the native run.
+//! **Modules.** Every algorithm implements [`Balancer`], which picks from a [`Fleet`]. Each has its own file under
+//! [`algorithms`], which names its source. Where a product's result depends on floating-point rounding, [`rounding`]
+//! emulates it in integers, so that the browser, the native build and the product agree.
 
 pub mod algorithms;
 pub mod fleet;
@@ -25,14 +25,14 @@ pub use algorithms::{Algorithm, Picker, Settings};
 pub use fleet::{Fleet, Provider};
 pub use ring::Ring;
 
-/// A provider's place in its fleet.
+/// A provider's index in its fleet.
 pub type Index = u16;
 
-/// A request, as far as a pick may look at it.
+/// The parts of a request that an algorithm may use.
 pub struct Request<'a> {
     /// The hash key: an argument, a header or the client's address.
     pub key: &'a [u8],
-    /// The request's random numbers: the one of that ordinal, the same whenever it is asked for.
+    /// The request's random values by ordinal. The same ordinal always gives the same value.
     pub draw: &'a dyn Fn(u64) -> u64,
 }
 
@@ -46,11 +46,11 @@ pub enum Aim {
     /// A key stays with its provider while that is available. Hashing algorithms differ in how well they keep this
     /// when membership changes.
     KeysStay,
-    /// No provider has more than its bound.
+    /// No provider exceeds its load bound.
     BoundedLoad,
     /// The pick has the lowest load in the balancer's view.
     LeastBusy,
-    /// The same of requests in flight over weight.
+    /// The pick has the fewest in-flight requests per unit of weight.
     LeastBusyByWeight,
 }
 
@@ -59,7 +59,7 @@ pub trait Balancer {
     /// The guarantees that the algorithm is checked against.
     fn aims(&self) -> &'static [Aim];
 
-    /// One of the fleet's available providers; none if there is none.
+    /// Picks an available provider, if there is one.
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index>;
 
     /// A request to that provider failed or timed out.
@@ -75,7 +75,7 @@ pub trait Balancer {
         None
     }
 
-    /// Whether a key that belongs to that provider goes on to the next now, because it has as much as it may have.
+    /// Whether the provider is at its load bound, so that its keys spill over to the next.
     fn is_full(&self, _provider: Index, _fleet: &Fleet) -> bool {
         false
     }

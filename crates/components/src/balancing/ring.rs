@@ -1,24 +1,24 @@
-//! A hash ring: the hash values as a circle, on it the points of the providers. A key belongs to the first point that
-//! is not before it (Karger and others, *Consistent Hashing and Random Trees*, STOC 1997).
+//! A hash ring. A key belongs to the first virtual node at or after its hash (Karger et al., *Consistent Hashing and
+//! Random Trees*, STOC 1997).
 
 use super::Index;
 use faultline_sim::sorted::sort_by_key;
 
-/// One point of a provider: a *virtual node*. All 64-bit numbers make up the circle.
+/// A *virtual node*. The ring spans the whole `u64` range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
     pub position: u64,
     pub owner: Index,
 }
 
-/// The points in their order around the circle.
+/// Virtual nodes, sorted by position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ring {
     points: Vec<Point>,
 }
 
 impl Ring {
-    /// A ring of these points. Of those at the same position the first counts.
+    /// Builds a ring. If points collide, the first wins.
     pub fn of(mut points: Vec<Point>) -> Ring {
         sort_by_key(&mut points, |point| point.position);
         points.dedup_by_key(|point| point.position);
@@ -34,7 +34,7 @@ impl Ring {
         self.walk(position).next()
     }
 
-    /// The owners that one meets from that position on, once around.
+    /// The owners of all points, clockwise from this position.
     pub fn walk(&self, position: u64) -> impl Iterator<Item = Index> {
         let first = self.points.partition_point(|point| point.position < position);
         let (before, from) = self.points.split_at(first);
@@ -42,8 +42,7 @@ impl Ring {
     }
 }
 
-/// The four positions that an MD5 digest gives: its bytes as 32-bit numbers, least significant byte first, each as far around
-/// the circle of 64-bit numbers as it is around that of 32-bit ones.
+/// Four positions from an MD5 digest: its little-endian 32-bit words, scaled to the 64-bit ring.
 pub(super) fn four_positions(text: &[u8]) -> [u64; 4] {
     let digest = md5::compute(text).0;
     [0, 4, 8, 12].map(|at| {

@@ -1,5 +1,4 @@
-//! Binary floating-point numbers in integers: what a product computes in `float` or `double` comes out as in the product,
-//! wherever this runs.
+//! Software floating point, which reproduces a product's `float` or `double` results on every platform.
 
 /// A non-negative number with a given precision: 24 bits in a `float`, 53 in a `double`. Every operation rounds
 /// to the nearest, halves to even, as IEEE 754 does; exponents have no bounds here.
@@ -23,9 +22,9 @@ impl<const BITS: u32> Rounded<BITS> {
         Rounded::round(product, self.exponent + other.exponent, false)
     }
 
-    /// The quotient; by zero it is zero, which no caller asks for.
+    /// The quotient. Division by zero, which no caller does, returns zero.
     pub fn over(self, other: Rounded<BITS>) -> Rounded<BITS> {
-        /// Enough that the quotient has more bits than are kept, few enough that the dividend fits.
+        /// Large enough to leave guard bits in the quotient, small enough that the dividend fits in a `u128`.
         const SHIFT: i32 = 66;
         let (dividend, divisor) = (u128::from(self.significand) << SHIFT, u128::from(other.significand));
         let (Some(quotient), Some(rest)) = (dividend.checked_div(divisor), dividend.checked_rem(divisor)) else {
@@ -34,7 +33,7 @@ impl<const BITS: u32> Rounded<BITS> {
         Rounded::round(quotient, self.exponent - other.exponent - SHIFT, rest > 0)
     }
 
-    /// The largest whole number that is not greater; `u64::MAX` if that has no room.
+    /// Rounds down, saturating at `u64::MAX`.
     pub fn floor(self) -> u64 {
         match self.exponent {
             0.. if self.significand == 0 => 0,
@@ -44,18 +43,18 @@ impl<const BITS: u32> Rounded<BITS> {
         }
     }
 
-    /// significand · 2^exponent, and a little more if `more`, rounded to so many bits.
-    fn round(significand: u128, exponent: i32, more: bool) -> Rounded<BITS> {
+    /// Rounds significand · 2^exponent to `BITS` bits. `sticky` means that non-zero bits were already dropped.
+    fn round(significand: u128, exponent: i32, sticky: bool) -> Rounded<BITS> {
         let length = 128 - significand.leading_zeros();
         if length <= BITS {
-            // Nothing is truncated: a caller that sets `more` supplies enough bits.
+            // Nothing is truncated: a caller that sets `sticky` supplies enough bits.
             let up = if significand == 0 { 0 } else { BITS - length };
             return Rounded { significand: (significand as u64) << up, exponent: exponent - up as i32 };
         }
         let down = length - BITS;
-        let (kept, cut) = (significand >> down, significand & ((1 << down) - 1));
+        let (kept, dropped) = (significand >> down, significand & ((1 << down) - 1));
         let half = 1 << (down - 1);
-        let up = cut > half || (cut == half && (more || kept & 1 == 1));
+        let up = dropped > half || (dropped == half && (sticky || kept & 1 == 1));
         let (kept, exponent) = (kept as u64 + u64::from(up), exponent + down as i32);
         match kept >> BITS {
             0 => Rounded { significand: kept, exponent },
@@ -71,23 +70,23 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_float_rounds_as_the_processors(a: u32, b in 1..=u32::MAX, c: u16, shift in 0..32u32) {
+        fn float_matches_f32(a: u32, b in 1..=u32::MAX, c: u16, shift in 0..32u32) {
             let (a, b) = (a >> shift, (b >> (31 - shift)).max(1));
-            let ours = Float::of(a.into()).over(Float::of(b.into())).times(Float::of(c.into()));
-            let theirs = a as f32 / b as f32 * f32::from(c);
-            prop_assert_eq!(ours.floor(), theirs.floor() as u64);
-            let scaled = ours.times(Float::of(1 << 40));
-            prop_assert_eq!(scaled.floor(), (theirs * (1u64 << 40) as f32).floor() as u64);
+            let emulated = Float::of(a.into()).over(Float::of(b.into())).times(Float::of(c.into()));
+            let native = a as f32 / b as f32 * f32::from(c);
+            prop_assert_eq!(emulated.floor(), native.floor() as u64);
+            let scaled = emulated.times(Float::of(1 << 40));
+            prop_assert_eq!(scaled.floor(), (native * (1u64 << 40) as f32).floor() as u64);
         }
 
         #[test]
-        fn a_double_rounds_as_the_processors(a: u64, b in 1..=u64::MAX, c: u32, shift in 0..64u32) {
+        fn double_matches_f64(a: u64, b in 1..=u64::MAX, c: u32, shift in 0..64u32) {
             let (a, b) = (a >> shift, (b >> (63 - shift)).max(1));
-            let ours = Double::of(a).over(Double::of(b)).times(Double::of(c.into()));
-            let theirs = a as f64 / b as f64 * f64::from(c);
-            prop_assert_eq!(ours.floor(), theirs.floor() as u64);
-            let scaled = ours.times(Double::of(1 << 50));
-            prop_assert_eq!(scaled.floor(), (theirs * (1u64 << 50) as f64).floor() as u64);
+            let emulated = Double::of(a).over(Double::of(b)).times(Double::of(c.into()));
+            let native = a as f64 / b as f64 * f64::from(c);
+            prop_assert_eq!(emulated.floor(), native.floor() as u64);
+            let scaled = emulated.times(Double::of(1 << 50));
+            prop_assert_eq!(scaled.floor(), (native * (1u64 << 50) as f64).floor() as u64);
         }
     }
 }

@@ -30,17 +30,17 @@ fn picker(algorithm: Algorithm) -> Picker {
     algorithm.picker(&Settings::default())
 }
 
-/// How many of these keys moved, and how many of those had not belonged to `lost`.
+/// The number of keys remapped when `lost` is removed, and how many of those it did not own.
 fn moved(algorithm: Algorithm, providers: usize, lost: Index, keys: u64) -> (u64, u64) {
     let mut fleet = fleet(&vec![1; providers]);
     let mut picker = picker(algorithm);
     let before = picks(&mut picker, &fleet, keys);
     fleet.set_available(lost, false);
     let after = picks(&mut picker, &fleet, keys);
-    assert!(!after.contains(&lost), "{algorithm:?} picks who is gone");
+    assert!(!after.contains(&lost), "{algorithm:?} picks a removed provider");
     let moved = before.iter().zip(&after).filter(|(before, after)| before != after);
-    let foreign = moved.clone().filter(|(before, _)| **before != lost);
-    (moved.count() as u64, foreign.count() as u64)
+    let needless = moved.clone().filter(|(before, _)| **before != lost);
+    (moved.count() as u64, needless.count() as u64)
 }
 
 #[test]
@@ -50,9 +50,9 @@ fn every_algorithm_has_a_unique_name_and_picks_only_available_providers() {
         let mut fleet = fleet(&[3, 2, 1]);
         let mut picker = picker(algorithm);
         let request = Request { key: b"10.1.2.3", draw: &|_| u64::MAX };
-        for gone in [1, 0, 2] {
+        for removed in [1, 0, 2] {
             assert!(fleet.is_available(picker.pick(&request, &fleet).unwrap()), "{algorithm:?}");
-            fleet.set_available(gone, false);
+            fleet.set_available(removed, false);
         }
         assert_eq!(picker.pick(&request, &fleet), None, "{algorithm:?}");
         assert_eq!(picker.pick(&request, &Fleet::default()), None, "{algorithm:?}");
@@ -63,7 +63,7 @@ fn every_algorithm_has_a_unique_name_and_picks_only_available_providers() {
 
 /// Exact counts per cycle, for any weights and from any place in the rotation.
 #[test]
-fn rotations_are_exact_in_every_cycle() {
+fn round_robin_is_exact_in_every_cycle() {
     for weights in [&[5, 1, 1][..], &[3, 2, 1], &[1], &[7, 7, 7], &[100, 1, 13, 50]] {
         let cycle: u32 = weights.iter().sum();
         for algorithm in [Algorithm::NginxSmooth, Algorithm::DubboSmooth, Algorithm::NaiveWeighted] {
@@ -79,7 +79,7 @@ fn rotations_are_exact_in_every_cycle() {
     }
 }
 
-/// nginx: a failure takes the effective weight (`max_fails` 1), and every pick gives one back.
+/// nginx: a failure zeroes the effective weight (`max_fails` 1), and each pick restores one unit.
 #[test]
 fn nginx_restores_a_failed_servers_weight_gradually() {
     let fleet = fleet(&[4, 4]);
@@ -91,13 +91,13 @@ fn nginx_restores_a_failed_servers_weight_gradually() {
     assert_eq!(counts(&after[16..], 2), [4, 4], "{after:?}");
 }
 
-/// Weights that change, as in a warm-up, begin again: no provider makes up for what it missed.
+/// A weight change, as during warm-up, resets the current weight, so a provider gets no catch-up burst.
 #[test]
 fn dubbo_resets_when_a_weight_changes() {
     let mut fleet = fleet(&[3, 1]);
     let mut picker = picker(Algorithm::DubboSmooth);
     assert_eq!(picks(&mut picker, &fleet, 3), [0, 0, 1]);
-    // The running weights are 1 and −1; the second one's begins again at zero.
+    // The current weights are 1 and −1; the second resets to zero.
     fleet.set_weight(1, 2);
     assert_eq!(picks(&mut picker, &fleet, 1), [0]);
     assert_eq!(picks(&mut picker, &fleet, 1), [1]);
@@ -111,7 +111,7 @@ fn random_picks_follow_the_weights() {
     {
         let counted = counts(&picks(&mut picker(algorithm), &fleet(&weights), requests), 3);
         for (counted, expected) in counted.iter().zip(expected) {
-            // The standard deviation is at most √(60,000 / 4) = 122: four of them.
+            // The standard deviation is at most √(60,000 / 4) = 122; allow 4σ.
             assert!(counted.abs_diff(expected) < 490, "{algorithm:?}: {counted} instead of {expected}");
         }
     }
@@ -119,7 +119,7 @@ fn random_picks_follow_the_weights() {
 
 /// Fewest in flight, with ties broken by weighted random choice.
 #[test]
-fn the_least_busy_get_the_next_request() {
+fn load_aware_algorithms_prefer_the_least_loaded() {
     let mut fleet = fleet(&[1, 3, 1]);
     fleet.sent(0);
     let counted = counts(&picks(&mut picker(Algorithm::LeastActive), &fleet, 4_000), 3);
@@ -135,16 +135,16 @@ fn the_least_busy_get_the_next_request() {
 fn shortest_response_prefers_a_provider_without_samples() {
     let mut fleet = fleet(&[1, 1]);
     let mut picker = picker(Algorithm::ShortestResponse);
-    let answer = |fleet: &mut Fleet, index, milliseconds| {
+    let respond = |fleet: &mut Fleet, index, milliseconds| {
         fleet.sent(index);
         fleet.answered(index, faultline_sim::time::Span::millis(milliseconds));
     };
-    answer(&mut fleet, 0, 1);
+    respond(&mut fleet, 0, 1);
     (0..50).for_each(|_| fleet.sent(1));
     assert_eq!(counts(&picks(&mut picker, &fleet, 100), 2), [0, 100]);
     // 10 ms for one request against 1 ms for each of at most nine.
     (0..50).for_each(|_| fleet.given_up(1));
-    answer(&mut fleet, 1, 10);
+    respond(&mut fleet, 1, 10);
     for in_flight in 0..9 {
         assert_eq!(counts(&picks(&mut picker, &fleet, 10), 2), [10, 0], "{in_flight}");
         fleet.sent(0);
@@ -153,34 +153,34 @@ fn shortest_response_prefers_a_provider_without_samples() {
     assert_eq!(counts(&picks(&mut picker, &fleet, 10), 2), [0, 10]);
 }
 
-/// When a provider leaves only its keys move; by the remainder nearly all do, and with Maglev and Envoy's ring a few.
+/// A removal moves only that provider's keys; modulo moves nearly all, Maglev and Envoy's ring a few others.
 #[test]
 fn only_the_lost_providers_keys_move() {
     let (providers, keys) = (10, 10_000);
     for algorithm in [Algorithm::DubboRing, Algorithm::NginxRing, Algorithm::Ketama, Algorithm::Rendezvous] {
         for lost in [0, 4, 9] {
-            let (all, foreign) = moved(algorithm, providers, lost, keys);
-            assert_eq!(foreign, 0, "{algorithm:?} moved keys of others");
+            let (all, needless) = moved(algorithm, providers, lost, keys);
+            assert_eq!(needless, 0, "{algorithm:?} moved other providers' keys");
             assert!(all > 0, "{algorithm:?}");
         }
     }
-    // Envoy's ring keeps its size, 1,030 points of ten and 1,026 of nine: each of the others gets eleven points more, of
-    // about a hundred, and these take keys from everybody.
-    let (all, foreign) = moved(Algorithm::EnvoyRing, providers, 9, keys);
-    assert!(foreign > 0 && foreign < keys / 10, "Envoy's ring moved {foreign} of {all} that need not have moved");
+    // Envoy's ring keeps its size (1,030 points for ten providers, 1,026 for nine), so each remaining provider gains
+    // eleven points, which take keys from all the others.
+    let (all, needless) = moved(Algorithm::EnvoyRing, providers, 9, keys);
+    assert!(needless > 0 && needless < keys / 10, "Envoy's ring moved {needless} of {all} keys needlessly");
     // Jump: the last bucket only.
     assert_eq!(moved(Algorithm::Jump, providers, 9, keys).1, 0);
     assert!(moved(Algorithm::Jump, providers, 0, keys).1 > keys / 2);
-    // The remainder: a key stays if its hash has the same remainder by 10 and by 9, one in ten.
+    // Modulo: a key stays only if its hash is the same mod 10 and mod 9, which is one key in ten.
     let (all, _) = moved(Algorithm::Modulo, providers, 9, keys);
     assert!(all.abs_diff(keys * 9 / 10) < keys / 50, "{all}");
-    let (all, foreign) = moved(Algorithm::Maglev, providers, 9, keys);
-    assert!(foreign > 0 && foreign < keys / 50, "Maglev moved {foreign} of {all} that need not have moved");
+    let (all, needless) = moved(Algorithm::Maglev, providers, 9, keys);
+    assert!(needless > 0 && needless < keys / 50, "Maglev moved {needless} of {all} keys needlessly");
 }
 
-/// A newcomer to n providers gets 1/(n + 1) of the keys, as exactly as the points of a ring are even.
+/// A provider added to n others gets 1/(n + 1) of the keys, within the algorithm's imbalance.
 #[test]
-fn a_newcomer_gets_its_share() {
+fn a_new_provider_gets_its_share() {
     let (providers, keys) = (11, 20_000);
     for (algorithm, tolerance) in [
         (Algorithm::Jump, 0.05),
@@ -195,7 +195,7 @@ fn a_newcomer_gets_its_share() {
     }
 }
 
-/// With four providers and Envoy's table about one place in a thousand changes hands that need not; of 17 places five do.
+/// Removing one of four providers needlessly remaps about 0.1% of Envoy's 65,537 slots, but 5 of 17.
 #[test]
 fn maglev_moves_few_slots_if_the_table_is_large() {
     for (size, thousandths) in [(65_537, 1..=1), (17, 294..=294)] {
@@ -206,11 +206,11 @@ fn maglev_moves_few_slots_if_the_table_is_large() {
         let after = maglev.table(&fleet);
         let needless = before.iter().zip(after).filter(|(before, after)| **before != 1 && before != after).count();
         let share = (needless * 1_000 + before.len() / 2) / before.len();
-        assert!(thousandths.contains(&share), "{share} thousandths of {size} places");
+        assert!(thousandths.contains(&share), "{share} thousandths of {size} slots");
     }
 }
 
-/// nginx: the fewest for the weight, and equals by smooth weighted round robin.
+/// nginx: fewest connections per unit of weight, with ties broken by smooth weighted round robin.
 #[test]
 fn connections_are_counted_by_weight() {
     let mut fleet = fleet(&[3, 1]);
@@ -228,7 +228,7 @@ fn connections_are_counted_by_weight() {
     assert_eq!(counts(&picks(&mut picker, &fleet, 8), 2), [6, 2]);
 }
 
-/// Karger and others: with k points each, loads differ by about 1/√k.
+/// Karger et al.: with k virtual nodes each, loads differ by about 1/√k.
 #[test]
 fn virtual_nodes_even_out_a_ring() {
     let spread = |virtual_nodes| {
@@ -253,7 +253,7 @@ fn ketama_rounds_points_down_as_floats_do() {
 
 /// No provider exceeds its bound, even with a single hot key and no request completing.
 #[test]
-fn bounded_loads_are_bounded() {
+fn no_provider_exceeds_its_load_bound() {
     for factor_hundredths in [100, 125, 200] {
         for weights in [&[1; 5][..], &[3, 2, 1]] {
             let mut fleet = fleet(weights);
@@ -268,7 +268,7 @@ fn bounded_loads_are_bounded() {
             }
         }
     }
-    // With room everywhere, keys go where the ring says.
+    // Below the bounds, it behaves like the plain ring.
     let fleet = fleet(&[1; 5]);
     let (mut ring, mut bounded) = (EnvoyRing::new(1_024), BoundedLoad::new(1_024, 125));
     for number in 0..100 {
@@ -279,7 +279,7 @@ fn bounded_loads_are_bounded() {
 }
 
 #[test]
-fn a_share_of_maglevs_table_is_a_weights_share() {
+fn maglev_shares_are_proportional_to_weight() {
     let counted = counts(&picks(&mut picker(Algorithm::Maglev), &fleet(&[1, 2, 3]), 60_000), 3);
     for (counted, expected) in counted.iter().zip([10_000, 20_000, 30_000]) {
         assert!(counted.abs_diff(expected) < 600, "{counted}");
@@ -287,13 +287,13 @@ fn a_share_of_maglevs_table_is_a_weights_share() {
 }
 
 #[test]
-fn a_network_stays_with_its_server_and_finds_another_when_that_is_down() {
+fn ip_hash_is_sticky_per_network_and_fails_over() {
     let mut fleet = fleet(&[1; 4]);
     let mut picker = picker(Algorithm::IpHash);
     let mut at =
         |address: &str, fleet: &Fleet| picker.pick(&Request { key: address.as_bytes(), draw: &|_| 0 }, fleet).unwrap();
     let home = at("203.0.113.7", &fleet);
-    // Everybody behind that NAT, and everybody in the same /24.
+    // All clients in the same /24 go to the same server.
     assert!((0..=255).all(|host| at(&format!("203.0.113.{host}"), &fleet) == home));
     assert!((0..32).any(|network| at(&format!("198.51.{network}.1"), &fleet) != home));
     fleet.set_available(home, false);
@@ -309,12 +309,12 @@ fn an_algorithm_depends_only_on_its_declared_inputs() {
         let fleet = fleet(&[1; 7]);
         for number in 0..50u64 {
             let key = format!("10.{number}.1.1");
-            let ask = |picker: &mut Picker, draw: &dyn Fn(u64) -> u64| {
+            let pick = |picker: &mut Picker, draw: &dyn Fn(u64) -> u64| {
                 picker.pick(&Request { key: key.as_bytes(), draw }, &fleet)
             };
-            let picked = ask(&mut one, &|_| number << 58);
-            assert_eq!(picked, ask(&mut other, &|_| !(number << 58)), "{algorithm:?}");
-            assert_eq!(picked, ask(&mut one, &|_| 0), "{algorithm:?} forgets where a key belongs");
+            let picked = pick(&mut one, &|_| number << 58);
+            assert_eq!(picked, pick(&mut other, &|_| !(number << 58)), "{algorithm:?}");
+            assert_eq!(picked, pick(&mut one, &|_| 0), "{algorithm:?} is not stable for a key");
         }
     }
 }

@@ -1,12 +1,12 @@
-//! Warm-up: a provider that has just started gets less, until its caches are filled and its code is compiled.
+//! Warm-up: a newly started provider gets less traffic while its caches fill and the JIT compiles its code.
 
 use super::rounding::Float;
 use faultline_sim::time::Span;
 
-/// How long a provider warms up, unless told otherwise (Dubbo: `warmup`, 10 minutes).
+/// The default warm-up period (Dubbo: `warmup`, 10 minutes).
 pub const WARM_UP: Span = Span::seconds(600);
 
-/// The weight of a provider that has been up for so long: from 1 in a straight line to its full weight.
+/// A provider's weight at this uptime: a linear ramp from 1 to its full weight.
 ///
 /// Source: Dubbo, `AbstractLoadBalance.calculateWarmupWeight`, which computes in `float` and in whole milliseconds.
 pub fn weight(uptime: Span, warm_up: Span, weight: u32) -> u32 {
@@ -25,7 +25,7 @@ mod tests {
 
     /// Dubbo: weight ⌊uptime / (warm-up / weight)⌋, at least 1, at most the weight.
     #[test]
-    fn it_rises_in_a_straight_line() {
+    fn weight_ramps_up_linearly() {
         let after = |seconds| weight(Span::seconds(seconds), WARM_UP, 100);
         assert_eq!([0, 5, 6, 12, 300, 594, 599, 600, 9_000].map(after), [1, 1, 1, 2, 50, 99, 99, 100, 100]);
         assert_eq!(weight(Span::ZERO, Span::ZERO, 7), 7);

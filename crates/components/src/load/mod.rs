@@ -12,7 +12,7 @@ pub use traffic::Traffic;
 
 use faultline_protocol::prelude::*;
 
-/// The time between two of `rate` requests a second that know nothing of each other, to the nearest microsecond.
+/// Inter-arrival times of a Poisson process with `rate` requests per second. The mean is rounded to a microsecond.
 pub fn arrivals(rate: u32) -> Distribution {
     let rate = u64::from(rate.max(1));
     Distribution::Exponential { mean: Span::micros((1_000_000 + rate / 2) / rate) }

@@ -15,9 +15,9 @@ pub trait Merge: Clone + Default {
 #[derive(Clone, Debug)]
 pub struct Periods<T> {
     length: Span,
-    /// Those that are over, then the present one.
+    /// The completed periods, then the current one.
     all: Vec<T>,
-    /// When the present one is over.
+    /// The end of the current period.
     end: Instant,
 }
 
@@ -27,18 +27,18 @@ impl<T: Merge> Periods<T> {
         Periods { length, all: vec![T::default()], end: Instant::START + length }
     }
 
-    /// The period that an instant lies in. Instants ascend.
+    /// The period that contains `instant`. Instants must not decrease.
     pub fn at(&mut self, instant: Instant) -> &mut T {
         if instant >= self.end {
-            self.begin(instant);
+            self.advance_to(instant);
         }
-        let present = self.all.len() - 1;
-        &mut self.all[present]
+        let current = self.all.len() - 1;
+        &mut self.all[current]
     }
 
-    /// Makes the period of an instant the present one.
+    /// Advances to the period that contains `instant`.
     #[cold]
-    fn begin(&mut self, instant: Instant) {
+    fn advance_to(&mut self, instant: Instant) {
         while instant.as_micros() / self.length.as_micros() >= PERIODS_MAX {
             let merged = |pair: &[T]| {
                 let mut both = pair[0].clone();
@@ -53,11 +53,11 @@ impl<T: Merge> Periods<T> {
         self.end = Instant::START + self.length.times(count);
     }
 
-    /// A line with one point at the end of each period that is over.
+    /// A series with one point at the end of each completed period.
     pub fn series(&self, name: Text, value: impl Fn(&T) -> Option<u64>) -> Series {
-        let over = self.all.split_last().map_or(&[][..], |(_, over)| over);
+        let completed = self.all.split_last().map_or(&[][..], |(_, completed)| completed);
         let point = |(number, period)| Point { at: Instant::START + self.length.times(number), value: value(period) };
-        Series { name, node: None, points: (1..).zip(over).map(point).collect() }
+        Series { name, node: None, points: (1..).zip(completed).map(point).collect() }
     }
 
     /// Converts a count per period to a rate per second.
@@ -72,7 +72,7 @@ impl Merge for u64 {
     }
 }
 
-/// How often something happens per second, period by period.
+/// An event rate per second, by period.
 #[derive(Clone, Debug)]
 pub struct Rate {
     counts: Periods<u64>,
@@ -85,7 +85,7 @@ impl Rate {
         Rate { counts: Periods::new(period), total: 0 }
     }
 
-    /// Time has come so far, whether anything happened or not.
+    /// Advances time without counting an event.
     pub fn pass(&mut self, now: Instant) {
         self.counts.at(now);
     }
@@ -99,7 +99,7 @@ impl Rate {
         self.total
     }
 
-    /// Per second, in the busiest period.
+    /// The rate in the busiest period.
     pub fn peak(&self) -> u64 {
         self.counts.per_second(self.counts.all.iter().copied().max().unwrap_or(0))
     }

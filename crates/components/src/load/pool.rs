@@ -3,7 +3,7 @@
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// One of a pool's workers, from 0. A role names the timer that ends a job by it.
+/// A zero-based worker index. Roles use it to identify a job's completion timer.
 pub type Worker = u32;
 
 /// Workers and their job queue. The owning role sets the timers and decides which jobs to reject.
@@ -11,7 +11,7 @@ pub type Worker = u32;
 pub struct Pool<Job> {
     /// Each worker's current job.
     serving: Vec<Option<Job>>,
-    /// The oldest first.
+    /// The queue, oldest first.
     pub waiting: VecDeque<Job>,
 }
 
@@ -20,7 +20,7 @@ impl<Job: Clone> Pool<Job> {
         Pool { serving: vec![None; workers as usize], waiting: VecDeque::new() }
     }
 
-    /// Gives the job to an idle worker. If all are busy, it waits behind the others.
+    /// Assigns the job to an idle worker, or queues it if all are busy.
     pub fn offer(&mut self, job: Job) -> Option<Worker> {
         let Some(idle) = self.serving.iter().position(Option::is_none) else {
             self.waiting.push_back(job);
@@ -35,7 +35,7 @@ impl<Job: Clone> Pool<Job> {
         self.serving.get_mut(worker as usize)?.take()
     }
 
-    /// Gives the job that has waited longest to an idle worker.
+    /// Assigns the oldest queued job to an idle worker.
     pub fn start_next(&mut self) -> Option<(Worker, Job)> {
         let idle = self.serving.iter().position(Option::is_none)?;
         let job = self.waiting.pop_front()?;
@@ -43,7 +43,7 @@ impl<Job: Clone> Pool<Job> {
         Some((idle as Worker, job))
     }
 
-    /// The jobs that are being served, each with its worker.
+    /// The jobs in service, with their workers.
     pub fn serving(&self) -> impl Iterator<Item = (Worker, &Job)> {
         (0..).zip(&self.serving).filter_map(|(worker, job)| Some((worker, job.as_ref()?)))
     }

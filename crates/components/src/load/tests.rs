@@ -11,7 +11,7 @@ fn jobs_wait_in_order_for_a_worker() {
 }
 
 #[test]
-fn a_steady_rate_stays_what_it_is_when_periods_grow() {
+fn merging_periods_preserves_a_steady_rate() {
     let mut rate = Rate::new(Span::millis(10));
     (0..60_000).for_each(|millis| rate.count(Instant::START + Span::millis(millis)));
     let points = rate.series(Text::NONE).points;

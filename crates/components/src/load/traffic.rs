@@ -11,7 +11,7 @@ impl Merge for Histogram {
     }
 }
 
-/// The part of a protocol's charting that is about its clients. The protocol says when a request is made and how it ends.
+/// Client-side metrics for a protocol's charts. The protocol reports each request and its outcome.
 pub struct Traffic {
     asked: Rate,
     answered: Rate,
@@ -27,7 +27,7 @@ impl Traffic {
         Traffic { asked, answered, failed, latencies: Periods::new(period), all_latencies: Histogram::default() }
     }
 
-    /// To be called for every event, so that quiet periods are drawn too.
+    /// Call this for every event, so that idle periods are charted too.
     pub fn pass(&mut self, now: Instant) {
         for rate in [&mut self.asked, &mut self.answered, &mut self.failed] {
             rate.pass(now);
@@ -39,14 +39,14 @@ impl Traffic {
         self.asked.count(at);
     }
 
-    /// A request was answered while its client still waited.
-    pub fn answered(&mut self, at: Instant, took: Span) {
+    /// Records a response that arrived before the client timed out.
+    pub fn answered(&mut self, at: Instant, latency: Span) {
         self.answered.count(at);
-        self.latencies.at(at).add(took.as_micros());
-        self.all_latencies.add(took.as_micros());
+        self.latencies.at(at).add(latency.as_micros());
+        self.all_latencies.add(latency.as_micros());
     }
 
-    /// A request was refused, or its client gave up.
+    /// Records a rejected or timed-out request.
     pub fn failed(&mut self, at: Instant) {
         self.failed.count(at);
     }

@@ -56,10 +56,10 @@ impl EditedRow {
         let age = |write: &Accepted| write.change.row.map_or((u32::MAX, 0), |row| (write.epoch, row.version));
         let last = writes.iter().map(|(_, write)| *write).max_by_key(|write| age(write));
         let version = |write: &Accepted| write.change.row.map(|row| row.version);
-        let has_rival = |write: &Accepted| {
+        let has_conflict = |write: &Accepted| {
             writes.iter().any(|(_, other)| other.epoch > write.epoch && version(other) == version(write))
         };
-        let diverged = writes.iter().find(|(_, write)| settings.mistake == Mistake::Unchecked && has_rival(write));
+        let diverged = writes.iter().find(|(_, write)| settings.mistake == Mistake::Unchecked && has_conflict(write));
         let mut pending = view.all::<Client>().filter_map(|(_, client)| client?.pending);
         EditedRow {
             key,

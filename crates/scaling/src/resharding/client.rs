@@ -8,9 +8,9 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::sync::Arc;
 
-/// How much later the second instance begins.
+/// The second instance's start delay.
 const STAGGER: Span = Span::millis(1);
-/// Between two requests of steady work: both instances together make some 200 a second.
+/// The think time of the steady workload; two instances make about 200 requests per second.
 const STEADY_GAP: Span = Span::millis(7);
 /// The delay between the last write and the read that checks it.
 const READ_AFTER: Span = Span::millis(500);
@@ -51,7 +51,7 @@ impl Client {
         }
     }
 
-    /// The next request, and how long after the one before it is due.
+    /// The next request, and its delay after the previous one.
     fn next(&self, turn: &Turn<Client>) -> Option<(Span, Key, Verb)> {
         let settings = &self.layout.settings;
         let update = Verb::Update(2 * self.done + u32::from(self.place) + 1);
@@ -81,8 +81,8 @@ impl Client {
     }
 
     fn owner(&self, key: Key) -> u8 {
-        let told = if self.slots.is_empty() { None } else { self.slots.get(&self.layout.slot(key)) };
-        told.copied().unwrap_or_else(|| self.layout.owner(self.epoch, key))
+        let cached = if self.slots.is_empty() { None } else { self.slots.get(&self.layout.slot(key)) };
+        cached.copied().unwrap_or_else(|| self.layout.owner(self.epoch, key))
     }
 
     fn send(&mut self, place: u8, request: Request, turn: &mut Turn<Client>) {
@@ -91,9 +91,9 @@ impl Client {
         turn.send_connected(shard, Message::Request(request));
     }
 
-    fn answered(&mut self, request: Request, reply: Reply, turn: &mut Turn<Client>) {
+    fn on_reply(&mut self, request: Request, reply: Reply, turn: &mut Turn<Client>) {
         let (settings, key) = (self.layout.settings, request.key);
-        let writes_again = settings.way.writes_twice() && request.epoch == 0 && self.layout.moves(key);
+        let needs_second_write = settings.way.writes_twice() && request.epoch == 0 && self.layout.moves(key);
         match reply {
             Reply::Moved { owner, epoch } => {
                 if settings.way == Way::Slots {
@@ -109,7 +109,7 @@ impl Client {
                 }
                 self.send(target, Request { is_asking: true, ..request }, turn);
             }
-            Reply::Written(row) if request.verb.is_first_write() && writes_again => {
+            Reply::Written(row) if request.verb.is_first_write() && needs_second_write => {
                 turn.cancel(Timer::Limit);
                 self.send(self.layout.owner(1, key), Request { verb: Verb::SecondWrite(row), ..request }, turn);
             }
@@ -155,13 +155,13 @@ impl Role for Client {
             Message::Table(epoch) => self.epoch = self.epoch.max(epoch),
             Message::Reply { request, reply } if self.pending == Some((from, request)) => {
                 self.remember(request, reply);
-                self.answered(request, reply, turn);
+                self.on_reply(request, reply, turn);
             }
             _ => {}
         }
     }
 
-    /// At the limit it goes on waiting, so that the whole wait is measured.
+    /// The client keeps waiting past the limit, so that the full wait is measured.
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         let (Timer::Next, Some((_, key, verb))) = (timer, self.next(turn)) else { return };
         self.send(self.owner(key), Request { key, verb, number: self.done, epoch: self.epoch, is_asking: false }, turn);
@@ -170,7 +170,7 @@ impl Role for Client {
         }
     }
 
-    /// The request ends in an error, and is not repeated.
+    /// The request fails and is not retried.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Client>) {
         if let Some((_, request)) = self.pending.filter(|(shard, _)| *shard == peer) {
             self.finish(request, turn);

@@ -10,11 +10,11 @@ pub struct Map<'a> {
     pub layout: &'a Layout,
     /// Indexed by shard.
     pub stores: Vec<&'a Store>,
-    /// That of the newest table that any shard has.
+    /// The newest routing epoch on any shard.
     pub epoch: Epoch,
 }
 
-/// None while no shard is up.
+/// The layout of any running shard; `None` if all are down.
 pub fn layout_in(view: &View) -> Option<Arc<Layout>> {
     view.all::<Shard>().find_map(|(_, shard)| Some(shard?.layout.clone()))
 }
@@ -32,7 +32,7 @@ impl<'a> Map<'a> {
     /// The shard that serves a row: its owner in the newest routing table, or that owner's `ASK` target.
     pub fn home(&self, key: Key) -> u8 {
         let owner = self.layout.owner(self.epoch, key);
-        let asks = self.stores[usize::from(owner)].has_open_slots && self.row(owner, key).is_none();
-        if asks { self.layout.owner(1, key) } else { owner }
+        let redirects = self.stores[usize::from(owner)].has_open_slots && self.row(owner, key).is_none();
+        if redirects { self.layout.owner(1, key) } else { owner }
     }
 }

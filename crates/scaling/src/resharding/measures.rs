@@ -1,4 +1,4 @@
-//! Measures computed from the trace, the same forevery strategy.
+//! Measures computed from the trace, the same for every strategy.
 
 use super::message::{Message, Reply, Report, Timer};
 use super::mover::{Checkpoint, Stage};
@@ -18,14 +18,14 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
 
     // A batch that is read again after a fault counts once.
     let mut batches = SortedMap::new();
-    let (mut redirections, mut asked, mut rows_sent, mut tables) = (0, 0, 0, SortedMap::new());
+    let (mut redirections, mut queries, mut rows_sent, mut tables) = (0, 0, 0, SortedMap::new());
     for (from, message) in sent() {
         match message {
             Message::Report { report: Report::Rows { rows, scanned, .. }, .. } => {
                 batches.entry((scanned.up_to, from)).or_insert((rows.len() as u64, u64::from(scanned.rows)));
             }
             Message::Reply { reply: Reply::Moved { .. } | Reply::Ask(_), .. } => redirections += 1,
-            Message::Query(_) => asked += 1,
+            Message::Query(_) => queries += 1,
             Message::Found(Found::Rows(rows)) => rows_sent += rows.len() as u64,
             Message::Found(Found::Counts(counts)) => drop(tables.insert(from, counts)),
             _ => {}
@@ -45,8 +45,8 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         line("longest-wait", "Longest write wait", "写入的最长等待", Unit::Micros, longest_wait(trace)),
         line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(trace)),
         count("redirections", "Redirects (MOVED, ASK)", "重定向次数（MOVED、ASK）", Some(redirections)),
-        count("shards-asked", "Shards queried", "查询访问的分片数", (asked > 0).then_some(asked)),
-        count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (asked > 0).then_some(rows_sent)),
+        count("shards-asked", "Shards queried", "查询访问的分片数", (queries > 0).then_some(queries)),
+        count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (queries > 0).then_some(rows_sent)),
         share("fullest-shard", "Rows on the largest shard", "最大分片的数据占比", fullest, shards().sum()),
         count("tables-used", "Tables with rows", "有数据的表", tables_that(true)),
         count("tables-empty", "Empty tables", "空表", tables_that(false)),
@@ -109,8 +109,8 @@ fn longest_wait(trace: &Trace) -> Total {
             _ => {}
         }
     }
-    let unanswered = overdue.iter().filter_map(|client| began.get(client)).map(|began| trace.end().since(*began)).max();
-    Total { value: longest.max(unanswered).map(Span::as_micros), goes_on: unanswered.is_some() }
+    let pending = overdue.iter().filter_map(|client| began.get(client)).map(|began| trace.end().since(*began)).max();
+    Total { value: longest.max(pending).map(Span::as_micros), goes_on: pending.is_some() }
 }
 
 fn move_time(trace: &Trace) -> Total {

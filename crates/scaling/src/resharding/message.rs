@@ -102,7 +102,7 @@ impl About for Call {
     }
 }
 
-/// The rounds of one stage, in their order.
+/// The rounds of a stage, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Round {
     Ask,
@@ -138,7 +138,7 @@ pub enum Order {
     /// Serve the incoming slots, but only after ASKING.
     #[request("importing", "标记导入", "即将迁入的槽，收到 ASKING 后可以处理。")]
     Importing,
-    /// In the outgoing slots, answer ASK for missing keys.
+    /// In the outgoing slots, return ASK for missing keys.
     #[request("migrating", "标记迁出", "即将迁出的槽，键不在本地就返回 ASK。")]
     Migrating,
     /// These keys have reached the target node: delete them.
@@ -166,7 +166,7 @@ pub enum Report {
     Done,
 }
 
-/// Changes from a log, and the position of its end.
+/// Binlog changes, and the position after them.
 #[derive(Clone, Debug, Serialize)]
 pub struct Tail {
     pub changes: Vec<RowChange>,

@@ -7,7 +7,7 @@
 //! hashing or slots. The *strategy* decides whether they arrive intact. Backfill in batches and replay the old shard's
 //! binlog (change data capture). Then block writes, catch up, and cut over. Each routing table has an
 //! *epoch*, and a shard rejects rows that it does not own. Redis `MIGRATE` needs no log: keys move one
-//! by one, and the source answers `ASK` for those that have left.
+//! by one, and the source returns `ASK` for those that have left.
 //!
 //! **What can go wrong.** Dual writes race with the backfill and with each other: updates are lost and deleted rows
 //! are resurrected. With any strategy, a query without the shard key is a scatter-gather.

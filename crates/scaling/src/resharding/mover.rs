@@ -29,7 +29,7 @@ pub enum Stage {
     /// Writes stop, and the rest of the log is applied.
     Stop,
     Compare,
-    /// Redis: the new servers take their slots before the old ones give them up.
+    /// Redis: target nodes claim their slots before source nodes release them.
     Assign,
     Switch,
     Undo,
@@ -46,7 +46,7 @@ pub struct Checkpoint {
     pub stage: Stage,
     pub epoch: Epoch,
     copied_up_to: Key,
-    /// Up to where each shard's log is applied.
+    /// The applied binlog position of each shard.
     positions: SortedMap<u8, u32>,
 }
 
@@ -82,17 +82,17 @@ pub struct Mover {
     round: Round,
     /// This round's pending commands, by shard index.
     awaited: SortedMap<u8, Order>,
-    /// What is to be loaded, in the order in which it applies.
+    /// The changes to load, in apply order.
     pub changes: Vec<RowChange>,
-    /// How many of them are rows of a batch.
+    /// How many of those changes are backfill rows.
     pub rows: u32,
-    /// For a comparison: each row at its old shard and at its new one.
+    /// For verification: each row on its old shard and on its new one.
     compared: SortedMap<Key, [Option<Row>; 2]>,
     retries: u8,
 }
 
 impl Mover {
-    /// How many shards have not answered in this round.
+    /// The number of shards that have not responded in this round.
     pub fn answers_awaited(&self) -> usize {
         self.awaited.len()
     }
@@ -178,13 +178,13 @@ impl Mover {
         self.at.number += 1;
         turn.write(self.at.clone());
         turn.fsync();
-        self.ask(Round::Ask, Mover::order_for, turn);
+        self.start_round(Round::Ask, Mover::order_for, turn);
         if self.at.stage == Stage::Rest {
             turn.set(Timer::Rest, POST_CUTOVER_DELAY);
         }
     }
 
-    fn ask(&mut self, round: Round, order: impl Fn(&Mover, u8) -> Option<Order>, turn: &mut Turn<Mover>) {
+    fn start_round(&mut self, round: Round, order: impl Fn(&Mover, u8) -> Option<Order>, turn: &mut Turn<Mover>) {
         let places = 0..self.layout.settings.all_shards();
         self.awaited = map_of(places.filter_map(|place| Some((place, order(self, place)?))));
         self.round = round;
@@ -203,18 +203,18 @@ impl Mover {
     }
 
     /// The index of a shard that has not responded.
-    fn awaited_at(&self, node: NodeId) -> Option<u8> {
+    fn pending_index(&self, node: NodeId) -> Option<u8> {
         self.awaited.keys().copied().find(|place| self.layout.settings.shard(*place) == node)
     }
 
-    fn take(&mut self, place: u8, report: &Report) {
+    fn on_report(&mut self, place: u8, report: &Report) {
         match report {
             Report::Rows { log, rows, .. } => {
-                self.take_log(place, log);
+                self.append_log(place, log);
                 self.changes.extend(rows);
                 self.rows += rows.len() as u32;
             }
-            Report::Log(log) | Report::Stopped(log) => self.take_log(place, log),
+            Report::Log(log) | Report::Stopped(log) => self.append_log(place, log),
             Report::Listed(rows) => {
                 for &RowChange { key, row } in rows {
                     self.compared.entry(key).or_default()[usize::from(self.layout.owner(0, key) != place)] = row;
@@ -224,15 +224,15 @@ impl Mover {
         }
     }
 
-    fn take_log(&mut self, place: u8, log: &Tail) {
+    fn append_log(&mut self, place: u8, log: &Tail) {
         self.changes.extend(&log.changes);
         self.at.positions.insert(place, log.end);
     }
 
     /// The repairs for the mismatches that verification covers.
     fn repairs(&self) -> Vec<RowChange> {
-        let looks_both_ways = self.layout.settings.check == Check::BothWays;
-        let differing = self.compared.iter().filter(|(_, [old, new])| old != new && (old.is_some() || looks_both_ways));
+        let is_two_way = self.layout.settings.check == Check::BothWays;
+        let differing = self.compared.iter().filter(|(_, [old, new])| old != new && (old.is_some() || is_two_way));
         differing.map(|(key, [old, _])| RowChange { key: *key, row: *old }).collect()
     }
 
@@ -240,7 +240,7 @@ impl Mover {
         Span::micros(u64::from(self.rows) * 1_000_000 / u64::from(self.layout.settings.speed))
     }
 
-    /// Every shard has answered.
+    /// Runs once every shard has responded.
     fn end_round(&mut self, turn: &mut Turn<Mover>) {
         let Settings { way, lag, .. } = self.layout.settings;
         if (self.at.stage, self.round) == (Stage::Compare, Round::Ask) {
@@ -252,17 +252,17 @@ impl Mover {
             (Round::Ask, Stage::Copy) if way != Way::Slots => turn.set(Timer::Transfer, self.batch_duration()),
             (Round::Ask, Stage::Stop) => turn.set(Timer::Transfer, lag),
             (Round::Ask, _) => self.load(turn),
-            (Round::Load, _) if way == Way::Slots => self.ask(Round::Forget, Mover::forget_at, turn),
+            (Round::Load, _) if way == Way::Slots => self.start_round(Round::Forget, Mover::delete_command, turn),
             (Round::Load, _) => self.end_stage(turn),
             (Round::Forget, _) => turn.set(Timer::Rest, self.batch_duration()),
         }
     }
 
     fn load(&mut self, turn: &mut Turn<Mover>) {
-        self.ask(Round::Load, Mover::load_at, turn);
+        self.start_round(Round::Load, Mover::load_command, turn);
     }
 
-    fn load_at(&self, place: u8) -> Option<Order> {
+    fn load_command(&self, place: u8) -> Option<Order> {
         let (epoch, manner) = match (self.at.stage, self.layout.settings.way) {
             (Stage::Compare, _) => (1, Manner::Overwrite),
             (_, Way::Upsert | Way::Newer) => (1, Manner::IfAbsentOrNewer),
@@ -273,7 +273,7 @@ impl Mover {
         (!changes.is_empty()).then_some(Order::Load { changes, manner })
     }
 
-    fn forget_at(&self, place: u8) -> Option<Order> {
+    fn delete_command(&self, place: u8) -> Option<Order> {
         let has_sent = self.changes.iter().any(|change| self.layout.owner(0, change.key) == place);
         has_sent.then(|| Order::Forget(self.batch()))
     }
@@ -291,7 +291,7 @@ impl Mover {
         self.enter(self.next_stage(), turn);
     }
 
-    /// A client that misses this learns it from `MOVED`, as Redis clients always do.
+    /// Publishes the new routing table. A client that misses it learns from `MOVED`, as Redis clients always do.
     fn announce(&self, turn: &mut Turn<Mover>) {
         if self.layout.settings.way != Way::Slots {
             for client in (0..self.layout.settings.writers()).map(NodeId) {
@@ -333,9 +333,9 @@ impl Role for Mover {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Mover>) {
         let Message::Report { call, report } = message else { return };
-        let Some(place) = self.awaited_at(from).filter(|_| *call == self.call()) else { return };
+        let Some(place) = self.pending_index(from).filter(|_| *call == self.call()) else { return };
         self.awaited.remove(&place);
-        self.take(place, report);
+        self.on_report(place, report);
         if self.awaited.is_empty() {
             self.end_round(turn);
         }
@@ -345,7 +345,7 @@ impl Role for Mover {
         match timer {
             Timer::Transfer => self.load(turn),
             Timer::Rest => self.end_stage(turn),
-            // No order leaves before its checkpoint is durable.
+            // No command is sent before its checkpoint is durable.
             Timer::Retry if turn.disk().0.as_ref().is_some_and(|durable| durable.number == self.at.number) => {
                 self.retries += 1;
                 self.send_orders(turn);
@@ -359,7 +359,7 @@ impl Role for Mover {
     }
 
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Mover>) {
-        if self.awaited_at(peer).is_some() && self.retries < RETRIES_MAX {
+        if self.pending_index(peer).is_some() && self.retries < RETRIES_MAX {
             turn.set(Timer::Retry, RETRY_AFTER);
         }
     }

@@ -23,8 +23,8 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
 }
 
 /// "1 row", "3 rows".
-fn counted(count: usize, thing: &str) -> String {
-    format!("{count} {thing}{}", if count == 1 { "" } else { "s" })
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {

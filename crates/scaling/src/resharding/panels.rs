@@ -53,7 +53,7 @@ fn written(map: &Map) -> Written {
 
 fn rows(map: &Map, place: u8, written: &Written) -> ShardRows {
     let settings = &map.layout.settings;
-    // Two shards that both take a row's writes give them the same version.
+    // Two shards that both accept writes to a row assign the same version.
     let lacks = |row: Row, write: &Row| {
         row.version < write.version || (map.epoch == 1 && row.version == write.version && row != *write)
     };

@@ -7,10 +7,10 @@ use faultline_components::balancing::ring::{Point, Ring};
 use faultline_sim::random::draw;
 use std::ops::RangeInclusive;
 
-/// How often the routing table has changed: 0 is the old table, 1 the new one, 2 the old one again.
+/// The routing table's version: 0 is the old table, 1 the new one, 2 the old one after a rollback.
 pub type Epoch = u32;
 
-/// Virtual nodes of a shard, as many as ketama has.
+/// Virtual nodes per shard, as in ketama.
 const POINTS: u64 = 160;
 /// The sellers that share the second half of the rows.
 const SMALL_SELLERS: u32 = 7;
@@ -25,7 +25,7 @@ pub struct Layout {
 /// One shard's part of the rows.
 #[derive(Clone, Default)]
 pub(super) struct Share {
-    /// How many it owns under the old table and the new.
+    /// Rows owned under the old and the new routing table.
     pub rows: [u32; 2],
     /// The rows that move, in ascending order.
     pub leaving: Vec<Key>,
@@ -77,7 +77,7 @@ impl Layout {
         self.owner(0, key) != self.owner(1, key)
     }
 
-    /// How many shards the table of that epoch has.
+    /// The shard count in that epoch.
     pub fn shards(&self, epoch: Epoch) -> u8 {
         if epoch.is_multiple_of(2) { self.settings.shards } else { self.settings.all_shards() }
     }
@@ -114,7 +114,7 @@ impl Layout {
     }
 }
 
-/// The same under every seed, as a real ring is.
+/// The hash ring, which is independent of the seed.
 fn ring(shards: u8) -> Ring {
     let point = |owner: u16, number| Point { position: draw(0, "point", &[owner.into(), number]), owner };
     Ring::of((0..shards.into()).flat_map(|owner| (0..POINTS).map(move |number| point(owner, number))).collect())

@@ -73,8 +73,8 @@ struct Commits {
 }
 
 impl Commits {
-    /// The rows that this step has added writes to; none unless it may have changed a shard's disk.
-    fn follow(&mut self, view: &View) -> Option<Vec<Key>> {
+    /// The rows newly written in this step; `None` if the step cannot have changed a shard's disk.
+    fn ingest(&mut self, view: &View) -> Option<Vec<Key>> {
         let (StepKind::Start | StepKind::Durable(_) | StepKind::Strike(_)) = view.step.kind else { return None };
         let (node, (_, store)) = (view.step.node, view.node::<Shard>(view.step.node)?);
         self.layout = self.layout.take().or_else(|| layout_in(view));
@@ -106,16 +106,17 @@ impl Commits {
     /// The first written row that is wrong on the shard serving it, and that shard.
     fn first_wrong(&self, view: &View, is_wrong: impl Fn(Key, Option<Row>) -> bool) -> Option<(Key, u8)> {
         let map = Map::of(view, self.layout.as_ref()?);
-        let mut homes = self.of_row.keys().map(|key| (*key, map.home(*key)));
-        homes.find(|(key, home)| is_wrong(*key, map.row(*home, *key)))
+        let mut locations = self.of_row.keys().map(|key| (*key, map.home(*key)));
+        locations.find(|(key, home)| is_wrong(*key, map.row(*home, *key)))
     }
 
-    /// A row that nobody has written can only be missed by the new table; once it has arrived, it stays.
+    /// The first unwritten row missing from its new shard. Rows that have arrived are not checked again.
     fn first_missed(&mut self, view: &View) -> Option<(Key, u8)> {
         let map = Some(Map::of(view, self.layout.as_ref()?)).filter(|map| map.epoch == 1)?;
         let rows = map.layout.settings.rows;
-        let mut homes = (self.arrived_up_to + 1..=rows).map(|key| (key, map.home(key)));
-        let missed = homes.find(|(key, home)| self.writes(*key).is_empty() && map.row(*home, *key) != Some(Row::FIRST));
+        let mut locations = (self.arrived_up_to + 1..=rows).map(|key| (key, map.home(key)));
+        let missed =
+            locations.find(|(key, home)| self.writes(*key).is_empty() && map.row(*home, *key) != Some(Row::FIRST));
         self.arrived_up_to = missed.map_or(rows, |(key, _)| key - 1);
         missed
     }
@@ -124,7 +125,7 @@ impl Commits {
 type Wrong = (Commits, Outstanding<(Key, u8)>);
 
 fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
-    if commits.follow(view).is_none() && outstanding.has_begun() {
+    if commits.ingest(view).is_none() && outstanding.has_begun() {
         return Judgement::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
@@ -134,7 +135,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
 }
 
 fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
-    if commits.follow(view).is_none() && outstanding.has_begun() {
+    if commits.ingest(view).is_none() && outstanding.has_begun() {
         return Judgement::Unchanged;
     }
     let wrong = commits.first_wrong(view, |key, row| commits.is_deleted(key) && row.is_some());
@@ -144,7 +145,7 @@ fn stays_deleted((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
 }
 
 fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
-    let written = commits.follow(view).unwrap_or_default();
+    let written = commits.ingest(view).unwrap_or_default();
     let is_contested = |key: &Key| match commits.writes(*key) {
         [earlier @ .., (shard, last)] => {
             earlier.iter().any(|(other, write)| other != shard && write.epoch > last.epoch)
@@ -160,7 +161,7 @@ fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
 }
 
 fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), view: &View) -> Judgement {
-    commits.follow(view);
+    commits.ingest(view);
     if view.step.kind == StepKind::Start {
         seen.retain(|(client, _), _| *client != view.step.node);
     }

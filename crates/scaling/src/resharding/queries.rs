@@ -10,7 +10,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 use std::sync::Arc;
 
-const ROWS_OF_A_PAGE: u32 = 10;
+const PAGE_SIZE: u32 = 10;
 const ROWS_INSERTED: u32 = 3;
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
@@ -50,11 +50,11 @@ pub enum Found {
 /// Executes a query on one shard.
 pub fn answer(shard: &mut Shard, query: Query, turn: &mut Turn<Shard>) -> Found {
     let layout = shard.layout.clone();
-    let here = layout.keys().filter(|key| shard.row(*key).is_some());
+    let local = layout.keys().filter(|key| shard.row(*key).is_some());
     match query {
-        Query::List { seller } => Found::Rows(here.filter(|key| layout.seller(*key) == seller).collect()),
-        Query::First(rows) => Found::Rows(here.take(rows as usize).collect()),
-        Query::Count => Found::Counts(counts(&layout, here)),
+        Query::List { seller } => Found::Rows(local.filter(|key| layout.seller(*key) == seller).collect()),
+        Query::First(rows) => Found::Rows(local.take(rows as usize).collect()),
+        Query::Count => Found::Counts(counts(&layout, local)),
         Query::Both([one, other]) if layout.slot(one) != layout.slot(other) => Found::CrossSlot,
         Query::Both(keys) => Found::Rows(keys.to_vec()),
         Query::Insert => {
@@ -82,16 +82,16 @@ pub struct Analyst {
     pub layout: Arc<Layout>,
     pub asked: u8,
     pub awaited: Vec<NodeId>,
-    /// All that the shards have sent, in order.
+    /// All rows returned by the shards; sorted once every shard has responded.
     pub rows: Vec<Key>,
     is_refused: bool,
 }
 
 impl Analyst {
-    /// The rows of the page that was asked for.
+    /// The rows of the requested page.
     pub fn page(&self) -> impl Iterator<Item = Key> {
-        let before = (self.layout.settings.page - 1) * ROWS_OF_A_PAGE;
-        self.rows.iter().copied().skip(before as usize).take(ROWS_OF_A_PAGE as usize)
+        let before = (self.layout.settings.page - 1) * PAGE_SIZE;
+        self.rows.iter().copied().skip(before as usize).take(PAGE_SIZE as usize)
     }
 }
 
@@ -103,12 +103,12 @@ impl Role for Analyst {
 
     fn start(layout: &Arc<Layout>, turn: &mut Turn<Analyst>) -> Analyst {
         let settings = &layout.settings;
-        // Row 1 is seller 1's.
+        // Row 1 belongs to seller 1.
         let (query, only) = match settings.work {
             Work::List => (Query::List { seller: 1 }, (settings.shard_key != ShardKey::Id).then(|| layout.owner(0, 1))),
             Work::TwoKeys => (Query::Both([1, 2]), Some(layout.owner(0, 1))),
-            // The whole page may lie on any one shard, behind all earlier pages.
-            Work::Page => (Query::First(settings.page * ROWS_OF_A_PAGE), None),
+            // Any one shard may hold this page and all earlier ones.
+            Work::Page => (Query::First(settings.page * PAGE_SIZE), None),
             Work::Insert => (Query::Insert, None),
             _ => (Query::Count, None),
         };

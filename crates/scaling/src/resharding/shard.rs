@@ -42,7 +42,7 @@ impl Shard {
             _ if settings.way == Way::Slots => self.route_by_slot(request),
             verb if verb.is_first_write() && self.store.is_read_only => Route::Hold,
             _ if settings.mistake == Mistake::Unchecked => Route::Serve,
-            // The client has heard of the cutover before this shard.
+            // The client learned of the cutover before this shard did.
             _ if request.epoch > self.store.epoch => Route::Hold,
             _ if self.owns(request.key) => Route::Serve,
             _ => Route::Moved(self.layout.owner(self.store.epoch, request.key)),
@@ -59,8 +59,8 @@ impl Shard {
             (false, _) => Slot::At(owner),
         };
         let has_key = self.row(key).is_some();
-        let is_on_its_way = matches!(slot, Slot::MigratingTo(_)) && has_key && key <= self.store.locked_up_to;
-        if is_on_its_way { Route::Hold } else { slot.route(has_key, is_asking) }
+        let is_in_transit = matches!(slot, Slot::MigratingTo(_)) && has_key && key <= self.store.locked_up_to;
+        if is_in_transit { Route::Hold } else { slot.route(has_key, is_asking) }
     }
 
     fn serve(&mut self, request: &Request, turn: &mut Turn<Shard>) -> Reply {
@@ -74,7 +74,7 @@ impl Shard {
         };
         let epoch = match self.layout.settings.mistake {
             Mistake::Unchecked => request.epoch,
-            // An importing server acts for the table that is to come.
+            // An importing node writes under the next epoch.
             _ => self.store.epoch + u32::from(!self.owns(key)),
         };
         self.record(Record::Commit(Accepted { change: RowChange { key, row }, epoch }), turn);
@@ -112,13 +112,13 @@ impl Shard {
         replies
     }
 
-    /// Those of these rows that are here, and belong elsewhere by one of the tables.
+    /// The local rows among `keys` that change owner between the two routing tables.
     fn moving(&self, keys: impl Iterator<Item = Key>) -> Vec<RowChange> {
         let rows = keys.filter(|key| self.layout.moves(*key)).map(|key| RowChange { key, row: self.row(key) });
         rows.filter(|change| change.row.is_some()).collect()
     }
 
-    /// Changes of rows beyond `up_to` are skipped: their batch is still to be read, and will have them.
+    /// The binlog from `position`. Rows above `up_to` are skipped: a later backfill batch will include their changes.
     fn tail(&self, position: Option<u32>, up_to: Key) -> Tail {
         let end = self.store.log.len() as u32;
         let unread = self.store.log.iter().skip(position.unwrap_or(end) as usize).map(|accepted| accepted.change);
@@ -145,7 +145,7 @@ impl Shard {
             }
             Order::Compare => return Report::Listed(self.moving(self.layout.keys())),
             Order::Load { changes, manner } => {
-                // Changes from a log may touch a row several times: the last must win, whatever is there now.
+                // The binlog may change a row several times; the last change wins, whatever the current value.
                 let applies = |change: &&RowChange| {
                     *manner == Manner::Overwrite || manner.affects(self.row(change.key), change.row)
                 };
@@ -174,22 +174,22 @@ impl Role for Shard {
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Shard>) {
-        let mut answers = Vec::new();
+        let mut responses = Vec::new();
         match message {
             Message::Request(request) => self.held.push((from, *request)),
             Message::Order { call, order } => {
-                answers.push((from, Message::Report { call: *call, report: self.execute(order, turn) }));
+                responses.push((from, Message::Report { call: *call, report: self.execute(order, turn) }));
             }
-            Message::Query(query) => answers.push((from, Message::Found(queries::answer(self, *query, turn)))),
+            Message::Query(query) => responses.push((from, Message::Found(queries::answer(self, *query, turn)))),
             _ => return,
         }
-        answers.extend(self.release(turn));
+        responses.extend(self.release(turn));
         // A read may also depend on a write that is not yet durable.
-        if !answers.is_empty() && self.store.records > turn.disk().records {
+        if !responses.is_empty() && self.store.records > turn.disk().records {
             turn.fsync();
         }
-        for (to, answer) in answers {
-            turn.send_connected(to, answer);
+        for (to, response) in responses {
+            turn.send_connected(to, response);
         }
     }
 

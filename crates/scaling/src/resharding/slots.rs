@@ -4,7 +4,7 @@ use faultline_components::crc16::crc16;
 
 const SLOTS: u32 = 16_384;
 
-/// What is between the first `{` and the next `}`, if that is not empty; otherwise the whole key.
+/// The hash tag between the first `{` and the next `}` if it is not empty; otherwise the whole key.
 pub fn hashed_part(key: &str) -> &str {
     let tag = key.split_once('{').and_then(|(_, rest)| rest.split_once('}'));
     tag.map(|(tag, _)| tag).filter(|tag| !tag.is_empty()).unwrap_or(key)
@@ -14,7 +14,7 @@ pub fn slot(key: &str) -> u16 {
     crc16(hashed_part(key).as_bytes()) % SLOTS as u16
 }
 
-/// The first servers have equal ranges of slots. Of its range each gives an equal part to every server that is added.
+/// A slot's owner. The initial nodes own equal ranges, and each gives an equal part to every added node.
 pub fn owner(slot: u16, at_first: u8, now: u8) -> u8 {
     let scaled = u32::from(slot) * u32::from(at_first);
     let part = (scaled % SLOTS * u32::from(now) / SLOTS) as u8;

@@ -9,9 +9,9 @@ pub type Key = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
-    /// Raised by every update, as a column `gmt_modified` is.
+    /// Incremented by every update, like a `gmt_modified` column.
     pub version: u32,
-    /// Each update has its own.
+    /// Unique to each update.
     pub value: u32,
 }
 
@@ -26,14 +26,14 @@ pub struct RowChange {
     pub row: Option<Row>,
 }
 
-/// A write in the log, with the epoch of the table by which it was accepted.
+/// A binlog entry, with the routing epoch under which it was accepted.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Accepted {
     pub change: RowChange,
     pub epoch: Epoch,
 }
 
-/// How a row from another shard is written. A deleted row leaves nothing to compare with.
+/// The write mode for a row from another shard. Deletes leave no tombstone to compare versions with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Manner {
     Overwrite,
@@ -42,7 +42,7 @@ pub enum Manner {
 }
 
 impl Manner {
-    /// Whether writing `new` changes what is `found`.
+    /// Whether writing `new` changes the existing row, `found`.
     pub fn affects(self, found: Option<Row>, new: Option<Row>) -> bool {
         match (self, found, new) {
             (Manner::IfPresent, None, _) => false,
@@ -80,21 +80,21 @@ pub enum Record {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Store {
-    /// What differs from the rows that the old table put here.
+    /// The changes relative to the shard's initial rows.
     changed: SortedMap<Key, Option<Row>>,
-    /// A position in it is the number of writes before.
+    /// The binlog. A position is an index into it.
     pub log: Vec<Accepted>,
     pub inserted: Vec<u32>,
     pub epoch: Epoch,
     pub is_read_only: bool,
     pub has_open_slots: bool,
     pub locked_up_to: Key,
-    /// How many records it is made of.
+    /// The number of records applied.
     pub records: u32,
 }
 
 impl Store {
-    /// The row, if this store of the shard at `place` has it.
+    /// The row, if the shard with index `place` has it.
     pub fn row(&self, layout: &Layout, place: u8, key: Key) -> Option<Row> {
         self.changed.get(&key).copied().unwrap_or_else(|| (layout.owner(0, key) == place).then_some(Row::FIRST))
     }

@@ -12,16 +12,16 @@ const SMALL: &str = "1/resharding?shards=1&rows=4";
 
 #[test]
 fn search_finds_each_strategys_anomalies_under_concurrent_writes() {
-    let works = [("update", ROWS_INTACT), ("delete", STAYS_DELETED), ("two-edits", ROWS_INTACT)];
-    let ways = [
+    let workloads = [("update", ROWS_INTACT), ("delete", STAYS_DELETED), ("two-edits", ROWS_INTACT)];
+    let strategies = [
         ("update", [false, false, false]),
         ("upsert", [true, false, false]),
         ("newer", [true, false, true]),
         ("log", [true, true, true]),
     ];
-    for (way, expected) in ways {
+    for (way, expected) in strategies {
         let is_safe = |(work, claim)| can_break(&format!("{SMALL}&way={way}&work={work}"), claim, "delay=1").is_none();
-        assert_eq!(works.map(is_safe), expected, "{way}");
+        assert_eq!(workloads.map(is_safe), expected, "{way}");
     }
 }
 
@@ -37,7 +37,7 @@ fn correct_strategies_are_safe_under_faults() {
                 100 - 7 * seed
             ));
             assert!(SAFETY.iter().all(|claim| holds(&run, *claim)), "{way}, seed {seed}");
-            assert!(measured(&run, "move-time") > 0, "{way}, seed {seed}: the move ends");
+            assert!(measured(&run, "move-time") > 0, "{way}, seed {seed}: the migration must finish");
         }
     }
 }

@@ -18,7 +18,7 @@ enum Then {
     Commit(Edit, Vec<Write<Row>>),
     Index(Edit),
     Saved(Edit),
-    /// The hits are the list, or name its rows.
+    /// The hits are displayed directly, or looked up by ID.
     List,
     ListRows(Vec<Document>),
     Scan,
@@ -26,7 +26,7 @@ enum Then {
     Mend(Vec<Document>),
 }
 
-/// Requests that are numbered from 1, and what follows each that is unanswered.
+/// Request numbering, from 1, and the continuation of each pending request.
 #[derive(Clone, Default, Serialize)]
 struct Awaited {
     sent: u32,
@@ -45,7 +45,7 @@ impl Awaited {
 pub struct Application {
     #[serde(skip)]
     pub(super) settings: Settings,
-    /// The place of its next action in the plan.
+    /// The index of its next action in the workload.
     next: u32,
     products: Products,
     statements: Awaited,
@@ -53,12 +53,12 @@ pub struct Application {
     reads: Awaited,
     /// The last product that it reported as saved.
     saved: Option<Product>,
-    /// The result of a search that began after that.
+    /// The result of a search that started after that save.
     list: Option<Vec<Document>>,
 }
 
 impl Application {
-    /// The product that it has saved, if its list shows none or an older one.
+    /// The saved product, if the search result omits it or shows an older version.
     pub fn misses(&self) -> Option<Product> {
         let (saved, list) = (self.saved?, self.list.as_ref()?);
         let is_shown = |shown: &Document| shown.product.id == saved.id && shown.product.version >= saved.version;
@@ -89,23 +89,25 @@ impl Application {
         match action {
             Action::Edit(edit) => self.edit(edit, None, turn),
             Action::EditInVain(edit) => {
-                let unmet = Write::Update(Row::Product(Product::initial(1)), 0);
-                self.edit(edit, Some(unmet), turn);
+                let failing_write = Write::Update(Row::Product(Product::initial(1)), 0);
+                self.edit(edit, Some(failing_write), turn);
             }
             Action::Script(edit) => {
-                let writes = vec![dated(edit, turn.wall()).write()];
-                self.ask(Statement::Commit, Query::Transact(writes), Then::Nothing, turn);
+                let writes = vec![timestamped(edit, turn.wall()).write()];
+                self.query_database(Statement::Commit, Query::Transact(writes), Then::Nothing, turn);
             }
             Action::Search => self.read(Request::Search, Then::List, turn),
             Action::Fetch(id) => self.read(Request::Fetch(id), Then::Nothing, turn),
-            Action::OpenPage(id) => self.ask(Statement::Page, Query::Get(Key::Product(id)), Then::Nothing, turn),
-            Action::Load => self.ask(Statement::Scan, Query::Scan, Then::Mend(Vec::new()), turn),
+            Action::OpenPage(id) => {
+                self.query_database(Statement::Page, Query::Get(Key::Product(id)), Then::Nothing, turn)
+            }
+            Action::Load => self.query_database(Statement::Scan, Query::Scan, Then::Mend(Vec::new()), turn),
         }
     }
 
     /// Saves an edit using the configured strategy.
     fn edit(&mut self, edit: Edit, also: Option<Write<Row>>, turn: &mut Turn<Application>) {
-        let edit = dated(edit, turn.wall());
+        let edit = timestamped(edit, turn.wall());
         let mut writes: Vec<_> = [edit.write()].into_iter().chain(also).collect();
         let then = match self.settings.way {
             Way::Log => Then::Saved(edit),
@@ -119,10 +121,10 @@ impl Application {
                 return self.index(changes, Then::Commit(edit, writes), turn);
             }
         };
-        self.ask(Statement::Commit, Query::Transact(writes), then, turn);
+        self.query_database(Statement::Commit, Query::Transact(writes), then, turn);
     }
 
-    fn ask(&mut self, statement: Statement, query: Query<Row>, then: Then, turn: &mut Turn<Application>) {
+    fn query_database(&mut self, statement: Statement, query: Query<Row>, then: Then, turn: &mut Turn<Application>) {
         let call = Call { number: self.statements.add(then), statement };
         turn.send_connected(DATABASE, Message::Store(store::Message::Ask { call, query }));
     }
@@ -132,10 +134,10 @@ impl Application {
         turn.send(self.settings.copy(0), Message::Request { number, client: turn.me(), request });
     }
 
-    /// Sends each change once, and goes on when the last is answered or has timed out.
+    /// Sends each change without retries, and continues when the last is acknowledged or times out.
     fn index(&mut self, changes: Vec<Change>, then: Then, turn: &mut Turn<Application>) {
-        for (place, change) in (1..).zip(&changes) {
-            let number = self.writes.add(if place == changes.len() { then.clone() } else { Then::Nothing });
+        for (ordinal, change) in (1..).zip(&changes) {
+            let number = self.writes.add(if ordinal == changes.len() { then.clone() } else { Then::Nothing });
             let request = Request::of(*change, &self.settings);
             turn.send(self.settings.copy(0), Message::Request { number, client: turn.me(), request });
             turn.set(Timer::Timeout(number), self.settings.write_timeout());
@@ -145,14 +147,14 @@ impl Application {
     fn write_ended(&mut self, number: u32, turn: &mut Turn<Application>) {
         match self.writes.then.remove(&number) {
             Some(Then::Commit(edit, writes)) => {
-                self.ask(Statement::Commit, Query::Transact(writes), Then::Saved(edit), turn);
+                self.query_database(Statement::Commit, Query::Transact(writes), Then::Saved(edit), turn);
             }
-            Some(Then::Saved(edit)) => self.say_saved(edit, turn),
+            Some(Then::Saved(edit)) => self.confirm_saved(edit, turn),
             _ => {}
         }
     }
 
-    fn say_saved(&mut self, edit: Edit, turn: &mut Turn<Application>) {
+    fn confirm_saved(&mut self, edit: Edit, turn: &mut Turn<Application>) {
         (self.saved, self.list) = (None, None);
         let Edit::Save(product) = edit else { return };
         self.saved = Some(product);
@@ -162,25 +164,25 @@ impl Application {
         self.settings.plan.after_saving().iter().for_each(|action| self.act(action(product.id), turn));
     }
 
-    fn found(&mut self, number: u32, hits: Vec<Document>, turn: &mut Turn<Application>) {
+    fn on_hits(&mut self, number: u32, hits: Vec<Document>, turn: &mut Turn<Application>) {
         match self.reads.then.remove(&number) {
             Some(Then::List) if self.settings.lists_rows => {
-                self.ask(Statement::List, Query::Scan, Then::ListRows(hits), turn);
+                self.query_database(Statement::List, Query::Scan, Then::ListRows(hits), turn);
             }
             Some(Then::List) => self.list = Some(hits),
-            // The rows are read after the documents, so they are never the older of the two.
-            Some(Then::Scan) => self.ask(Statement::Scan, Query::Scan, Then::Mend(hits), turn),
+            // Rows are read after documents, so the rows are never staler.
+            Some(Then::Scan) => self.query_database(Statement::Scan, Query::Scan, Then::Mend(hits), turn),
             _ => {}
         }
     }
 
-    fn database_answered(&mut self, number: u32, answer: &Answer<Row>, turn: &mut Turn<Application>) {
+    fn on_database_response(&mut self, number: u32, answer: &Answer<Row>, turn: &mut Turn<Application>) {
         match (self.statements.then.remove(&number), answer) {
             (Some(Then::Index(edit)), Answer::Committed) => {
                 let changes = self.products.apply(edit);
                 self.index(changes, Then::Saved(edit), turn);
             }
-            (Some(Then::Saved(edit)), Answer::Committed) => self.say_saved(edit, turn),
+            (Some(Then::Saved(edit)), Answer::Committed) => self.confirm_saved(edit, turn),
             (Some(Then::ListRows(hits)), Answer::Rows(rows)) => {
                 let products = Products::of(rows);
                 self.list = Some(hits.iter().filter_map(|hit| products.document(hit.product.id)).collect());
@@ -194,7 +196,7 @@ impl Application {
 }
 
 /// Sets `updated_at`.
-fn dated(edit: Edit, now: WallTime) -> Edit {
+fn timestamped(edit: Edit, now: WallTime) -> Edit {
     let updated_at = 1 + u32::try_from(now.as_micros() / 1_000_000).unwrap_or(0);
     match edit {
         Edit::Save(product) => Edit::Save(Product { updated_at, ..product }),
@@ -229,10 +231,10 @@ impl Role for Application {
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Application>) {
         match message {
             Message::Store(store::Message::Answer { call, answer }) => {
-                self.database_answered(call.number, answer, turn)
+                self.on_database_response(call.number, answer, turn)
             }
-            Message::Reply { number, reply: Reply::Hits(hits) } => self.found(*number, hits.clone(), turn),
-            Message::Reply { number, reply: Reply::Document(_) } => self.found(*number, Vec::new(), turn),
+            Message::Reply { number, reply: Reply::Hits(hits) } => self.on_hits(*number, hits.clone(), turn),
+            Message::Reply { number, reply: Reply::Document(_) } => self.on_hits(*number, Vec::new(), turn),
             Message::Reply { number, .. } => {
                 turn.cancel(Timer::Timeout(*number));
                 self.write_ended(*number, turn);

@@ -15,7 +15,7 @@ use faultline_protocol::prelude::*;
 const VERSION: Text = Text::new("version", "版本");
 const NOT_FOUND: Text = Text::new("not found", "搜不到");
 
-/// The product that the cards follow, as the database has it.
+/// The database's state of the product that the cards show.
 struct Source {
     id: u8,
     row: Option<Document>,

@@ -16,13 +16,13 @@ pub const ATTEMPTS_MAX: u8 = 7;
 #[word("position", "同步位点", "同步程序的 binlog 位点，之前的变更都已写入索引。")]
 pub struct Checkpoint {
     pub position: u32,
-    /// The tables at that position: documents are joined from them.
+    /// The tables at that position, which are joined to build documents.
     products: Products,
-    /// How many changes it has numbered.
+    /// The number of index changes generated.
     changes: u32,
 }
 
-/// A change that the index has not answered.
+/// A change that the index has not acknowledged.
 #[derive(Clone, Serialize)]
 struct Task {
     number: u32,
@@ -35,7 +35,7 @@ pub struct Follower {
     #[serde(skip)]
     settings: Settings,
     read: Checkpoint,
-    /// In the order of the log; the first `workers` of them are under way.
+    /// In binlog order; the first `workers` are in flight.
     tasks: Vec<Task>,
     reconnects: u8,
     skips_next: bool,
@@ -46,17 +46,17 @@ impl Follower {
         self.read.position
     }
 
-    /// How many changes wait for the index.
+    /// The number of unacknowledged changes.
     pub fn backlog(&self) -> usize {
         self.tasks.len()
     }
 
-    /// How many changes it has made of the log.
+    /// The number of index changes generated from the binlog.
     pub fn changes(&self) -> u32 {
         self.read.changes
     }
 
-    /// How often it has sent its oldest change.
+    /// The number of attempts for the oldest pending change.
     pub(super) fn attempts(&self) -> u8 {
         self.tasks.first().map_or(0, |task| task.attempts)
     }
@@ -65,7 +65,7 @@ impl Follower {
         self.tasks.iter().any(|task| task.number == number)
     }
 
-    fn follow(&self, turn: &mut Turn<Follower>) {
+    fn subscribe(&self, turn: &mut Turn<Follower>) {
         turn.send_connected(DATABASE, Message::Store(store::Message::Follow { position: self.read.position }));
     }
 
@@ -86,13 +86,13 @@ impl Follower {
                 }
             }
         }
-        self.work(turn);
+        self.dispatch(turn);
     }
 
     /// Gives each free worker the next change. The position is saved only when nothing before it is outstanding.
-    fn work(&mut self, turn: &mut Turn<Follower>) {
-        let under_way = self.tasks.iter_mut().take(self.settings.workers.into());
-        under_way.filter(|task| task.attempts == 0).for_each(|task| task.attempt(&self.settings, turn));
+    fn dispatch(&mut self, turn: &mut Turn<Follower>) {
+        let in_flight = self.tasks.iter_mut().take(self.settings.workers.into());
+        in_flight.filter(|task| task.attempts == 0).for_each(|task| task.attempt(&self.settings, turn));
         if self.tasks.is_empty() {
             turn.write(self.read.clone());
             turn.fsync();
@@ -100,23 +100,23 @@ impl Follower {
     }
 
     /// A conflict means that the index has this version or a newer one, which counts as success.
-    fn answered(&mut self, number: u32, reply: &Reply, turn: &mut Turn<Follower>) {
+    fn on_reply(&mut self, number: u32, reply: &Reply, turn: &mut Turn<Follower>) {
         let has_failed = matches!(reply, Reply::Conflict) && self.settings.mistake == Mistake::ConflictFails;
         if self.awaits(number) && !has_failed {
             self.tasks.retain(|task| task.number != number);
             turn.cancel(Timer::Timeout(number));
-            self.work(turn);
+            self.dispatch(turn);
         }
     }
 }
 
 impl Task {
-    /// The copies are tried in turn.
+    /// Attempts rotate over the primary and the replica.
     fn attempt(&mut self, settings: &Settings, turn: &mut Turn<Follower>) {
         let Task { number, request, attempts } = *self;
         self.attempts += 1;
-        let copy = settings.copy(attempts % (settings.replicas + 1));
-        turn.send(copy, Message::Request { number, client: turn.me(), request });
+        let target = settings.copy(attempts % (settings.replicas + 1));
+        turn.send(target, Message::Request { number, client: turn.me(), request });
         turn.set(Timer::Timeout(number), settings.write_timeout().times(1 << attempts));
     }
 }
@@ -131,7 +131,7 @@ impl Role for Follower {
         let beginning = || Checkpoint { position: 0, products: Products::initial(&settings), changes: 0 };
         let read = turn.disk().0.last().cloned().unwrap_or_else(beginning);
         let follower = Follower { settings, read, tasks: Vec::new(), reconnects: 0, skips_next: false };
-        follower.follow(turn);
+        follower.subscribe(turn);
         follower
     }
 
@@ -140,13 +140,13 @@ impl Role for Follower {
             Message::Store(store::Message::Logged { number, writes }) if *number == self.read.position + 1 => {
                 self.read_entry(writes, turn);
             }
-            Message::Reply { number, reply } => self.answered(*number, reply, turn),
+            Message::Reply { number, reply } => self.on_reply(*number, reply, turn),
             _ => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Follower>) {
-        let Timer::Timeout(number) = *timer else { return self.follow(turn) };
+        let Timer::Timeout(number) = *timer else { return self.subscribe(turn) };
         if let Some(task) = self.tasks.iter_mut().find(|task| task.number == number && task.attempts < ATTEMPTS_MAX) {
             task.attempt(&self.settings, turn);
         }

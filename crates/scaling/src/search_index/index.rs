@@ -53,10 +53,10 @@ pub struct Index {
     me: NodeId,
     routing: Routing,
     shard: Shard,
-    /// The sequence numbers that the replica has not confirmed.
+    /// The sequence numbers that the replica has not acknowledged.
     unconfirmed: SortedSet<u32>,
     held: Vec<Held>,
-    /// Whether these two timers run.
+    /// Whether the replica timeout and the translog fsync timer are set.
     watches_replica: bool,
     will_sync: bool,
 }
@@ -87,10 +87,10 @@ impl Index {
 
     fn write(&mut self, number: u32, client: NodeId, id: u8, body: Body, condition: Condition, turn: &mut Turn<Index>) {
         let Some(version) = self.shard.next_version(id, condition, turn.wall(), self.settings.gc_deletes) else {
-            // A conflict tells the writer that its change is there, so it waits for the write that it met.
+            // The writer treats a conflict as success, so the response waits until the conflicting write is durable.
             let sequence = self.shard.get(id).map_or(0, |last| last.stamp.sequence);
             self.held.push(Held { client, number, reply: Reply::Conflict, sequence });
-            self.watch_replica(turn);
+            self.start_replica_timer(turn);
             return self.release(turn);
         };
         let stamp = Stamp { term: self.routing.term, sequence: self.shard.sequence() + 1 };
@@ -113,7 +113,7 @@ impl Index {
         self.replicate(&[operation], turn);
     }
 
-    /// A refresh that finds nothing new does nothing, so the timer is set by the first write after one.
+    /// An empty refresh is a no-op, so the timer is set only by the first write after a refresh.
     fn schedule_refresh(&self, turn: &mut Turn<Index>) {
         let is_periodic = matches!(self.settings.refresh, Refresh::Interval | Refresh::WaitFor);
         if is_periodic && self.shard.shows(self.shard.sequence()) {
@@ -127,18 +127,18 @@ impl Index {
         for operation in operations {
             self.unconfirmed.insert(operation.stamp.sequence);
         }
-        self.watch_replica(turn);
+        self.start_replica_timer(turn);
         turn.fsync();
         operations.iter().for_each(|operation| turn.send(replica, Message::Replicate(*operation)));
     }
 
-    fn watch_replica(&mut self, turn: &mut Turn<Index>) {
+    fn start_replica_timer(&mut self, turn: &mut Turn<Index>) {
         if !self.unconfirmed.is_empty() && !std::mem::replace(&mut self.watches_replica, true) {
             turn.set(Timer::Replica, self.settings.replica_timeout());
         }
     }
 
-    /// Sends the answers whose writes are on the disk of every in-sync copy, and searchable where that was asked for.
+    /// Sends the responses whose writes are durable on every in-sync shard copy and, with `wait_for`, searchable.
     fn release(&mut self, turn: &mut Turn<Index>) {
         if self.unconfirmed.is_empty() && std::mem::take(&mut self.watches_replica) {
             turn.cancel(Timer::Replica);
@@ -154,7 +154,7 @@ impl Index {
         }
     }
 
-    fn copy(&mut self, primary: NodeId, operation: Operation, turn: &mut Turn<Index>) {
+    fn on_replicate(&mut self, primary: NodeId, operation: Operation, turn: &mut Turn<Index>) {
         if operation.stamp.term < self.routing.term {
             return turn.send(primary, Message::StaleTerm(self.routing));
         }
@@ -164,7 +164,7 @@ impl Index {
         turn.send(primary, Message::Replicated(operation.stamp.sequence));
     }
 
-    fn replica_is_silent(&mut self, turn: &mut Turn<Index>) {
+    fn on_replica_timeout(&mut self, turn: &mut Turn<Index>) {
         self.watches_replica = false;
         match self.settings.mistake {
             Mistake::Alone => self.adopt(Routing { replica: None, ..self.routing }, turn),
@@ -189,7 +189,7 @@ impl Index {
     }
 }
 
-/// From now to the next multiple of a period.
+/// The time until the next multiple of `period`.
 fn until_next(period: Span, now: LocalTime) -> Span {
     Span::micros(period.as_micros() - now.as_micros() % period.as_micros())
 }
@@ -212,7 +212,7 @@ impl Role for Index {
             watches_replica: false,
             will_sync: false,
         };
-        // It has forgotten what the replica has confirmed.
+        // Replica acknowledgements are lost on restart, so the whole translog is resent.
         if index.is_primary() && !translog.is_empty() {
             index.replicate(&translog, turn);
         }
@@ -225,13 +225,13 @@ impl Role for Index {
                 self.serve(number, client, request, turn);
             }
             Message::Request { client, .. } => {
-                // Only once, or two copies that take each other for the primary would pass it to and fro.
+                // Forward only once: two nodes that each consider the other the primary would loop forever.
                 if from == client {
                     turn.send(self.routing.primary, message.clone());
                 }
                 turn.send(self.settings.master(), Message::WhoLeads);
             }
-            Message::Replicate(operation) => self.copy(from, operation, turn),
+            Message::Replicate(operation) => self.on_replicate(from, operation, turn),
             Message::Replicated(sequence) => {
                 self.unconfirmed.remove(&sequence);
                 self.release(turn);
@@ -251,7 +251,7 @@ impl Role for Index {
                 self.will_sync = false;
                 turn.fsync();
             }
-            Timer::Replica => self.replica_is_silent(turn),
+            Timer::Replica => self.on_replica_timeout(turn),
             _ => {}
         }
     }

@@ -13,12 +13,12 @@ use faultline_protocol::prelude::*;
 const PRICE: Text = Text::new("price", "价格");
 const CATEGORY: Text = Text::new("category", "分类");
 
-/// The product that the plan is about.
+/// The product that the workload edits.
 pub(super) fn product_shown(settings: &Settings) -> u8 {
     if matches!(settings.plan, Plan::SaveAndLook | Plan::Rollback) { settings.products + 1 } else { 1 }
 }
 
-/// The column that the plan changes.
+/// The column that the workload changes.
 pub(super) fn attribute(settings: &Settings) -> Text {
     if settings.plan == Plan::Rename { CATEGORY } else { PRICE }
 }
@@ -39,7 +39,7 @@ pub(super) fn described(document: Document, settings: &Settings) -> Text {
     if settings.plan == Plan::Rename { document.category.name() } else { price(document.product) }
 }
 
-/// What a write of this row carries.
+/// The columns shown for a write of this row.
 fn row(product: Product, settings: &Settings) -> Text {
     match settings.plan {
         Plan::PriceAndStock => joined(&price(product), ", ", &stock(product)),

@@ -15,12 +15,12 @@ pub const FAIL_OVER: &str = "fail-over";
 pub struct Routing {
     pub term: u32,
     pub primary: NodeId,
-    /// None once it is off the in-sync set.
+    /// `None` once it is removed from the in-sync set.
     pub replica: Option<NodeId>,
 }
 
 impl Routing {
-    /// Before the run.
+    /// The initial cluster state.
     pub fn initial(settings: &Settings) -> Routing {
         Routing { term: 1, primary: settings.copy(0), replica: (settings.replicas > 0).then(|| settings.copy(1)) }
     }
@@ -48,9 +48,9 @@ impl Master {
     }
 
     /// Cluster state is published only once it is durable.
-    fn tell(&self, copies: &[NodeId], turn: &mut Turn<Master>) {
+    fn publish(&self, nodes: &[NodeId], turn: &mut Turn<Master>) {
         turn.fsync();
-        copies.iter().for_each(|copy| turn.send(*copy, Message::Routing(self.routing)));
+        nodes.iter().for_each(|copy| turn.send(*copy, Message::Routing(self.routing)));
     }
 }
 
@@ -69,15 +69,15 @@ impl Role for Master {
         if matches!(message, Message::FailReplica { term } if *term == self.routing.term) {
             self.decide(Routing { replica: None, ..self.routing }, turn);
         }
-        self.tell(&[from], turn);
+        self.publish(&[from], turn);
     }
 
-    /// Only a copy that is in sync may become the primary.
+    /// Only an in-sync replica may be promoted.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Master>) -> bool {
         let Routing { term, primary, replica } = self.routing;
         let Some(replica) = replica.filter(|_| key == FAIL_OVER) else { return false };
         self.decide(Routing { term: term + 1, primary: replica, replica: None }, turn);
-        self.tell(&[replica, primary], turn);
+        self.publish(&[replica, primary], turn);
         true
     }
 

@@ -1,4 +1,4 @@
-//! Measures computed from the trace, the same forevery strategy.
+//! Measures computed from the trace, the same for every strategy.
 
 use super::message::{Message, Reply, Request, Timer};
 use super::settings::DATABASE;
@@ -7,8 +7,8 @@ use faultline_protocol::prelude::*;
 use faultline_sim::trace::{Ending, Trace};
 
 pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
-    let sent = |is_meant: fn(&Message) -> bool| {
-        trace.messages.iter().filter(|message| message.payload.get().is_some_and(is_meant)).count()
+    let sent = |matches: fn(&Message) -> bool| {
+        trace.messages.iter().filter(|message| message.payload.get().is_some_and(matches)).count()
     };
     let writes = sent(|message| matches!(message, Message::Request { request: Request::Write { .. }, .. }));
     let conflicts = sent(|message| matches!(message, Message::Reply { reply: Reply::Conflict, .. }));

@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Message {
-    /// To any copy of the index; the primary answers `client`.
+    /// Sent to the primary or the replica; the primary responds to `client`.
     #[named_by(request)]
     Request { number: u32, client: NodeId, request: Request },
     #[named_by(reply)]
@@ -58,7 +58,7 @@ pub enum Request {
 }
 
 impl Request {
-    /// The write that carries a change into the index.
+    /// The index write for a change.
     pub fn of(change: Change, settings: &Settings) -> Request {
         let (product, body) = match change {
             Change::Put { document, before: Some(before) } if settings.mistake == Mistake::Partial => {

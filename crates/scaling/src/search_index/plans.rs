@@ -42,25 +42,25 @@ pub enum Plan {
     Rebuild,
 }
 
-/// One thing that the application does.
+/// An application action.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Action {
     Edit(Edit),
-    /// In a transaction that has another statement, whose condition is not met.
+    /// An edit whose transaction rolls back, because another statement's condition fails.
     EditInVain(Edit),
     /// Bypasses the code that updates the index.
     Script(Edit),
     Search,
-    /// Asks the index for a product by its ID.
+    /// Gets a product from the index by ID.
     Fetch(u8),
-    /// Asks the database for it.
+    /// Reads a product from the database.
     OpenPage(u8),
     /// Sends all rows to the index.
     Load,
 }
 
 impl Plan {
-    /// The actions in their order, each with its time.
+    /// The actions in order, with their start times.
     pub fn actions(self, settings: &Settings) -> Vec<(Span, Action)> {
         let first = Product::initial(1);
         let cheaper = Product { version: 2, price: 80, ..first };
@@ -78,7 +78,7 @@ impl Plan {
             Plan::Rename => vec![Action::Edit(Edit::Rename)],
             Plan::Rebuild => vec![Action::Load, save(cheaper)],
         };
-        // Fifty of them fit before the first refresh.
+        // At 15 ms apart, fifty actions fit before the first refresh.
         let mut actions: Vec<_> = (0..).map(|place| Span::millis(100 + 15 * place)).zip(work).collect();
         let settled = Span::seconds(2) + settings.refresh_interval.times(2);
         actions.push((settled, Action::Search));
@@ -88,7 +88,7 @@ impl Plan {
         actions
     }
 
-    /// What is done as soon as a product is saved, given its ID.
+    /// The actions that immediately follow a save, given the product's ID.
     pub fn after_saving(self) -> &'static [fn(u8) -> Action] {
         match self {
             Plan::SaveAndLook => &[|_| Action::Search, Action::Fetch],

@@ -86,7 +86,7 @@ impl CachedSettings {
     }
 
     /// The settings, but only at steps that can change the database or the index.
-    fn at_a_change(&mut self, view: &View) -> Option<Settings> {
+    fn if_relevant(&mut self, view: &View) -> Option<Settings> {
         let is_new = self.settings.is_none();
         let settings = self.settings(view)?;
         let Step { node, kind, .. } = view.step;
@@ -136,7 +136,7 @@ fn was_committed(history: &[Products], Document { product, .. }: Document) -> bo
 }
 
 fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
-    let Some(settings) = known.at_a_change(view) else { return Judgement::Unchanged };
+    let Some(settings) = known.if_relevant(view) else { return Judgement::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
     outstanding.judge(differing(&tables, &hits(view, &settings)).first().map(|(id, _)| *id), |id| {
         say!("index and database differ on product {id}", "商品 {id} 在索引和数据库里不一致")
@@ -144,7 +144,7 @@ fn agrees((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &V
 }
 
 fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), view: &View) -> Judgement {
-    let Some(settings) = known.at_a_change(view) else { return Judgement::Unchanged };
+    let Some(settings) = known.if_relevant(view) else { return Judgement::Unchanged };
     let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
     let found = hits(view, &settings).into_iter().map(|hit| hit.product.id).find(|id| tables.document(*id).is_none());
     outstanding.judge(found, |id| {
@@ -152,7 +152,7 @@ fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), v
     })
 }
 
-/// When each commit became durable, and the oldest that searches do not show, with its product.
+/// Each commit's time, and the oldest commit that is not yet searchable, with its product.
 #[derive(Clone, Default, Serialize)]
 struct Lag {
     known: CachedSettings,
@@ -171,16 +171,16 @@ fn fresh(lag: &mut Lag, view: &View) -> Judgement {
             "商品 {id} 的变更已提交超过 {allowed}，搜到的仍是旧值"
         ));
     }
-    let Some(settings) = lag.known.at_a_change(view) else { return Judgement::Unchanged };
+    let Some(settings) = lag.known.if_relevant(view) else { return Judgement::Unchanged };
     let history = history(view, &settings);
     let Some((tables, earlier)) = history.split_last() else { return Judgement::Unchanged };
     lag.commits.resize(earlier.len(), view.step.at);
     let behind = differing(tables, &hits(view, &settings)).into_iter();
     let late = behind.filter(|(_, hit)| hit.is_none_or(|hit| was_committed(&history, hit)));
     let since = late.filter_map(|(id, hit)| {
-        // A mixture of two versions was never right: it counts from the last commit.
-        let last_right = earlier.iter().rposition(|tables| tables.document(id) == hit);
-        Some((*last_right.map_or(lag.commits.last(), |place| lag.commits.get(place))?, id))
+        // A document that mixes two versions never matched the database, so its lag counts from the last commit.
+        let last_match = earlier.iter().rposition(|tables| tables.document(id) == hit);
+        Some((*last_match.map_or(lag.commits.last(), |place| lag.commits.get(place))?, id))
     });
     lag.oldest = since.min();
     Judgement::Unchanged
@@ -196,13 +196,13 @@ fn finds(_: &mut (), view: &View) -> Judgement {
     }
 }
 
-/// The reply that leaves the index in this step.
+/// The response that the index sends in this step.
 fn replied<'a>(view: &View<'a>) -> Option<&'a Reply> {
     if let Message::Reply { reply, .. } = view.sent()?.payload.get()? { Some(reply) } else { None }
 }
 
-/// The documents that the index shows in this step.
-fn shown<'a>(view: &View<'a>) -> &'a [Document] {
+/// The documents that the index returns in this step.
+fn returned<'a>(view: &View<'a>) -> &'a [Document] {
     match replied(view) {
         Some(Reply::Hits(hits)) => hits,
         Some(Reply::Document(document)) => document.as_slice(),
@@ -211,9 +211,11 @@ fn shown<'a>(view: &View<'a>) -> &'a [Document] {
 }
 
 fn committed(known: &mut CachedSettings, view: &View) -> Judgement {
-    let Some(settings) = known.settings(view).filter(|_| !shown(view).is_empty()) else { return Judgement::Unchanged };
+    let Some(settings) = known.settings(view).filter(|_| !returned(view).is_empty()) else {
+        return Judgement::Unchanged;
+    };
     let history = history(view, &settings);
-    match shown(view).iter().find(|document| !was_committed(&history, **document)).map(|document| document.product) {
+    match returned(view).iter().find(|document| !was_committed(&history, **document)).map(|document| document.product) {
         Some(Product { id, version, .. }) => Judgement::Broken(say!(
             "the index returns version {version} of product {id}, which the database has not committed",
             "查到了商品 {id} 的版本 {version}，而数据库并没有提交它"
@@ -225,7 +227,7 @@ fn committed(known: &mut CachedSettings, view: &View) -> Judgement {
 /// Writes to the index, by their documents' IDs.
 type Writes = SortedSet<(u8, Stamp)>;
 
-/// The product of one of these writes for which the primary has neither that write nor a later one.
+/// A product for which the primary has neither its write in `writes` nor a later one.
 fn missing(writes: &Writes, view: &View, settings: &Settings) -> Option<u8> {
     let primary = view.node::<Index>(routing(view, settings).primary)?.0.filter(|index| index.is_primary())?;
     let is_missing = |(id, stamp): &&(u8, Stamp)| primary.shard().get(*id).is_none_or(|last| last.stamp < *stamp);
@@ -248,7 +250,7 @@ fn kept((known, acknowledged): &mut (CachedSettings, Writes), view: &View) -> Ju
 fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> Judgement {
     if let Some((Some(index), _)) = view.node::<Index>(view.step.node) {
         let shard = index.shard();
-        for document in shown(view) {
+        for document in returned(view) {
             let source = shard.searchable().chain(shard.latest()).find(|write| write.document() == Some(*document));
             if let Some(write) = source {
                 read.insert((write.id, write.stamp));

@@ -153,7 +153,7 @@ pub enum Mistake {
 
 /// The first node.
 pub const APPLICATION: NodeId = NodeId(0);
-/// The second node. After it come the indexer, the copies of the index and the master, where they exist.
+/// The second node, followed by the indexer, the primary, the replica and the master, where present.
 pub const DATABASE: NodeId = NodeId(1);
 
 impl Settings {
@@ -166,7 +166,7 @@ impl Settings {
         self.copy(2)
     }
 
-    /// Ample for the messages and fsyncs of one step.
+    /// A generous allowance for one step's messages and fsyncs.
     fn slack(&self) -> Span {
         (self.latency + self.fsync).times(10)
     }

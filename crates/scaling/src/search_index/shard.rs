@@ -7,7 +7,7 @@ use super::tables::{Document, Products};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// What a write does to its document.
+/// The body of a write.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Body {
@@ -56,7 +56,7 @@ pub enum Content {
     Deleted(WallTime),
 }
 
-/// A write that the primary has accepted and numbered: a record of the translog.
+/// A translog entry: a write that the primary has accepted and sequenced.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Operation {
     pub id: u8,
@@ -85,13 +85,13 @@ pub struct Shard {
     /// The greatest sequence number, now and at the last refresh.
     sequence: u32,
     refreshed: u32,
-    /// How many refreshes had something to show, for the state card only.
+    /// The number of non-empty refreshes, for the state card only.
     #[serde(skip)]
     pub(super) segments: u32,
 }
 
 impl Shard {
-    /// What a translog makes of the documents that were there at first. Recovery ends with a refresh.
+    /// Replays a translog over the initial documents. Recovery ends with a refresh.
     pub fn recovered(settings: &Settings, translog: &[Operation]) -> Shard {
         let mut shard = Shard::default();
         for document in Products::initial(settings).documents().filter(|_| settings.plan != Plan::Rebuild) {
@@ -115,7 +115,7 @@ impl Shard {
         self.searchable.values()
     }
 
-    /// What a search finds.
+    /// The searchable documents.
     pub fn hits(&self) -> Vec<Document> {
         self.searchable().filter_map(Operation::document).collect()
     }
@@ -129,23 +129,22 @@ impl Shard {
         sequence <= self.refreshed
     }
 
-    /// The version that a write gives its document; none at a conflict.
+    /// The document's version after a write; `None` on a version conflict.
     pub fn next_version(&self, id: u8, condition: Condition, now: WallTime, gc_deletes: Span) -> Option<u32> {
-        let is_forgotten =
-            |last: &Operation| matches!(last.content, Content::Deleted(at) if now.since(at) > gc_deletes);
-        let last = self.get(id).filter(|last| !is_forgotten(last));
+        let is_expired = |last: &Operation| matches!(last.content, Content::Deleted(at) if now.since(at) > gc_deletes);
+        let last = self.get(id).filter(|last| !is_expired(last));
         let stored = last.map(|last| last.version);
-        let counted = stored.unwrap_or(0) + 1;
+        let incremented = stored.unwrap_or(0) + 1;
         match condition {
-            Condition::None => Some(counted),
-            Condition::Internal(expected) => (stored == Some(expected)).then_some(counted),
+            Condition::None => Some(incremented),
+            Condition::Internal(expected) => (stored == Some(expected)).then_some(incremented),
             Condition::External(version) => (stored < Some(version)).then_some(version),
             Condition::ExternalGte(version) => (stored <= Some(version)).then_some(version),
-            Condition::Unchanged(stamp) => last.is_some_and(|last| last.stamp == stamp).then_some(counted),
+            Condition::Unchanged(stamp) => last.is_some_and(|last| last.stamp == stamp).then_some(incremented),
         }
     }
 
-    /// What a write leaves under its ID.
+    /// The content stored after a write.
     pub fn content(&self, id: u8, body: Body, now: WallTime) -> Content {
         match body {
             Body::Whole(document) => Content::Document(document),
@@ -173,7 +172,7 @@ impl Shard {
     }
 }
 
-/// A field that the change has left alone stays as it is stored.
+/// Applies a partial update: unchanged fields keep their stored values.
 fn merged(stored: Document, before: Document, mut after: Document) -> Document {
     if after.product.price == before.product.price {
         after.product.price = stored.product.price;

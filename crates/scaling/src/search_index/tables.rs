@@ -9,7 +9,7 @@ use faultline_sim::sorted::{SortedMap, map_of};
 /// The database.
 pub type Store = store::Server<Message, Row>;
 
-/// A row of the table of products.
+/// A row of the products table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Product {
     pub id: u8,
@@ -22,7 +22,7 @@ pub struct Product {
 }
 
 impl Product {
-    /// As it is before any change.
+    /// A product's initial row.
     pub const fn initial(id: u8) -> Product {
         Product { id, version: 1, price: 100, stock: 10, updated_at: 0 }
     }
@@ -44,18 +44,18 @@ impl Category {
     }
 }
 
-/// A product as the index has it: joined with its category.
+/// An indexed document: a product joined with its category.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Document {
     pub product: Product,
     pub category: Category,
 }
 
-/// What one transaction does.
+/// The change made by one transaction.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Edit {
     Save(Product),
-    /// The row as it was last, with the next version.
+    /// The deleted row, with its version incremented.
     Delete(Product),
     Rename,
 }
@@ -107,7 +107,7 @@ impl store::Row for Row {
     }
 }
 
-/// What must happen to one document.
+/// A required change to one document.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Change {
     Put { document: Document, before: Option<Document> },
@@ -122,13 +122,13 @@ pub struct Products {
 }
 
 impl Products {
-    /// Before the run.
+    /// The initial tables.
     pub fn initial(settings: &Settings) -> Products {
         let by_id = map_of((1..=settings.products).map(|id| (id, Product::initial(id))));
         Products { by_id, category: Category::Phones }
     }
 
-    /// What a scan has found.
+    /// The tables from a full scan.
     pub fn of(rows: &[Row]) -> Products {
         let mut products = Products { by_id: SortedMap::new(), category: Category::Phones };
         for row in rows {
@@ -170,7 +170,7 @@ impl Products {
         }
     }
 
-    /// The same for a write of the log. One to the outbox changes no document.
+    /// Like [`Products::apply`], for a binlog write. Outbox rows change no document.
     pub fn replay(&mut self, write: &Write<Row>) -> Vec<Change> {
         let edit = match (write, write.row()) {
             (Write::Delete(Key::Product(id)), _) => self.by_id.get(id).map(|last| Edit::Delete(deleted(*last))),
@@ -183,10 +183,10 @@ impl Products {
 
     /// The changes that reconcile an index with these documents.
     pub fn differences(&self, indexed: &[Document]) -> Vec<Change> {
-        let wrong = self.documents().filter(|document| !indexed.contains(document));
-        let surplus = indexed.iter().filter(|document| self.document(document.product.id).is_none());
-        let deletes = surplus.map(|document| Change::Delete(deleted(document.product)));
-        wrong.map(|document| Change::Put { document, before: None }).chain(deletes).collect()
+        let stale = self.documents().filter(|document| !indexed.contains(document));
+        let orphaned = indexed.iter().filter(|document| self.document(document.product.id).is_none());
+        let deletes = orphaned.map(|document| Change::Delete(deleted(document.product)));
+        stale.map(|document| Change::Put { document, before: None }).chain(deletes).collect()
     }
 }
 

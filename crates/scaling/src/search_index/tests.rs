@@ -18,7 +18,7 @@ fn numbers(text: &str) -> Vec<u32> {
 #[test]
 fn versions_are_accepted_as_in_elasticsearch() {
     for line in table(include_str!("../../../../tests/vectors/data/elasticsearch_versions.csv")) {
-        let [kind, stored, brought, outcome, new_version, _] = line.each_ref().map(String::as_str);
+        let [kind, stored, incoming, outcome, new_version, _] = line.each_ref().map(String::as_str);
         let mut shard = Shard::default();
         let start = WallTime::from_micros(0);
         let content = if stored.starts_with("deleted") { Content::Deleted(start) } else { Content::Marked };
@@ -29,7 +29,7 @@ fn versions_are_accepted_as_in_elasticsearch() {
             }
             [version, ..] => shard.apply(Operation { id: 1, stamp: Stamp::default(), version, content }),
         }
-        let condition = match (kind, &numbers(brought)[..]) {
+        let condition = match (kind, &numbers(incoming)[..]) {
             ("internal", []) => Condition::None,
             ("internal", &[version]) => Condition::Internal(version),
             ("external", &[version]) => Condition::External(version),
@@ -131,11 +131,11 @@ fn cdc_with_a_replica_is_safe_under_faults() {
     for seed in 0..60 {
         let plan = ["two-changes", "delete", "burst"][seed % 3];
         let node = ["f", "es", "es2", "db", "m"][seed % 5];
-        let (strikes, cuts, promotes) = (100 + seed * 7 % 120, 130 + seed * 11 % 90, 140 + seed * 97 % 900);
+        let (crash_at, partition_at, promote_at) = (100 + seed * 7 % 120, 130 + seed * 11 % 90, 140 + seed * 97 % 900);
         let link = format!(
             "?seed={seed}&until=300s&plan={plan}&products=3&workers=4&replicas=1&latency-model=uniform\
-             &power={node}@{strikes}ms&restart={node}@{}ms&cut=es/es2,m@{cuts}ms+2s&do=m@{promotes}ms:fail-over",
-            strikes + 700,
+             &power={node}@{crash_at}ms&restart={node}@{}ms&cut=es/es2,m@{partition_at}ms+2s&do=m@{promote_at}ms:fail-over",
+            crash_at + 700,
         );
         let run = run(&link);
         for claim in [AGREES, COMMITTED, KEPT] {

@@ -106,7 +106,7 @@ fn snowflake_card(card: Card, generator: Option<&Generator>, node: NodeId, view:
 fn with_limit(mut card: Card, disk: &Disk, settings: &Settings) -> Card {
     if settings.remembers {
         card = card.optional(Text::new("disk limit", "时间上限"), disk.limit.map(|time| literal(format!("{time} ms"))));
-        // It explains a refusal, which the worker ID does not.
+        // Show the limit before the worker ID, because it explains a rejection.
         card.fields[2..].reverse();
     }
     card

@@ -14,19 +14,19 @@ use faultline_sim::trace::{Ending, Trace};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The IDs of the fullest shard's share, as measured and by the closed form.
+/// Measure IDs for the fullest shard's share: measured, and in closed form.
 pub const FULLEST: &str = "fullest-shard";
 pub const FULLEST_EXPECTED: &str = "fullest-shard-expected";
 
-/// A short run is cut into so many periods, a long one into more.
+/// The number of chart periods in a short run; long runs have more.
 const PERIODS: u32 = 10;
-const REQUESTS_A_PERIOD_MAX: u32 = 100;
+const REQUESTS_PER_PERIOD_MAX: u32 = 100;
 const FULLEST_NAME: Text = Text::new("Share of the fullest shard", "最满分片的占比");
 
 struct Fold {
     traffic: Traffic,
-    /// When each open request was made.
-    open: BTreeMap<u32, Instant>,
+    /// The send time of each pending request.
+    pending: BTreeMap<u32, Instant>,
     syncs: u64,
     spread: Spread,
     fullest: Line,
@@ -37,7 +37,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     Box::new(Fold::new(&Settings::of(reading.values)))
 }
 
-/// The same figures, of a run that has a trace.
+/// The same figures, computed from a trace.
 pub(super) fn measures(trace: &Trace, topology: &Topology) -> Vec<Measure> {
     let Some(settings) = settings_of(topology) else { return Vec::new() };
     let mut fold = Fold::new(&settings);
@@ -46,7 +46,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology) -> Vec<Measure> {
     measured.map(|Figure { id, name, unit, value }| Measure { id, name, unit, value, extent: Extent::Over }).collect()
 }
 
-/// No message says how many shards there are. The client knows, once it has started.
+/// Recovers the settings by starting a clone of the client, since no message carries the shard count.
 fn settings_of(topology: &Topology) -> Option<Settings> {
     let mut client = topology.nodes.first()?.node.cloned();
     let now = Now { me: NodeId(0), monotonic: LocalTime::default(), wall: WallTime::default(), seed: 0 };
@@ -56,10 +56,10 @@ fn settings_of(topology: &Topology) -> Option<Settings> {
 
 impl Fold {
     fn new(settings: &Settings) -> Fold {
-        let requests_a_period = settings.requests.div_ceil(PERIODS).min(REQUESTS_A_PERIOD_MAX);
+        let requests_per_period = settings.requests.div_ceil(PERIODS).min(REQUESTS_PER_PERIOD_MAX);
         Fold {
-            traffic: Traffic::new(settings.every.times(requests_a_period.into()).max(Span::millis(1))),
-            open: BTreeMap::new(),
+            traffic: Traffic::new(settings.every.times(requests_per_period.into()).max(Span::millis(1))),
+            pending: BTreeMap::new(),
             syncs: 0,
             spread: Spread::new(settings.shards),
             fullest: Line::new(),
@@ -68,7 +68,7 @@ impl Fold {
     }
 
     fn fail(&mut self, request: u32, at: Instant) {
-        if self.open.remove(&request).is_some() {
+        if self.pending.remove(&request).is_some() {
             self.traffic.failed(at);
         }
     }
@@ -106,7 +106,7 @@ impl Charting for Fold {
         let timer = seen.timer.and_then(|timer| timer.as_any().downcast_ref());
         match (seen.kind, message, timer) {
             (StepKind::Send(_), Some(&Message::Next { request }), _) => {
-                self.open.insert(request, seen.at);
+                self.pending.insert(request, seen.at);
                 self.traffic.asked(seen.at);
             }
             (StepKind::Send(_), Some(&Message::Issued { id, .. }), _) => {
@@ -114,7 +114,7 @@ impl Charting for Fold {
                 self.fullest.set(seen.at, self.spread.fullest().unwrap_or(0));
             }
             (StepKind::Deliver(_), Some(&Message::Issued { request, .. }), _) => {
-                if let Some(asked) = self.open.remove(&request) {
+                if let Some(asked) = self.pending.remove(&request) {
                     self.traffic.answered(seen.at, seen.at.since(asked));
                 }
             }

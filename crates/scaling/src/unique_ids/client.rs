@@ -1,4 +1,4 @@
-//! The client: it asks once for an ID for each order, whether the IDs before have come or not.
+//! An open-loop client that requests one ID per order, without retries.
 
 use super::id::Id;
 use super::message::{Message, Timer};
@@ -13,11 +13,11 @@ pub struct Client {
     #[serde(skip)]
     pub settings: Settings,
     asked: u32,
-    /// Open requests with their deadlines. Only the oldest has a timer.
+    /// Pending requests with their deadlines. Only the oldest has a timer.
     open: BTreeMap<u32, LocalTime>,
-    /// How many IDs have come in time.
+    /// The number of IDs received before their timeout.
     pub received: u32,
-    /// The first of them and the latest, as they were sent.
+    /// The first and the latest ID received, before parsing.
     pub first: Option<Id>,
     pub latest: Option<Id>,
     /// For the state card only.
@@ -40,7 +40,7 @@ impl Client {
         if self.settings.format == Format::JsonNumber { id.through_javascript() } else { id }
     }
 
-    fn ask(&mut self, turn: &mut Turn<Client>) {
+    fn request_id(&mut self, turn: &mut Turn<Client>) {
         self.asked += 1;
         let (request, generators) = (self.asked, u64::from(self.settings.generator_count()));
         let place = match self.settings.is_poisson {
@@ -50,16 +50,16 @@ impl Client {
         turn.send(self.settings.generator(place as u8), Message::Next { request });
         self.open.insert(request, turn.now().after(self.settings.timeout));
         if self.open.len() == 1 {
-            self.watch_oldest(turn);
+            self.set_timeout(turn);
         }
     }
 
-    /// Asks for every order of this instant.
+    /// Requests IDs for all orders that arrive at this instant.
     fn take_orders(&mut self, turn: &mut Turn<Client>) {
         let Settings { requests, every, is_poisson, .. } = self.settings;
         let gaps = if is_poisson { Distribution::Exponential { mean: every } } else { Distribution::Fixed(every) };
         while self.asked < requests {
-            self.ask(turn);
+            self.request_id(turn);
             let gap = gaps.sample(turn.draw("arrival", &[self.asked.into()]));
             if gap > Span::ZERO && self.asked < requests {
                 return turn.set(Timer::Order, gap);
@@ -67,18 +67,18 @@ impl Client {
         }
     }
 
-    /// Says whether the request was open.
+    /// Completes a request, and returns whether it was pending.
     fn close(&mut self, request: u32, turn: &mut Turn<Client>) -> bool {
         let is_oldest = self.open.keys().next() == Some(&request);
         let was_open = self.open.remove(&request).is_some();
         if is_oldest {
             turn.cancel(Timer::Timeout(request));
-            self.watch_oldest(turn);
+            self.set_timeout(turn);
         }
         was_open
     }
 
-    fn watch_oldest(&self, turn: &mut Turn<Client>) {
+    fn set_timeout(&self, turn: &mut Turn<Client>) {
         if let Some((request, deadline)) = self.open.first_key_value() {
             turn.set(Timer::Timeout(*request), deadline.since(turn.now()));
         }
@@ -114,7 +114,7 @@ impl Role for Client {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         if let Timer::Timeout(request) = timer {
             self.open.remove(request);
-            self.watch_oldest(turn);
+            self.set_timeout(turn);
         } else {
             self.take_orders(turn);
         }

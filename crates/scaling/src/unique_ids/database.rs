@@ -1,6 +1,6 @@
 //! A database with one durable counter. It issues single IDs or segments, after persisting the counter.
 //!
-//! Its disk is the counter's value alone, so that a million IDs take no more room than one.
+//! Only the counter's value is stored, so the durable state has constant size.
 
 use super::id::Id;
 use super::message::Message;
@@ -8,7 +8,7 @@ use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 use std::ops::Range;
 
-/// Where a counter begins, and how far each ID takes it.
+/// An auto-increment counter: its next value and its increment.
 #[derive(Clone, Copy, Serialize)]
 pub struct Counter {
     next: u64,
@@ -18,7 +18,7 @@ pub struct Counter {
 impl Counter {
     pub const FROM_ONE: Counter = Counter { next: 1, increment: 1 };
 
-    /// That of one of several databases. There are only as many offsets as the increment says.
+    /// The counter of one of several databases. Offsets repeat once there are more databases than the increment.
     pub fn in_steps(place: u8, increment: u8) -> Counter {
         Counter { next: u64::from(place % increment) + 1, increment: increment.into() }
     }

@@ -1,4 +1,4 @@
-//! A generator that runs [`Snowflake`]: it serves requests one after the other.
+//! A generator that runs [`Snowflake`] and serves requests sequentially.
 
 use super::id::Id;
 use super::message::{Message, Reason, Timer};
@@ -9,11 +9,11 @@ use std::collections::VecDeque;
 
 /// The generators' addresses, in two subnets.
 pub const ADDRESSES: [[u8; 4]; 4] = [[10, 0, 1, 23], [10, 0, 2, 23], [10, 0, 1, 24], [10, 0, 2, 24]];
-/// The worker ID in the image from which containers are copied.
-const WORKER_OF_THE_IMAGE: u32 = 7;
-/// How many milliseconds ahead the limit on disk is set: one write a second, and so long without IDs after a restart.
+/// The worker ID baked into the container image.
+const IMAGE_WORKER_ID: u32 = 7;
+/// The persisted limit's lead in milliseconds: one write per second, and up to a second of downtime after a restart.
 const LIMIT_AHEAD: u64 = 1_000;
-/// Leaf's times.
+/// Leaf's reporting schedule.
 const FIRST_REPORT: Span = Span::seconds(1);
 const REPORT_EVERY: Span = Span::seconds(3);
 
@@ -55,9 +55,9 @@ enum Stage {
 /// The condition that blocks the oldest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Wait {
-    /// Leaf's sleep while its clock is a little behind.
+    /// Leaf's sleep after a small clock rollback.
     Sleep(Span),
-    /// The end of a millisecond that has no sequence left.
+    /// The next millisecond, after the sequence is exhausted.
     Millisecond,
     /// The fsync of a new limit.
     Limit(Millisecond),
@@ -79,7 +79,7 @@ pub struct Generator {
 /// The configured worker ID of the generator at this index.
 pub fn configured_worker(settings: &Settings, place: u8) -> u32 {
     match settings.mistake {
-        Mistake::CopiedWorker => WORKER_OF_THE_IMAGE,
+        Mistake::CopiedWorker => IMAGE_WORKER_ID,
         Mistake::AddressByte => ADDRESSES[usize::from(place)][3].into(),
         _ => u32::from(place) + 1,
     }
@@ -120,7 +120,7 @@ impl Generator {
         }
     }
 
-    /// Reports end with the client's orders, so that a run comes to rest.
+    /// Reports stop after the client's last order, so that the run terminates.
     fn report_after(&self, span: Span, turn: &mut Turn<Self>) {
         if turn.now().after(span).as_micros() <= self.settings.planned().as_micros() {
             turn.set(Timer::Reporting, span);
@@ -139,15 +139,15 @@ impl Generator {
     fn serve(&mut self, turn: &mut Turn<Self>) {
         while let Some(&(client, request)) = self.queue.front()
             && self.wait.is_none()
-            && let Some(answer) = self.answer(request, turn)
+            && let Some(response) = self.respond(request, turn)
         {
             self.queue.pop_front();
-            turn.send(client, answer);
+            turn.send(client, response);
         }
     }
 
-    /// None if the request must wait.
-    fn answer(&mut self, request: u32, turn: &mut Turn<Self>) -> Option<Message> {
+    /// The response to a request; `None` if it must wait.
+    fn respond(&mut self, request: u32, turn: &mut Turn<Self>) -> Option<Message> {
         let snowflake = match &mut self.stage {
             Stage::Registering => return None,
             Stage::StartFailed => return Some(Message::Refused { request, reason: Reason::StartFailed }),
@@ -161,7 +161,7 @@ impl Generator {
             turn.fsync();
             return None;
         }
-        // Named by the monotonic clock: a millisecond that comes again gets a draw of its own.
+        // Keyed by the monotonic clock, so that a repeated wall-clock millisecond gets a fresh random value.
         let draw = turn.draw("sequence", &[turn.me().0.into(), turn.now().as_micros()]);
         let (wait, span) = match snowflake.next(now, draw) {
             Next::Id(parts) => {
@@ -182,7 +182,7 @@ impl Role for Generator {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    /// With its place among the generators.
+    /// The settings and the generator's index.
     type Setup = (Settings, u8);
 
     fn start(&(settings, place): &(Settings, u8), turn: &mut Turn<Self>) -> Generator {

@@ -4,7 +4,7 @@ use super::snowflake::Parts;
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-/// An ID. All of one run are of one kind, and compare as their numbers do.
+/// An ID. All IDs in a run have the same variant, and compare numerically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Id {
     /// A counter's value.
@@ -27,7 +27,7 @@ impl Id {
         (self.value() % u128::from(shards)) as u32
     }
 
-    /// In few characters: `7`, `11·1·0` (millisecond of the run, worker, sequence), `9f3a61c2…`.
+    /// A short form: `7`, `11·1·0` (millisecond of the run, worker, sequence), `9f3a61c2…`.
     pub fn short(self) -> String {
         match self {
             Id::Counted(value) => value.to_string(),
@@ -36,14 +36,14 @@ impl Id {
         }
     }
 
-    /// The face of whoever gave this ID last.
+    /// The status of a generator whose last ID is this one.
     #[deprecated(note = "a generator's state card shows its last ID")]
     pub fn face(self) -> Face {
         let short = self.short();
         Face { word: say!("{short}", "{short}"), mood: Mood::Idle }
     }
 
-    /// What JavaScript prints of it after reading it as a number. A UUID is text everywhere.
+    /// The ID as JavaScript prints it after parsing it as a number. UUIDs are strings, so they are unchanged.
     pub fn through_javascript(self) -> Id {
         match self {
             Id::Counted(value) => Id::Counted(printed_as_double(value)),
@@ -61,13 +61,13 @@ fn printed_as_double(value: u64) -> u64 {
     decimals.find(|decimal| nearest_double(*decimal) == double).unwrap_or(value)
 }
 
-/// A number to 53 significant bits, a tie to the even one (IEEE 754).
+/// Rounds to 53 significant bits, ties to even (IEEE 754).
 fn nearest_double(value: u64) -> u64 {
     const BITS: u32 = 53;
     let unit = 1 << (u64::BITS - value.leading_zeros()).saturating_sub(BITS);
     let (below, rest) = (value - value % unit, value % unit);
-    let goes_up = 2 * rest > unit || (2 * rest == unit && below / unit % 2 == 1);
-    if goes_up { below.saturating_add(unit) } else { below }
+    let rounds_up = 2 * rest > unit || (2 * rest == unit && below / unit % 2 == 1);
+    if rounds_up { below.saturating_add(unit) } else { below }
 }
 
 impl fmt::Display for Id {

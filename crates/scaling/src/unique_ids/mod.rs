@@ -141,14 +141,14 @@ impl Definition for UniqueIds {
         Some(charting::charting)
     }
 
-    /// Evenly spaced requests are a script.
+    /// Only Poisson arrivals can run as a load test; evenly spaced requests are a scripted scenario.
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
         let mut values = values.clone();
         values.set("requests", Value::Number(requests));
         let settings = Settings::of(&values);
         let is_load = settings.is_poisson && (Span::micros(1)..=Span::millis(100)).contains(&settings.every);
-        // Far more than chance adds to the planned time.
-        let lasting = settings.planned().times(2) + settings.every.times(100) + settings.timeout;
-        is_load.then_some((values, lasting))
+        // A generous margin for the variance of random arrivals.
+        let time_limit = settings.planned().times(2) + settings.every.times(100) + settings.timeout;
+        is_load.then_some((values, time_limit))
     }
 }

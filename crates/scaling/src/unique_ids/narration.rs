@@ -19,7 +19,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     if let Some((client, _)) = moment.runs::<Client>() {
         return at_client(moment, client, here);
     }
-    answered(moment, here)
+    responded(moment, here)
         .or_else(|| at_generator(moment, here))
         .or_else(|| at_segments(moment, here))
         .or_else(|| at_store(moment, here))
@@ -59,7 +59,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
 }
 
 /// An event that issues IDs or rejects requests.
-fn answered(moment: &Moment, here: &Text) -> Option<Text> {
+fn responded(moment: &Moment, here: &Text) -> Option<Text> {
     let count = moment.sent().filter(|(_, message)| matches!(message, Message::Issued { .. })).count();
     if count == 0 {
         return moment.sent().find_map(|(_, message)| match message {
@@ -122,9 +122,9 @@ fn snowflake(parts: Parts, before: Option<Parts>, here: &Text) -> Text {
 }
 
 fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
-    let has_given = moment.runs::<Generator>().is_some_and(|(generator, _)| generator.latest.is_some());
+    let has_issued = moment.runs::<Generator>().is_some_and(|(generator, _)| generator.latest.is_some());
     match reason {
-        Reason::ClockBehind(by) if has_given => {
+        Reason::ClockBehind(by) if has_issued => {
             let by = by.short();
             say!(
                 "{here} rejects the request: its clock is {by} behind its last timestamp",
@@ -243,7 +243,7 @@ fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
     }
 }
 
-/// At a database or the registry.
+/// Narrates an event at a database or the registry.
 fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
     if let Some((to, message)) = moment.sent().next() {
         let to = moment.display_name(to);

@@ -18,7 +18,7 @@ pub(super) struct IssuedId {
     pub id: Id,
 }
 
-/// Every ID up to and with this event, in order.
+/// All IDs issued up to and including this event, in order.
 pub(super) fn issued(moment: &Moment) -> Vec<IssuedId> {
     let last = moment.trace.events[moment.event as usize] + moment.effects().len() as u32;
     let sent = moment.trace.messages.iter().take_while(|message| message.sent <= last);

@@ -110,12 +110,12 @@ fn ordered(last: &mut Option<Id>, view: &View) -> Judgement {
     })
 }
 
-/// Each generator's latest ID, and the greatest millisecond with how far the clocks were apart when it was used.
-type Made = (SortedMap<NodeId, Parts>, Option<(Millisecond, Span)>);
+/// Each generator's latest ID, and the greatest timestamp so far with the clock skew at that time.
+type OrderingState = (SortedMap<NodeId, Parts>, Option<(Millisecond, Span)>);
 
 /// Checks an ID when it is generated, so that a pause before sending is not blamed on the clocks. The skew is the larger
 /// of those at the two IDs, since a clock may have been corrected in between.
-fn roughly_ordered((known, greatest): &mut Made, view: &View) -> Judgement {
+fn roughly_ordered((known, greatest): &mut OrderingState, view: &View) -> Judgement {
     let node = view.step.node;
     let latest = view.node::<Generator>(node).and_then(|(generator, _)| generator?.latest);
     let Some(parts) = latest.filter(|parts| known.insert(node, *parts) != Some(*parts)) else {
@@ -125,7 +125,7 @@ fn roughly_ordered((known, greatest): &mut Made, view: &View) -> Judgement {
     let before = greatest.unwrap_or(now);
     *greatest = Some(before.max(now));
     let (behind, apart) = (before.0.since(now.0), before.1.max(now.1));
-    // An ID knows whole milliseconds only.
+    // ID timestamps have millisecond resolution.
     if behind < apart + Span::millis(1) {
         return Judgement::Unchanged;
     }
@@ -183,7 +183,7 @@ fn exact(_: &mut (), view: &View) -> Judgement {
     }
 }
 
-/// What the competitor's two IDs differ by, and how many orders came after the first, once the last has its ID.
+/// The difference between the competitor's two IDs and the true order count, once all orders have IDs.
 pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
     let (first, last) = (client.first?.value(), client.latest?.value());
     let is_over = client.settings.has_competitor && client.received == client.settings.requests;

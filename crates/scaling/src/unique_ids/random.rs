@@ -1,4 +1,4 @@
-//! A generator of UUIDs of version 4: 122 random bits.
+//! A UUIDv4 generator: 122 random bits.
 
 use super::id::Id;
 use super::message::Message;
@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 
 #[derive(Clone, Serialize)]
 pub struct RandomGenerator {
-    /// Tells apart the draws of one instant.
+    /// Distinguishes random values generated at the same instant.
     drawn: u64,
 }
 

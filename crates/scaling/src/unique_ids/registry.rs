@@ -14,7 +14,7 @@ pub struct Registration {
     pub time: Millisecond,
 }
 
-/// The latest of each address, in the order in which addresses came first.
+/// Each address's latest record, in order of first registration.
 #[derive(Clone, Default, Serialize)]
 pub struct Registrations(Vec<Registration>);
 
@@ -37,12 +37,12 @@ impl Durable for Registrations {
 
 #[derive(Clone, Serialize)]
 pub struct Registry {
-    /// With what is not durable yet.
+    /// Includes records that are not yet durable.
     written: Registrations,
 }
 
 impl Registry {
-    fn note(&mut self, registration: Registration, turn: &mut Turn<Registry>) {
+    fn persist(&mut self, registration: Registration, turn: &mut Turn<Registry>) {
         self.written.apply(&registration);
         turn.write(registration);
         turn.fsync();
@@ -51,7 +51,7 @@ impl Registry {
     fn register(&mut self, address: NodeId, time: Millisecond, turn: &mut Turn<Registry>) {
         let reported = turn.disk().0.iter().find(|known| known.address == address).map(|known| known.time);
         if reported.is_none() {
-            self.note(Registration { address, time }, turn);
+            self.persist(Registration { address, time }, turn);
         }
         let worker = self.written.0.iter().take_while(|known| known.address != address).count() as u32;
         turn.send_connected(address, Message::Worker { worker, reported });
@@ -71,7 +71,7 @@ impl Role for Registry {
     fn receive(&mut self, address: NodeId, message: &Message, turn: &mut Turn<Registry>) {
         match *message {
             Message::Register { time } => self.register(address, time, turn),
-            Message::Report { time } => self.note(Registration { address, time }, turn),
+            Message::Report { time } => self.persist(Registration { address, time }, turn),
             _ => {}
         }
     }

@@ -7,10 +7,10 @@ use faultline_protocol::prelude::*;
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// How long Leaf wants a segment to last.
-const LASTS: Span = Span::seconds(15 * 60);
-/// How long requests wait for a segment that is on its way.
-const WAIT: Span = Span::millis(10);
+/// Leaf's target lifetime for a segment.
+const TARGET_LIFETIME: Span = Span::seconds(15 * 60);
+/// How long requests wait for a segment that is being fetched.
+const FETCH_WAIT: Span = Span::millis(10);
 
 #[derive(Clone, Serialize)]
 pub struct SegmentGenerator {
@@ -21,17 +21,17 @@ pub struct SegmentGenerator {
     current_length: u64,
     spare: Option<Range<u64>>,
     is_fetching: bool,
-    /// The length of the latest segment, and when it came. Leaf does not time its first.
+    /// The latest segment's length and arrival time. Leaf does not time the first segment.
     fetched: Option<(u32, Option<WallTime>)>,
     /// Requests waiting for a segment, with their senders.
     queue: VecDeque<(NodeId, u32)>,
 }
 
-/// The length of the segment after one that lasted so long.
+/// The next segment's length, given how long the previous one lasted.
 pub fn next_length(length: u32, lasted: Span, least: u32) -> u32 {
     match lasted {
-        _ if lasted < LASTS && length * 2 <= SEGMENT_MAX => length * 2,
-        _ if lasted >= LASTS.times(2) && length / 2 >= least => length / 2,
+        _ if lasted < TARGET_LIFETIME && length * 2 <= SEGMENT_MAX => length * 2,
+        _ if lasted >= TARGET_LIFETIME.times(2) && length / 2 >= least => length / 2,
         _ => length,
     }
 }
@@ -74,22 +74,22 @@ impl SegmentGenerator {
         self.current.next()
     }
 
-    fn asked(&mut self, client: NodeId, request: u32, turn: &mut Turn<Self>) {
+    fn on_request(&mut self, client: NodeId, request: u32, turn: &mut Turn<Self>) {
         if let Some(id) = self.take(turn) {
             return turn.send(client, Message::Issued { request, id: Id::Counted(id) });
         }
         if self.queue.is_empty() {
-            turn.set(Timer::SegmentWait, WAIT);
+            turn.set(Timer::SegmentWait, FETCH_WAIT);
         }
         self.queue.push_back((client, request));
     }
 
-    fn reserved(&mut self, ids: Range<u64>, turn: &mut Turn<Self>) {
+    fn on_segment(&mut self, ids: Range<u64>, turn: &mut Turn<Self>) {
         self.is_fetching = false;
         self.fetched = Some(((ids.end - ids.start) as u32, self.fetched.map(|_| turn.wall())));
         self.spare = Some(ids);
         for (client, request) in self.stop_waiting(turn) {
-            self.asked(client, request, turn);
+            self.on_request(client, request, turn);
         }
     }
 
@@ -120,8 +120,8 @@ impl Role for SegmentGenerator {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Next { request } => self.asked(from, *request, turn),
-            Message::Segment { ids } if self.is_fetching => self.reserved(ids.clone(), turn),
+            Message::Next { request } => self.on_request(from, *request, turn),
+            Message::Segment { ids } if self.is_fetching => self.on_segment(ids.clone(), turn),
             _ => {}
         }
     }

@@ -5,9 +5,9 @@ use super::shards::JUDGED_FROM_MEAN;
 use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 
-/// When the client asks first: by then every generator has started.
+/// The time of the first request, by which every generator has started.
 pub const FIRST_REQUEST: Span = Span::millis(10);
-/// The longest segment.
+/// The maximum segment length.
 pub const SEGMENT_MAX: u32 = 1_000_000;
 
 settings! {
@@ -165,7 +165,7 @@ impl Settings {
         NodeId(1 + self.generator_count())
     }
 
-    /// By when the client means to have asked for everything.
+    /// The expected time by which all requests have been sent.
     pub fn planned(&self) -> Span {
         FIRST_REQUEST + self.every.times(self.requests.into())
     }

@@ -14,7 +14,7 @@ pub const JUDGED_FROM_MEAN: u32 = 25;
 pub struct Spread {
     pub counts: Vec<u32>,
     pub total: u32,
-    /// The count of the fullest.
+    /// The fullest shard's count.
     pub most: u32,
 }
 
@@ -43,13 +43,13 @@ impl Spread {
     }
 }
 
-/// The share of shard 0 in per cent, for Twitter's rules, random arrivals and a power of two of shards.
+/// Shard 0's expected share in per cent, for Twitter's rules, Poisson arrivals and a power-of-two shard count.
 ///
-/// Only the sequence decides then. Of the k IDs of one millisecond ⌈k / n⌉ go to shard 0, and k is Poisson with the
-/// mean λ: the share is E⌈k / n⌉ / λ, at a low rate (1 − exp(−λ)) / λ.
+/// The sequence alone then selects the shard. Of the k IDs in one millisecond, ⌈k / n⌉ go to shard 0, and k is Poisson
+/// with mean λ. The share is E⌈k / n⌉ / λ, or (1 − exp(−λ)) / λ at low rates.
 pub fn expected_fullest(settings: &Settings) -> Option<u64> {
     let Settings { way, is_poisson, shards, sequences, every, .. } = *settings;
-    // Far beyond a hundred IDs a millisecond the sequence runs out.
+    // Far above 100 IDs per millisecond, the sequence overflows.
     let applies = way == Way::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
     if !applies || !shards.is_power_of_two() || !settings.fills_shards() {
         return None;

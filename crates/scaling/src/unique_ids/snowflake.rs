@@ -11,7 +11,7 @@ pub const SEQUENCES: u32 = 1 << SEQUENCE_BITS;
 /// Twitter's and Leaf's epoch in Unix milliseconds: 4 November 2010.
 pub const EPOCH: u64 = 1_288_834_974_657;
 /// When every run begins, in milliseconds since that epoch: 1 January 2025.
-const RUN_BEGINS: u64 = 1_735_689_600_000 - EPOCH;
+const RUN_START: u64 = 1_735_689_600_000 - EPOCH;
 /// The largest rollback that Leaf waits out, in milliseconds.
 const LEAF_WAITS_UP_TO: u64 = 5;
 /// Leaf begins each millisecond at a random sequence below this.
@@ -23,10 +23,10 @@ pub struct Millisecond(pub u64);
 
 impl Millisecond {
     pub fn of(wall: WallTime) -> Millisecond {
-        Millisecond(RUN_BEGINS.saturating_add_signed(wall.as_micros().div_euclid(1_000)))
+        Millisecond(RUN_START.saturating_add_signed(wall.as_micros().div_euclid(1_000)))
     }
 
-    /// The reading at which it is over.
+    /// The wall-clock time at which this millisecond ends.
     pub fn end(self) -> WallTime {
         WallTime::from_micros((self.of_run() + 1) * 1_000)
     }
@@ -37,18 +37,18 @@ impl Millisecond {
     }
 
     fn of_run(self) -> i64 {
-        self.0 as i64 - RUN_BEGINS as i64
+        self.0 as i64 - RUN_START as i64
     }
 }
 
-/// Counted from the run's start, as the page's time is.
+/// Formats relative to the run's start, like all displayed times.
 impl fmt::Display for Millisecond {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.of_run().fmt(formatter)
     }
 }
 
-/// An ID taken apart.
+/// The fields of a Snowflake ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Parts {
     pub time: Millisecond,
@@ -80,11 +80,11 @@ impl fmt::Display for Parts {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     Id(Parts),
-    /// The clock is behind the last ID by so much.
+    /// Reject: the clock is this far behind the last timestamp.
     Refuse(Span),
-    /// Read the clock again after so long.
+    /// Sleep this long, then read the clock again.
     Sleep(Span),
-    /// This millisecond has no sequence left: read the clock again until it is over.
+    /// The sequence is exhausted: wait until this millisecond ends.
     Outwait(Millisecond),
 }
 
@@ -96,7 +96,7 @@ enum Call {
     Outwaits,
 }
 
-/// One worker's memory.
+/// One worker's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Snowflake {
     #[serde(skip)]
@@ -106,7 +106,7 @@ pub struct Snowflake {
 }
 
 impl Snowflake {
-    /// A worker that takes everything up to the end of this millisecond as used.
+    /// A worker that treats all timestamps up to and including `used` as exhausted.
     pub fn new(settings: Settings, worker: u32, used: Millisecond) -> Snowflake {
         Snowflake { settings, last: Parts { time: used, worker, sequence: settings.sequences - 1 }, call: Call::Begins }
     }
@@ -115,7 +115,7 @@ impl Snowflake {
         self.last.worker
     }
 
-    /// Goes on with the current call, or begins the next. `draw` is 64 random bits.
+    /// Resumes the blocked call, or starts a new one. `draw` is 64 random bits.
     pub fn next(&mut self, now: Millisecond, draw: u64) -> Next {
         let call = std::mem::replace(&mut self.call, Call::Begins);
         let Settings { way, sequences, mistake, .. } = self.settings;
@@ -125,7 +125,7 @@ impl Snowflake {
             return Next::Id(self.last);
         }
         if now < self.last.time && call != Call::Outwaits {
-            return self.behind(self.last.time.since(now), call);
+            return self.on_rollback(self.last.time.since(now), call);
         }
         let sequence = (self.last.sequence + 1) % sequences;
         if sequence == 0 && mistake != Mistake::WrapAround {
@@ -136,7 +136,7 @@ impl Snowflake {
         Next::Id(self.last)
     }
 
-    fn behind(&mut self, by: Span, call: Call) -> Next {
+    fn on_rollback(&mut self, by: Span, call: Call) -> Next {
         if self.settings.way == Way::Leaf && by <= Span::millis(LEAF_WAITS_UP_TO) && call == Call::Begins {
             self.call = Call::HasSlept;
             return Next::Sleep(by.times(2));

@@ -22,13 +22,13 @@ fn run(link: &str) -> Run {
     Run::of(scenario(&format!("1/unique-ids{link}")))
 }
 
-/// The IDs of a run, in the order in which they left.
+/// A run's IDs, in the order they were issued.
 fn ids(run: &Run) -> Vec<Id> {
     let messages = run.trace.messages.iter().filter_map(|message| message.payload.get());
     messages.filter_map(|message| if let Message::Issued { id, .. } = message { Some(*id) } else { None }).collect()
 }
 
-/// The figures of a load, by their IDs.
+/// Runs a load test, and returns a lookup of its figures by ID.
 fn under_load(query: &str, requests: u32) -> impl Fn(&str) -> u64 + use<> {
     let mut test = LoadTest::new(&scenario(&format!("1/unique-ids-skew?{query}")), requests).unwrap();
     while !test.go_on(u32::MAX) {}
@@ -38,10 +38,10 @@ fn under_load(query: &str, requests: u32) -> impl Fn(&str) -> u64 + use<> {
 }
 
 #[test]
-fn clock_readings_give_the_ids_of_twitters_tests() {
+fn ids_match_twitters_test_vectors() {
     for line in table(include_str!("../../../../tests/vectors/data/snowflake_generator.csv")) {
         let [case, datacenter, number, last, sequence, readings, results, _] = line;
-        assert!(["", "4095"].contains(&sequence.as_str()), "{case}: a worker begins with a full millisecond");
+        assert!(["", "4095"].contains(&sequence.as_str()), "{case}: a worker starts with its sequence exhausted");
         let number = datacenter.parse::<u32>().unwrap() << 5 | number.parse::<u32>().unwrap();
         let mut snowflake = worker("", number, last.parse().unwrap_or(0));
         let read = |reading: &str| match snowflake.next(Millisecond(reading.parse().unwrap()), 77) {
@@ -77,7 +77,7 @@ fn leaf_sleeps_once_for_up_to_five_milliseconds() {
 }
 
 #[test]
-fn of_five_thousand_in_one_millisecond_the_4097th_waits() {
+fn sequence_overflow_waits_for_the_next_millisecond() {
     let run = run("?generators=1&requests=5000&every=0ms");
     let ids = ids(&run);
     assert_eq!([0, 4_095, 4_096, 4_999].map(|at| ids[at].short()), ["11·1·0", "11·1·4095", "12·1·0", "12·1·903"]);
@@ -92,7 +92,7 @@ fn leafs_random_start_only_makes_duplicates_rarer() {
 }
 
 #[test]
-fn a_clock_that_was_corrected_still_accounts_for_its_ids() {
+fn rough_ordering_allows_for_skew_that_was_later_corrected() {
     let run = run("-clocks-apart?jump=g1@5ms+50ms&jump=g1@15ms-50ms");
     assert!(!holds(&run, ORDERED) && holds(&run, ROUGHLY_ORDERED));
 }
@@ -115,7 +115,7 @@ fn segments_double_and_halve_within_their_bounds() {
 }
 
 #[test]
-fn the_skew_of_real_ids_is_that_of_the_closed_form() {
+fn measured_skew_matches_the_closed_form() {
     for (query, share) in [("every=10ms", 95), ("every=1ms", 63), ("every=1ms&generators=4", 88), ("every=100us", 17)] {
         let figure = under_load(query, 4_000);
         assert_eq!(figure(FULLEST_EXPECTED), share, "{query}");

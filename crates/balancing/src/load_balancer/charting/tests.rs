@@ -1,4 +1,4 @@
-//! Charts against what the run lets one see by other ways.
+//! Tests of the charts against the panels and known results.
 
 use super::super::LoadBalancer;
 use super::*;
@@ -18,17 +18,17 @@ fn last(chart: &Chart, series: usize) -> Option<u64> {
     chart.series[series].points.iter().rev().find_map(|point| point.value)
 }
 
-/// At the end of every instant of every scenario: what a chart says of a provider is what its panel says.
+/// In every scenario, a provider's chart matches its panel at the end of every instant.
 #[test]
-fn in_flight_and_queue_are_those_of_the_panel_at_every_instant() {
+fn in_flight_and_queue_charts_match_the_panel() {
     let mut compared = 0;
     for entry in LoadBalancer.entries() {
         let run = run(entry.id);
-        // That mistake is a count that is wrong: the chart has the right one.
+        // With this mistake the panel shows the balancer's wrong count, and the chart the true one.
         if run.scenario.values.choice("mistake") == "never-uncounts" || run.len() > 2_000 {
             continue;
         }
-        let (flying, queue) = (chart(&run, "in-flight"), chart(&run, "queue"));
+        let (in_flight, queue) = (chart(&run, "in-flight"), chart(&run, "queue"));
         let mut scenes = run.scenes().peekable();
         while let Some(scene) = scenes.next() {
             if scenes.peek().is_some_and(|next| next.at == scene.at) {
@@ -36,9 +36,15 @@ fn in_flight_and_queue_are_those_of_the_panel_at_every_instant() {
             }
             let Some(Panel::Loads(loads)) = scene.panels.first() else { panic!("{}: no loads", entry.id) };
             for (place, load) in loads.nodes.iter().enumerate() {
-                let told = [&flying, &queue].map(|chart| chart.series[place].at(scene.at).unwrap());
+                let charted = [&in_flight, &queue].map(|chart| chart.series[place].at(scene.at).unwrap());
                 let name = run.topology.name(load.node);
-                assert_eq!(told, [load.in_flight, load.waiting].map(u64::from), "{}: {name} at {}", entry.id, scene.at);
+                assert_eq!(
+                    charted,
+                    [load.in_flight, load.waiting].map(u64::from),
+                    "{}: {name} at {}",
+                    entry.id,
+                    scene.at
+                );
                 compared += 1;
             }
         }
@@ -47,7 +53,7 @@ fn in_flight_and_queue_are_those_of_the_panel_at_every_instant() {
 }
 
 #[test]
-fn requests_by_weight_are_fair_and_those_of_one_network_are_not() {
+fn round_robin_is_fair_and_ip_hash_behind_a_nat_is_not() {
     let smooth = run("load-balancer-smooth");
     assert_eq!(
         (0..3).map(|place| last(&chart(&smooth, "requests"), place)).max(),
@@ -56,13 +62,13 @@ fn requests_by_weight_are_fair_and_those_of_one_network_are_not() {
     // Hashing by network, one of three providers gets everything.
     let nat = run("load-balancer-ip-hash-nat");
     assert_eq!(last(&chart(&nat, "fairness"), 0), Some(333));
-    // Taking turns is fair to the request, whoever is slow; of one call by itself nothing is said.
+    // Round robin spreads requests evenly even with a slow provider. Windows with too few calls have no value.
     let robin = chart(&run("load-balancer-round-robin-slow-node"), "fairness");
     assert!(robin.series[0].points.iter().filter_map(|point| point.value).all(|index| index > 880), "{robin:?}");
 }
 
 #[test]
-fn percentiles_are_in_order_and_a_slow_provider_shows_in_the_highest() {
+fn percentiles_are_ordered_and_a_slow_provider_raises_p99() {
     let chart = chart(&run("load-balancer-round-robin-slow-node"), "latency");
     let [highest, high, median] = [0, 1, 2].map(|line| &chart.series[line].points);
     for (place, point) in median.iter().enumerate() {
@@ -72,16 +78,16 @@ fn percentiles_are_in_order_and_a_slow_provider_shows_in_the_highest() {
 }
 
 #[test]
-fn only_keys_that_had_to_move_on_a_ring_and_others_too_by_the_remainder() {
+fn a_ring_remaps_minimally_and_modulo_does_not() {
     let moved = |id| {
         let chart = chart(&run(id), "keys-moved");
         (last(&chart, 0).unwrap(), last(&chart, 1).unwrap())
     };
     for id in ["load-balancer-ring-loses-a-provider", "load-balancer-ring-gains-a-provider"] {
         let (all, forced) = moved(id);
-        assert!(all > 0 && all == forced, "{id}: {forced} of {all} had to");
+        assert!(all > 0 && all == forced, "{id}: {forced} of {all} moves were forced");
     }
     let (all, forced) = moved("load-balancer-modulo-loses-a-provider");
-    assert!(all > forced && forced > 0, "{forced} of {all} had to");
+    assert!(all > forced && forced > 0, "{forced} of {all} moves were forced");
     assert!(run("load-balancer-smooth").charts().iter().all(|chart| chart.id != "keys-moved"));
 }

@@ -1,20 +1,19 @@
-//! Consistent hashing with bounded loads: a key belongs to its owner on the ring, unless that has as much in flight as it
-//! may have; then to the next one around the ring that has less.
+//! Consistent hashing with bounded loads: a key goes to its owner on the ring or, if that is at capacity, to the next
+//! provider that is not.
 //!
-//! What a provider may have is c times the average, rounded up, of all requests in flight and this one; since these
-//! bounds together exceed the load, some provider has room. A small c is even, a large one keeps keys where they
-//! belong.
+//! Capacity is c times the average load, including the new request, rounded up. Total capacity exceeds the load, so
+//! some provider always has room. A small c favours balance, a large one key affinity.
 //!
-//! Sources: V. Mirrokni, M. Thorup, M. Zadimoghaddam, *Consistent Hashing with Bounded Loads*, SODA 2018; weights share the
-//! bound in proportion, as in HAProxy's `hash-balance-factor`. The ring is Envoy's. (Envoy itself leaps over the ring at
-//! random instead of walking on.)
+//! Sources: V. Mirrokni, M. Thorup, M. Zadimoghaddam, *Consistent Hashing with Bounded Loads*, SODA 2018. Capacity is
+//! proportional to weight, as with HAProxy's `hash-balance-factor`. The ring is Envoy's, but Envoy itself uses random
+//! jumps instead of linear probing.
 
 use super::EnvoyRing;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request, Ring};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
-/// A ring whose owners may be full.
+/// A hash ring with a capacity per provider.
 #[derive(Clone, Debug, Serialize)]
 pub struct BoundedLoad {
     ring: EnvoyRing,
@@ -27,7 +26,7 @@ impl BoundedLoad {
     }
 }
 
-/// How many requests a provider of that weight may have in flight, when there are `in_flight` of them in all:
+/// A provider's capacity, given `in_flight` requests in total:
 /// c · in_flight · weight / total weight, rounded up.
 pub fn capacity(factor_hundredths: u32, in_flight: u64, weight: u32, total_weight: u64) -> u64 {
     let most = u128::from(factor_hundredths) * u128::from(in_flight) * u128::from(weight);
@@ -48,7 +47,7 @@ impl Bounds {
         Bounds { factor_hundredths, in_flight, total_weight }
     }
 
-    fn leave_room(&self, provider: &Provider) -> bool {
+    fn has_room(&self, provider: &Provider) -> bool {
         let most = capacity(self.factor_hundredths, self.in_flight, provider.weight, self.total_weight);
         u64::from(provider.in_flight) < most
     }
@@ -62,7 +61,7 @@ impl Balancer for BoundedLoad {
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
         let bounds = Bounds::of(self.factor_hundredths, fleet);
         let mut walk = self.ring.ring(fleet).walk(xxh64(request.key, 0));
-        walk.find(|index| bounds.leave_room(&fleet.providers()[usize::from(*index)]))
+        walk.find(|index| bounds.has_room(&fleet.providers()[usize::from(*index)]))
     }
 
     fn ring(&mut self, fleet: &Fleet) -> Option<&Ring> {
@@ -75,6 +74,6 @@ impl Balancer for BoundedLoad {
 
     fn is_full(&self, provider: Index, fleet: &Fleet) -> bool {
         let bounds = Bounds::of(self.factor_hundredths, fleet);
-        fleet.get(provider).is_some_and(|provider| !bounds.leave_room(provider))
+        fleet.get(provider).is_some_and(|provider| !bounds.has_room(provider))
     }
 }

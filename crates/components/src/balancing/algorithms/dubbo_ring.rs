@@ -1,10 +1,10 @@
-//! Consistent hashing, as Dubbo does it: 160 virtual nodes for each provider, placed by MD5.
+//! Dubbo's consistent hashing: 160 virtual nodes per provider, placed by MD5.
 //!
-//! The address with a number behind it is hashed, and each digest gives four points. A key belongs to the first point
-//! that is not before its own MD5's first four bytes. When a provider leaves only its keys move; weights do not matter.
+//! Each digest of the address plus a counter yields four points. A key belongs to the first point at or after the
+//! first four bytes of its MD5. When a provider leaves, only its keys move. Weights are ignored.
 //!
-//! Source: Dubbo, `ConsistentHashLoadBalance`: `hash.nodes` is 160, the key is the first argument unless told otherwise. Of two
-//! points at the same place the one put last counts, as in its tree map.
+//! Source: Dubbo, `ConsistentHashLoadBalance`: `hash.nodes` is 160, and the key defaults to the first argument. If two
+//! points collide, the last one inserted wins, as in its `TreeMap`.
 
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring, four_positions};

@@ -1,13 +1,13 @@
-//! Smooth weighted round robin, as Dubbo does it: nginx's rotation without effective weights. A provider whose weight
-//! changes, as in its warm-up it does all the time, begins again at zero.
+//! Dubbo's smooth weighted round robin: nginx's algorithm without effective weights. A provider's current weight resets
+//! to zero whenever its weight changes, as it does throughout warm-up.
 //!
-//! Source: Dubbo, `RoundRobinLoadBalance` (since 2.6.5). It forgets a provider that has not been among those to choose from for
-//! 60 s; here its running weight stays, which differs only for one that comes back after that minute.
+//! Source: Dubbo, `RoundRobinLoadBalance` (since 2.6.5). Dubbo evicts a provider that has not been a candidate for
+//! 60 s. This model keeps its current weight, which matters only if it returns later than that.
 
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 
-/// Dubbo's rotation.
+/// Dubbo's smooth weighted round robin.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct DubboSmooth {
     turns: Vec<Turn>,

@@ -1,11 +1,11 @@
-//! Ring hash, as Envoy does it: points in proportion to the weights, placed by xxHash.
+//! Envoy's ring hash: virtual nodes in proportion to weight, placed by xxHash.
 //!
-//! The ring is made so large that the lightest provider has a whole number of points; where the others' are no whole
-//! numbers, running sums decide. The whole ring keeps its size, so when a provider leaves the others get a few points more:
-//! some keys move that need not have. Rings with a fixed number of points for each provider do not have this.
+//! The ring is sized to give the lightest provider a whole number of points; running sums round the others. Its total
+//! size stays about constant, so when a provider leaves the others gain points and some keys move unnecessarily. Rings
+//! with a fixed number of points per provider avoid this.
 //!
-//! Source: Envoy, `ring_hash_lb.cc`. It computes these sums in `double`; here they are exact fractions, so that a provider
-//! whose sum is a whole number never has one point more by a rounding error.
+//! Source: Envoy, `ring_hash_lb.cc`. Envoy computes the sums in `double`. This model uses exact fractions, so a
+//! rounding error never adds a point.
 
 use crate::balancing::fleet::Table;
 use crate::balancing::ring::{Point, Ring};
@@ -13,7 +13,7 @@ use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
-/// The most points on a ring (Envoy: `maximum_ring_size`, 8M).
+/// The maximum ring size (Envoy: `maximum_ring_size`, 8M).
 const RING_SIZE_MAX: u128 = 8 * 1_024 * 1_024;
 
 /// Envoy's ring.
@@ -47,7 +47,7 @@ fn points(fleet: &Fleet, size_min: u128) -> Vec<Point> {
     for (owner, provider) in fleet.available() {
         weight_so_far += u128::from(provider.weight);
         let mut number = 0;
-        // As long as there are fewer points than size / per · weight so far / total.
+        // While points < size / per · weight_so_far / total.
         while points.len() as u128 * per * total < size * weight_so_far {
             let position = xxh64(format!("{}_{number}", provider.name).as_bytes(), 0);
             points.push(Point { position, owner });

@@ -1,9 +1,9 @@
-//! IP hash, as nginx does it: the client's address decides, so that a client stays with its server. Of an IPv4 address only
-//! the first three bytes count: everybody in the same /24, and everybody behind the same NAT, goes to the same server.
+//! nginx's IP hash: session affinity by client address. Only the first three bytes of an IPv4 address are hashed, so
+//! all clients in one /24, or behind one NAT, go to the same server.
 //!
-//! Source: nginx, `ngx_http_upstream_ip_hash_module.c`. Where the server is down the hash is hashed on, up to 20 times; then,
-//! and where there is only one server, smooth weighted round robin decides. A key that is no address counts as nginx
-//! counts a client without one.
+//! Source: nginx, `ngx_http_upstream_ip_hash_module.c`. If the server is down, it rehashes up to 20 times. After that,
+//! or with a single server, it falls back to smooth weighted round robin. A key that is not an IP address is treated
+//! like nginx's clients without one.
 
 use super::NginxSmooth;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
@@ -21,7 +21,7 @@ pub struct IpHash {
     otherwise: NginxSmooth,
 }
 
-/// The bytes of an address that count.
+/// The address bytes that are hashed.
 fn bytes(key: &[u8]) -> Vec<u8> {
     match std::str::from_utf8(key).ok().and_then(|text| text.parse().ok()) {
         Some(IpAddr::V4(address)) => address.octets()[..3].to_vec(),

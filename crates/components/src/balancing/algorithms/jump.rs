@@ -1,9 +1,9 @@
-//! Jump consistent hash: no table at all, perfectly even, and of n + 1 buckets the new one gets 1/(n + 1) of the keys. But
-//! buckets are only a number: none but the last can go without moving others' keys.
+//! Jump consistent hash: no table, an even distribution, and a new bucket takes 1/(n + 1) of the keys. Buckets are
+//! numbered consecutively, so only the last can be removed without remapping other keys.
 //!
-//! Source: J. Lamping, E. Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm*, 2014, which computes each leap in
-//! `double`; so does this, in integers. Providers are the buckets, in order, without those that are not available; their
-//! keys are hashed by xxHash first, since the algorithm takes a number.
+//! Source: J. Lamping, E. Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm*, 2014. Its `double` arithmetic is
+//! emulated in integers. The buckets are the available providers, in order. The algorithm takes an integer, so keys
+//! are hashed with xxHash first.
 
 use crate::balancing::fleet::Table;
 use crate::balancing::rounding::Double;
@@ -20,8 +20,8 @@ pub fn jump(mut key: u64, buckets: u32) -> u32 {
     while next < u64::from(buckets) {
         bucket = next;
         key = key.wrapping_mul(MULTIPLIER).wrapping_add(1);
-        let leap = Double::of(1 << 31).over(Double::of((key >> 33) + 1));
-        next = Double::of(bucket + 1).times(leap).floor();
+        let ratio = Double::of(1 << 31).over(Double::of((key >> 33) + 1));
+        next = Double::of(bucket + 1).times(ratio).floor();
     }
     bucket as u32
 }

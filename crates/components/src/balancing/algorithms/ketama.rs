@@ -1,9 +1,9 @@
-//! Weighted ketama, as libmemcached does it: points in proportion to the weights, placed by MD5, so that every client in
-//! the world finds the same server for the same key.
+//! libmemcached's weighted ketama: virtual nodes in proportion to weight, placed by MD5, so that all clients map a key
+//! to the same server.
 //!
-//! Source: libmemcached, `hosts.cc`, `update_continuum`, with `MEMCACHED_BEHAVIOR_KETAMA_WEIGHTED`; the number of a server's
-//! points is computed in `float`, and the default port 11211 is left out of the name that is hashed. It adds 10⁻¹⁰ before
-//! it rounds down, which changes no `float` that is near a whole number, and is left out here.
+//! Source: libmemcached, `hosts.cc`, `update_continuum`, with `MEMCACHED_BEHAVIOR_KETAMA_WEIGHTED`. Point counts are
+//! computed in `float`, and the default port 11211 is omitted from the hashed name. libmemcached adds 10⁻¹⁰ before
+//! rounding down; that changes no `float` near an integer, so it is omitted here.
 
 use super::dubbo_ring::position;
 use crate::balancing::fleet::Table;
@@ -23,7 +23,7 @@ pub struct Ketama {
     ring: Table<Ring>,
 }
 
-/// How many points a server of that weight has: a multiple of four, because a digest gives four.
+/// A server's point count: a multiple of four, because each digest yields four.
 pub fn points_of(weight: u64, total_weight: u64, servers: u64) -> u64 {
     let share = Float::of(weight).over(Float::of(total_weight));
     let points = share.times(Float::of(POINTS_PER_SERVER)).over(Float::of(4)).times(Float::of(servers));

@@ -1,11 +1,11 @@
 //! Least active: the provider with the fewest in-flight requests; ties are broken by weighted random choice.
 //!
 //! A slow provider accumulates in-flight requests, so it automatically gets fewer new ones.
-//! One that fails at once looks idle, and gets everything.
+//! One that fails fast looks idle and attracts all traffic.
 //!
 //! Source: Dubbo, `LeastActiveLoadBalance`.
 
-use super::weighted_random::draw_lots;
+use super::weighted_random::weighted_choice;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 
@@ -20,6 +20,6 @@ impl Balancer for LeastActive {
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
         let least = fleet.available().map(|(_, provider)| provider.in_flight).min()?;
-        draw_lots(request, fleet, |provider| provider.in_flight == least)
+        weighted_choice(request, fleet, |provider| provider.in_flight == least)
     }
 }

@@ -1,8 +1,8 @@
-//! Least connections, as nginx does it with `least_conn`: the provider with the fewest requests in flight for its weight; equals take
-//! turns by smooth weighted round robin.
+//! nginx's `least_conn`: the provider with the fewest in-flight requests per unit of weight; ties are broken by smooth
+//! weighted round robin.
 //!
-//! Source: nginx, `ngx_http_upstream_least_conn_module.c`. Each of its worker processes counts for itself, unless the
-//! `upstream` has a `zone` in shared memory: so several balancers here are several workers there.
+//! Source: nginx, `ngx_http_upstream_least_conn_module.c`. Without a shared-memory `zone`, each worker process keeps
+//! its own counts, so several balancers here correspond to several nginx workers.
 
 use super::NginxSmooth;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
@@ -14,7 +14,7 @@ pub struct LeastConnections {
     turns: NginxSmooth,
 }
 
-/// Whether the first has fewer requests in flight for its weight than the second, as many, or more.
+/// Compares in-flight requests per unit of weight.
 fn compare(one: &Provider, other: &Provider) -> std::cmp::Ordering {
     let load = |of: &Provider, by: &Provider| u64::from(of.in_flight) * u64::from(by.weight);
     load(one, other).cmp(&load(other, one))

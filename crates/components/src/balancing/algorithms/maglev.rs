@@ -1,9 +1,9 @@
-//! Maglev: a table of prime size that the providers fill in turns, each in an order of its own; a key's place in it is its
-//! hash's remainder. Nearly even, and when a provider leaves few other keys move, though not none.
+//! Maglev hashing: providers take turns filling a prime-sized lookup table, each following its own permutation. A key's
+//! slot is its hash modulo the size. Nearly even, and a removal remaps only a few keys of other providers.
 //!
 //! Sources: D. Eisenbud and others, *Maglev: A Fast and Reliable Software Network Load Balancer*, NSDI 2016, §3.4; Envoy,
 //! `maglev_lb.cc`, for the hashes (xxHash with the seeds 0 and 1), for the order of the providers (by name) and for weights:
-//! one of half the largest weight takes every second turn.
+//! a provider with half the largest weight fills a slot every second round.
 
 use crate::balancing::fleet::Table;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
@@ -23,7 +23,7 @@ pub struct Maglev {
 }
 
 impl Maglev {
-    /// A table of the first prime that is not smaller than `size`: only then does every order reach every place.
+    /// Rounds `size` up to a prime, so that every permutation visits every slot.
     pub fn new(size: u32) -> Maglev {
         let size = (size.clamp(2, MAGLEV_SIZE_MAX)..).find(|size| is_prime(*size)).unwrap_or(MAGLEV_SIZE_MAX);
         Maglev { size, table: Table::default() }
@@ -36,7 +36,7 @@ impl Maglev {
     }
 }
 
-/// Whether it may be the size of a table.
+/// Whether the number is prime, and so a valid table size.
 pub fn is_prime(number: u32) -> bool {
     number > 1 && (2..).take_while(|divisor| divisor * divisor <= number).all(|divisor| !number.is_multiple_of(divisor))
 }
@@ -45,11 +45,11 @@ pub fn is_prime(number: u32) -> bool {
 struct Filler {
     index: Index,
     weight: u64,
-    /// Its order: the places `offset`, `offset + skip`, `offset + 2 · skip` …, by the remainder.
+    /// Its permutation: `offset`, `offset + skip`, `offset + 2 · skip` …, modulo the table size.
     offset: u64,
     skip: u64,
     next: u64,
-    /// It takes a turn once the rounds so far, times its weight, reach this.
+    /// It fills a slot once round · weight reaches this.
     target: u64,
 }
 
@@ -77,9 +77,9 @@ fn fill(fleet: &Fleet, size: u64) -> Vec<Index> {
             }
             filler.target += largest;
             loop {
-                let place = (filler.offset + filler.skip * filler.next) % size;
+                let slot = (filler.offset + filler.skip * filler.next) % size;
                 filler.next += 1;
-                let entry = &mut table[place as usize];
+                let entry = &mut table[slot as usize];
                 if entry.is_none() {
                     *entry = Some(filler.index);
                     break;
@@ -97,8 +97,8 @@ impl Balancer for Maglev {
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
-        let place = xxh64(request.key, 0) % u64::from(self.size);
-        Maglev::table(self, fleet).get(place as usize).copied()
+        let slot = xxh64(request.key, 0) % u64::from(self.size);
+        Maglev::table(self, fleet).get(slot as usize).copied()
     }
 
     fn table(&mut self, fleet: &Fleet) -> Option<&[Index]> {

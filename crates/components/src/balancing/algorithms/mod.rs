@@ -1,4 +1,4 @@
-//! The algorithms, one file each, and the list of them.
+//! The load balancing algorithms, one per file.
 
 mod bounded_load;
 mod dubbo_ring;
@@ -50,9 +50,9 @@ use serde::Serialize;
 pub enum Looks {
     /// None: random or round robin.
     AtNothing,
-    /// At how busy each provider is.
+    /// The providers' load.
     AtLoad,
-    /// At the request's key.
+    /// The request's key.
     AtKey,
 }
 
@@ -155,7 +155,7 @@ impl Algorithm {
         }
     }
 
-    /// The algorithm in its first state.
+    /// The algorithm in its initial state.
     pub fn picker(self, settings: &Settings) -> Picker {
         match self {
             Algorithm::Random => Picker::Random(Random),
@@ -187,14 +187,13 @@ impl Algorithm {
 /// Tuning parameters, with the products' defaults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Points of a provider on Dubbo's ring (`hash.nodes`, 160); taken down to a multiple of four.
+    /// Virtual nodes per provider on Dubbo's ring (`hash.nodes`, 160), rounded down to a multiple of four.
     pub virtual_nodes: u32,
-    /// The least number of points on Envoy's ring (`minimum_ring_size`, 1,024).
+    /// The minimum size of Envoy's ring (`minimum_ring_size`, 1,024).
     pub ring_size: u32,
     /// The size of Maglev's table, a prime (Envoy's `table_size`, 65,537).
     pub table_size: u32,
-    /// How many times the average load a provider may have, in hundredths (HAProxy recommends a `hash-balance-factor`
-    /// from 125 to 200).
+    /// The load bound as a percentage of the average load (HAProxy recommends a `hash-balance-factor` of 125 to 200).
     pub factor_hundredths: u32,
 }
 
@@ -230,7 +229,7 @@ pub enum Picker {
 }
 
 impl Picker {
-    fn balancer(&mut self) -> &mut dyn Balancer {
+    fn inner_mut(&mut self) -> &mut dyn Balancer {
         match self {
             Picker::Random(balancer) => balancer,
             Picker::WeightedRandom(balancer) => balancer,
@@ -255,7 +254,7 @@ impl Picker {
         }
     }
 
-    fn watched(&self) -> &dyn Balancer {
+    fn inner(&self) -> &dyn Balancer {
         match self {
             Picker::Random(balancer) => balancer,
             Picker::WeightedRandom(balancer) => balancer,
@@ -283,30 +282,30 @@ impl Picker {
 
 impl Balancer for Picker {
     fn aims(&self) -> &'static [Aim] {
-        self.watched().aims()
+        self.inner().aims()
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
-        self.balancer().pick(request, fleet)
+        self.inner_mut().pick(request, fleet)
     }
 
     fn failed(&mut self, provider: Index, fleet: &Fleet) {
-        self.balancer().failed(provider, fleet);
+        self.inner_mut().failed(provider, fleet);
     }
 
     fn ring(&mut self, fleet: &Fleet) -> Option<&Ring> {
-        self.balancer().ring(fleet)
+        self.inner_mut().ring(fleet)
     }
 
     fn position(&self, key: &[u8]) -> Option<u64> {
-        self.watched().position(key)
+        self.inner().position(key)
     }
 
     fn is_full(&self, provider: Index, fleet: &Fleet) -> bool {
-        self.watched().is_full(provider, fleet)
+        self.inner().is_full(provider, fleet)
     }
 
     fn table(&mut self, fleet: &Fleet) -> Option<&[Index]> {
-        self.balancer().table(fleet)
+        self.inner_mut().table(fleet)
     }
 }

@@ -1,5 +1,5 @@
 //! Modulo hashing: the key's hash modulo the number of providers. Even and simple, and the counterexample: when a provider
-//! comes or goes, nearly all keys move.
+//! joins or leaves, nearly all keys move.
 //!
 //! The hash is xxHash, as elsewhere here.
 
@@ -8,7 +8,7 @@ use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 use xxhash_rust::xxh64::xxh64;
 
-/// The hash's remainder.
+/// Modulo hashing.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Modulo {
     #[serde(skip)]

@@ -1,7 +1,7 @@
-//! Consistent hashing, as nginx does it with `hash … consistent`: 160 virtual nodes for each unit of weight, placed by CRC-32.
+//! nginx's `hash … consistent`: 160 virtual nodes per unit of weight, placed by CRC-32.
 //!
-//! Each point's hash goes into the next, so a server's points follow from its name and port alone: when another leaves, only
-//! the keys of that one move, whatever the weights. A server that is down keeps its points; its keys walk on to the next.
+//! Each point's hash is chained into the next, so a server's points depend only on its host and port: a removal moves
+//! only the removed server's keys. A server that is down keeps its points, and lookups skip them.
 //!
 //! Source: nginx, `ngx_http_upstream_hash_module.c`.
 
@@ -21,29 +21,29 @@ pub struct NginxRing {
     ring: Table<Ring>,
 }
 
-/// As far around the circle of 64-bit numbers as the hash is around that of 32-bit ones.
+/// Scales a 32-bit hash to the 64-bit ring.
 fn position(hash: u32) -> u64 {
     u64::from(hash) << 32
 }
 
-/// A name without its port, and the port; empty if it has none.
+/// Splits a name into host and port; the port is empty if absent.
 fn host_and_port(name: &str) -> (&str, &str) {
     let is_port = |port: &str| port.bytes().all(|byte| byte.is_ascii_digit());
     name.rsplit_once(':').filter(|(_, port)| is_port(port)).unwrap_or((name, ""))
 }
 
 impl NginxRing {
-    /// The ring of the available servers: where keys of the others walk on to is where these stand.
+    /// The ring of the available servers, which is equivalent to skipping the points of the others.
     pub fn ring(&mut self, fleet: &Fleet) -> &Ring {
         self.ring.of(fleet, || {
             let mut points = Vec::new();
             for (owner, server) in fleet.available() {
                 let (host, port) = host_and_port(&server.name);
-                let named = [host.as_bytes(), b"\0", port.as_bytes()].into_iter().fold(u32::MAX, read_on);
-                let mut before = 0u32;
+                let prefix = [host.as_bytes(), b"\0", port.as_bytes()].into_iter().fold(u32::MAX, read_on);
+                let mut previous = 0u32;
                 for _ in 0..server.weight.saturating_mul(POINTS_PER_WEIGHT) {
-                    before = !read_on(named, &before.to_le_bytes());
-                    points.push(Point { position: position(before), owner });
+                    previous = !read_on(prefix, &previous.to_le_bytes());
+                    points.push(Point { position: position(previous), owner });
                 }
             }
             Ring::of(points)

@@ -1,4 +1,4 @@
-//! Random: every available provider is as likely as any other, whatever it is busy with.
+//! Random: a uniform choice among the available providers, regardless of load.
 
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use faultline_sim::random::one_of;

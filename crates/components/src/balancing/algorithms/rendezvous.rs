@@ -1,5 +1,5 @@
-//! Rendezvous, or highest random weight: every provider is hashed with the key, and the highest wins. Even, nothing is kept,
-//! and when a provider leaves only its keys move; but every pick looks at all of them.
+//! Rendezvous (highest random weight) hashing: each provider is hashed with the key, and the highest hash wins. Even
+//! and stateless, and a removal moves only that provider's keys, but each pick is O(n).
 //!
 //! Source: D. Thaler, C. Ravishankar, *Using Name-Based Mappings to Increase Hit Rates*, IEEE/ACM Transactions on Networking,
 //! 1998. They leave the hash open; here it is xxHash of the key, seeded with the xxHash of the provider's name.
@@ -25,7 +25,7 @@ impl Balancer for Rendezvous {
         let seeds = self.seeds.of(fleet, || {
             fleet.available().map(|(index, provider)| (index, xxh64(provider.name.as_bytes(), 0))).collect()
         });
-        // Of equal ones the last is the highest to `max_by_key`; with 64 bits it does not matter, but it is defined.
+        // On a tie, `max_by_key` returns the last: negligible with 64 bits, but deterministic.
         seeds.iter().max_by_key(|(_, seed)| xxh64(request.key, *seed)).map(|(index, _)| *index)
     }
 }

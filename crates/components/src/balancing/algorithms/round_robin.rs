@@ -1,12 +1,12 @@
-//! Round robin: one after the other, whatever their weights.
+//! Round robin, ignoring weights.
 
 use crate::balancing::{Aim, Balancer, Fleet, Index, Request};
 use serde::Serialize;
 
-/// Takes turns.
+/// Round robin.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct RoundRobin {
-    /// Whose turn is next.
+    /// The index at which the next pick starts.
     next: Index,
 }
 
@@ -16,14 +16,14 @@ impl Balancer for RoundRobin {
     }
 
     fn pick(&mut self, _request: &Request, fleet: &Fleet) -> Option<Index> {
-        let picked = from(fleet, self.next)?;
+        let picked = next_available(fleet, self.next)?;
         self.next = picked + 1;
         Some(picked)
     }
 }
 
-/// The first available provider from that place on, going around.
-pub(super) fn from(fleet: &Fleet, place: Index) -> Option<Index> {
-    let behind = fleet.places().skip(usize::from(place));
-    behind.chain(fleet.places()).find(|index| fleet.is_available(*index))
+/// The first available provider at or after `start`, wrapping around.
+pub(super) fn next_available(fleet: &Fleet, start: Index) -> Option<Index> {
+    let rest = fleet.places().skip(usize::from(start));
+    rest.chain(fleet.places()).find(|index| fleet.is_available(*index))
 }

@@ -6,7 +6,7 @@
 //! Source: Dubbo, `ShortestResponseLoadBalance`: the average in whole milliseconds over a window of 30 s, which then
 //! resets for all providers.
 
-use super::weighted_random::draw_lots;
+use super::weighted_random::weighted_choice;
 use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
 use serde::Serialize;
 
@@ -22,12 +22,12 @@ fn estimate(provider: &Provider) -> u64 {
 
 impl Balancer for ShortestResponse {
     fn aims(&self) -> &'static [Aim] {
-        // Not the least busy: a fast one may have more in flight and still answer first.
+        // Not `LeastBusy`: a fast provider may have more in flight and still respond first.
         &[]
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
         let shortest = fleet.available().map(|(_, provider)| estimate(provider)).min()?;
-        draw_lots(request, fleet, |provider| estimate(provider) == shortest)
+        weighted_choice(request, fleet, |provider| estimate(provider) == shortest)
     }
 }

@@ -1,7 +1,7 @@
-//! Weighted random: a provider is as likely as its weight says.
+//! Weighted random: a provider's probability is proportional to its weight.
 //!
-//! Source: Dubbo, `RandomLoadBalance`: an offset is drawn below the sum of the weights, and the provider in whose stretch
-//! it falls is chosen.
+//! Source: Dubbo, `RandomLoadBalance`: a random offset below the total weight selects the provider whose interval
+//! contains it.
 
 use crate::balancing::{Aim, Balancer, Fleet, Index, Provider, Request};
 use faultline_sim::random::one_of;
@@ -17,21 +17,25 @@ impl Balancer for WeightedRandom {
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
-        draw_lots(request, fleet, |_| true)
+        weighted_choice(request, fleet, |_| true)
     }
 }
 
-/// One of the available providers that `enters`, as likely as its weight says.
-pub(super) fn draw_lots(request: &Request, fleet: &Fleet, enters: impl Fn(&Provider) -> bool) -> Option<Index> {
-    let entered = || fleet.available().filter(|(_, provider)| enters(provider));
-    let mut alone = entered();
-    let first = alone.next()?.0;
-    if alone.next().is_none() {
+/// A weighted random choice among the available providers that satisfy `is_candidate`.
+pub(super) fn weighted_choice(
+    request: &Request,
+    fleet: &Fleet,
+    is_candidate: impl Fn(&Provider) -> bool,
+) -> Option<Index> {
+    let candidates = || fleet.available().filter(|(_, provider)| is_candidate(provider));
+    let mut remaining = candidates();
+    let first = remaining.next()?.0;
+    if remaining.next().is_none() {
         return Some(first);
     }
-    let total = entered().map(|(_, provider)| u64::from(provider.weight)).sum();
+    let total = candidates().map(|(_, provider)| u64::from(provider.weight)).sum();
     let mut offset = one_of((request.draw)(0), total);
-    entered().find_map(|(index, provider)| {
+    candidates().find_map(|(index, provider)| {
         let weight = u64::from(provider.weight);
         let inside = offset < weight;
         offset = offset.saturating_sub(weight);

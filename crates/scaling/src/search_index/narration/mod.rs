@@ -1,6 +1,6 @@
 //! Narration, derived from what the node did in each event.
 
-mod copies;
+mod shards;
 
 use super::application::Application;
 use super::follower::{Checkpoint, Follower};
@@ -21,7 +21,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     } else if let Some((follower, _)) = moment.runs::<Follower>() {
         at_follower(moment, follower)
     } else if let Some((index, _)) = moment.runs::<Index>() {
-        copies::at_index(moment, index, here)
+        shards::at_index(moment, index, here)
     } else if moment.runs::<Master>().is_some() {
         at_master(moment)
     } else {
@@ -66,7 +66,7 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
                 "SQL 脚本绕过业务代码，直接改了价格",
             ));
         }
-        Some(_) => return moment.sent().find_map(|(_, sent)| begins(sent)),
+        Some(_) => return moment.sent().find_map(|(_, sent)| action_started(sent)),
         None => {}
     }
     let list = || {
@@ -131,8 +131,8 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
 const LOOKUP: Text =
     Text::new("The save succeeds, and Application immediately looks up the product", "保存成功，应用马上去查这件商品");
 
-/// The first message of an action.
-fn begins(message: &Message) -> Option<Text> {
+/// Narrates an action from its first message.
+fn action_started(message: &Message) -> Option<Text> {
     let Message::Store(store::Message::Ask { query, .. }) = message else {
         return Some(Text::new("Application searches", "应用发起搜索"));
     };
