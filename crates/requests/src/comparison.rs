@@ -97,12 +97,8 @@ const PAID: &[Column] = &[Column::Cost("answer-time"), Column::Guarantees];
 const PAUSE: &[&str] = &["pause=s1@before:db:committed.1+5s"];
 const FIRST_COMMIT: &[&[&str]] = &[&["crash=s1@before:db:committed.1"], PAUSE];
 
-const fn payment(
-    name: Text,
-    parameters: &'static [&'static str],
-    accidents: &'static [&'static [&'static str]],
-) -> Way {
-    Way { name, protocol: "idempotent-request", parameters, accidents }
+const fn payment(name: Text, parameters: &'static [&'static str], faults: &'static [&'static [&'static str]]) -> Way {
+    Way { name, protocol: "idempotent-request", parameters, accidents: faults }
 }
 
 pub static ORDERING: Comparison = Comparison {

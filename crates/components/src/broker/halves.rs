@@ -8,24 +8,24 @@ use faultline_protocol::prelude::*;
 
 impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     /// Stores a half message, hidden from consumers.
-    pub(super) fn half(&mut self, from: NodeId, topic: Topic, body: B, turn: &mut Turn<Self>) {
+    pub(super) fn store_half(&mut self, from: NodeId, topic: Topic, body: B, turn: &mut Turn<Self>) {
         let (offset, subject) = (self.log.next(), body.subject());
-        let shown = self.setup.checking.shows_halves.then(|| body.clone());
+        let leaked = self.setup.checking.shows_halves.then(|| body.clone());
         let half = Half { topic, body, checks: 0, born: turn.wall() };
         self.append(Record::AppendHalf { offset, half, replaces: None }, turn);
         self.flush(turn);
         turn.send(from, M::carrying(Message::HalfStored { subject, half: offset }));
-        if let Some(body) = shown {
+        if let Some(body) = leaked {
             self.append(Record::Append { offset: self.log.next(), topic, body }, turn);
             self.flush(turn);
             self.deliver(turn);
         }
-        self.check_later(turn);
+        self.schedule_scan(turn);
     }
 
     /// Commit copies the message to its topic and then resolves the half message, even if it was already resolved.
     /// Rollback only resolves it. Unknown changes nothing.
-    pub(super) fn end(&mut self, offset: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
+    pub(super) fn end_transaction(&mut self, offset: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
         let (Some(half), Some(outcome)) = (self.log.half(offset), outcome) else { return };
         let Some(offset) = self.resolved_by_end(offset, half, turn) else { return };
         let (topic, body, subject) = (half.topic, half.body.clone(), half.body.subject());
@@ -38,8 +38,8 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         self.deliver(turn);
     }
 
-    /// Which half message a commit or rollback resolves; none if it is rejected. Both differ from the usual only for the
-    /// producer's own end of a message with its own immunity time: a check-back's answer names a checked copy.
+    /// The half message that a commit or rollback resolves, or `None` if it is rejected. This is `offset`, unless the
+    /// message has its own immunity time and the outcome is the producer's own, not a check-back response.
     fn resolved_by_end(&self, offset: Offset, half: &Half<B>, turn: &Turn<Self>) -> Option<Offset> {
         let checking = self.setup.checking;
         let Some(immunity) = checking.message_immunity.filter(|_| half.checks == 0) else { return Some(offset) };
@@ -57,7 +57,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     /// Scans unresolved half messages up to the first that is too young. Each is parked at the check limit, or else
     /// re-appended and checked with a live producer. One within its own immunity time is re-appended without a
     /// check-back, which still counts as a check.
-    pub(super) fn check(&mut self, turn: &mut Turn<Self>) {
+    pub(super) fn scan_halves(&mut self, turn: &mut Turn<Self>) {
         let checking = self.setup.checking;
         let unresolved: Vec<(Offset, Half<B>)> =
             self.log.halves().map(|(offset, half)| (offset, half.clone())).collect();
@@ -81,18 +81,18 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
                 turn.send(producer, M::carrying(Message::CheckBack { half: reappended, body }));
             }
         }
-        self.check_later(turn);
+        self.schedule_scan(turn);
     }
 
     /// Round robin, starting with the second producer, like RocketMQ's counter.
     fn next_producer(&mut self) -> Option<NodeId> {
         self.asked = self.asked.wrapping_add(1);
-        let living = self.producers.len().max(1) as u32;
-        self.producers.iter().nth((self.asked % living) as usize).copied()
+        let producer_count = self.producers.len().max(1) as u32;
+        self.producers.iter().nth((self.asked % producer_count) as usize).copied()
     }
 
     /// Schedules the next scan, at fixed intervals from the broker's start, while half messages remain.
-    pub(super) fn check_later(&self, turn: &mut Turn<Self>) {
+    pub(super) fn schedule_scan(&self, turn: &mut Turn<Self>) {
         if self.log.halves().next().is_some() {
             turn.set(Timer::CheckHalves, self.until_next_scan(turn));
         }

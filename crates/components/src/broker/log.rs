@@ -21,7 +21,7 @@ impl About for Offset {
 pub struct Entry<B> {
     pub topic: Topic,
     pub body: B,
-    /// How often its consumer has failed.
+    /// The number of failed consumption attempts.
     pub failures: u8,
     /// The next retry time on the broker's wall clock; none if it is due now.
     pub due: Option<WallTime>,
@@ -124,7 +124,7 @@ impl<B> Default for Log<B> {
 
 impl<B: Body> Log<B> {
     /// The number of consumed messages, and of resolved half messages, retained.
-    const KEPT: usize = 32;
+    const RETAINED: usize = 32;
 
     /// The next offset.
     pub fn next(&self) -> Offset {
@@ -140,7 +140,7 @@ impl<B: Body> Log<B> {
         self.waiting.get(&offset)
     }
 
-    /// The latest messages that were consumed.
+    /// Recently consumed messages.
     pub fn consumed(&self) -> impl Iterator<Item = &Entry<B>> {
         self.consumed.iter().map(|(_, entry)| entry)
     }
@@ -165,7 +165,7 @@ impl<B: Body> Log<B> {
         self.halves.get(&offset).or_else(|| self.resolved.get(&offset).map(|resolved| &resolved.half))
     }
 
-    /// The dead letters.
+    /// The dead-letter queue.
     pub fn dead(&self) -> &[Entry<B>] {
         &self.dead
     }
@@ -186,14 +186,14 @@ impl<B: Body> Log<B> {
     pub fn read(&mut self, record: &Record<B>) {
         match record {
             Record::Append { offset, topic, body } => {
-                self.took(*offset);
+                self.advance_past(*offset);
                 let entry = Entry { topic: *topic, body: body.clone(), failures: 0, due: None };
                 self.waiting.insert(*offset, entry);
             }
             Record::Progress { offset, .. } => {
                 if let Some(entry) = self.waiting.remove(offset) {
                     self.consumed.push_back((*offset, entry));
-                    if self.consumed.len() > Self::KEPT {
+                    if self.consumed.len() > Self::RETAINED {
                         self.consumed.pop_front();
                     }
                 }
@@ -206,7 +206,7 @@ impl<B: Body> Log<B> {
             }
             Record::DeadLetter { offset, .. } => self.dead.extend(self.waiting.remove(offset)),
             Record::AppendHalf { offset, half, replaces } => {
-                self.took(*offset);
+                self.advance_past(*offset);
                 self.halves.insert(*offset, half.clone());
                 if let Some(earlier) = replaces {
                     self.resolve(*earlier, End::Reappended);
@@ -220,7 +220,7 @@ impl<B: Body> Log<B> {
         }
     }
 
-    fn took(&mut self, offset: Offset) {
+    fn advance_past(&mut self, offset: Offset) {
         self.next = self.next.max(Offset(offset.0 + 1));
     }
 
@@ -229,7 +229,7 @@ impl<B: Body> Log<B> {
         if let Some(half) = self.halves.remove(&offset) {
             self.resolved.insert(offset, Resolved { half, end });
             let oldest = self.resolved.first().map(|(oldest, _)| *oldest);
-            if let Some(oldest) = oldest.filter(|_| self.resolved.len() > Self::KEPT) {
+            if let Some(oldest) = oldest.filter(|_| self.resolved.len() > Self::RETAINED) {
                 self.resolved.remove(&oldest);
             }
         }

@@ -9,12 +9,12 @@
 //! checks back with a producer in the group, and after 15 checks it parks the message. A late commit is applied
 //! regardless of earlier records.
 //!
-//! [`Log`] is the disk and [`server::Server`] the role that any protocol can run whose messages carry
+//! [`Log`] is the durable state. [`server::Server`] is the role, usable by any protocol whose messages carry
 //! [`Message`](message::Message). Sources: Apache RocketMQ 4.9 and 5, source: `BrokerConfig`, `MessageStoreConfig`,
 //! `EndTransactionProcessor`, `TransactionalMessageServiceImpl.check`, `SubscriptionGroupConfig`; its documentation,
 //! *Transaction message* and *Consumption retry*.
 //!
-//! Here each message is acknowledged by itself. A topic that a group reads by offsets is in [`partitioned`].
+//! Messages are acknowledged individually. For consumer groups with committed offsets, see [`partitioned`].
 
 pub mod halves;
 mod log;
@@ -61,23 +61,23 @@ pub static DELAY_LEVELS: [Span; 18] = [
     Span::seconds(7_200),
 ];
 
-/// How long RocketMQ waits before each of the 16 redeliveries to a consumer that failed: levels 3 to 18
+/// RocketMQ's delays before each of the 16 redeliveries after a consumer failure: levels 3 to 18
 /// (`retryMaxTimes`).
 pub fn consumer_retries() -> &'static [Span] {
     &DELAY_LEVELS[2..]
 }
 
-/// How often RocketMQ makes its log durable when it does so asynchronously and has enough to write: 4 pages, or 16 KiB
+/// RocketMQ's asynchronous flush interval, once at least 4 pages (16 KiB) are dirty
 /// (`flushIntervalCommitLog`, `flushCommitLogLeastPages`).
 pub const FLUSH_INTERVAL: Span = Span::millis(500);
 
-/// The longest that a smaller write waits (`flushCommitLogThoroughInterval`).
+/// The maximum flush delay for smaller writes (`flushCommitLogThoroughInterval`).
 pub const FLUSH_THOROUGH_INTERVAL: Span = Span::seconds(10);
 
 /// How long RocketMQ suspends an ordered queue whose consumer has failed (`suspendCurrentQueueTimeMillis`).
 pub const SUSPENDED: Span = Span::seconds(1);
 
-/// When an acknowledged message is durable.
+/// The flush policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flush {
     /// Before it is acknowledged (`SYNC_FLUSH`).
@@ -107,7 +107,7 @@ pub struct Subscription {
     pub redeliver_after: Span,
 }
 
-/// How half messages are checked.
+/// The check-back configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Checking {
     /// The minimum age for a check-back (`transactionTimeOut`).

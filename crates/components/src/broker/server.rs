@@ -82,12 +82,12 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
 
     /// Delivers every message that is due and not in flight.
     pub(super) fn deliver(&mut self, turn: &mut Turn<Self>) {
-        let mut held_up: SortedSet<(Topic, u32)> = SortedSet::new();
+        let mut seen_keys: SortedSet<(Topic, u32)> = SortedSet::new();
         for (offset, entry) in self.log.waiting() {
             let Some(subscription) = self.setup.subscription(entry.topic) else { continue };
-            let first = held_up.insert((entry.topic, entry.body.key()));
-            let in_turn = first || !subscription.in_order;
-            if !in_turn || self.postponed.contains(&offset) || !self.delivered.insert(offset) {
+            let is_first_of_key = seen_keys.insert((entry.topic, entry.body.key()));
+            let is_deliverable = is_first_of_key || !subscription.in_order;
+            if !is_deliverable || self.postponed.contains(&offset) || !self.delivered.insert(offset) {
                 continue;
             }
             let (body, failures) = (entry.body.clone(), entry.failures);
@@ -96,16 +96,16 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         }
     }
 
-    fn consumed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
+    fn on_consumed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.entry(offset) else { return };
         let subject = entry.body.subject();
-        self.answered(offset, turn);
+        self.clear_in_flight(offset, turn);
         self.append(Record::Progress { subject, offset }, turn);
         self.deliver(turn);
     }
 
     /// Handles a consumer failure: retries at the next delay level, or dead-letters.
-    fn failed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
+    fn on_consume_failed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.entry(offset).filter(|_| self.delivered.contains(&offset)) else { return };
         let (subject, failures) = (entry.body.subject(), usize::from(entry.failures));
         let Some(subscription) = self.setup.subscription(entry.topic) else { return };
@@ -113,7 +113,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
             Retry::Levels(levels) => levels.get(failures).copied(),
             Retry::Every(delay) => Some(delay),
         };
-        self.answered(offset, turn);
+        self.clear_in_flight(offset, turn);
         match delay {
             Some(delay) => {
                 self.append(Record::Retry { subject, offset, due: turn.wall().after(delay) }, turn);
@@ -133,7 +133,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
         turn.set(Timer::RetryDue(offset), delay);
     }
 
-    fn answered(&mut self, offset: Offset, turn: &mut Turn<Self>) {
+    fn clear_in_flight(&mut self, offset: Offset, turn: &mut Turn<Self>) {
         if self.delivered.remove(&offset) {
             turn.cancel(Timer::Redeliver(offset));
         }
@@ -159,24 +159,24 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
             flush_is_due: false,
             messages: PhantomData,
         };
-        let later: Vec<_> = server.log.waiting().filter_map(|(offset, entry)| Some((offset, entry.due?))).collect();
-        for (offset, due) in later {
+        let retries: Vec<_> = server.log.waiting().filter_map(|(offset, entry)| Some((offset, entry.due?))).collect();
+        for (offset, due) in retries {
             if due > turn.wall() {
                 server.postpone(offset, due.since(turn.wall()), turn);
             }
         }
         server.deliver(turn);
-        server.check_later(turn);
+        server.schedule_scan(turn);
         server
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.carried() {
             Some(Message::Publish { topic, body }) => self.publish(from, *topic, body.clone(), turn),
-            Some(Message::Half { topic, body }) => self.half(from, *topic, body.clone(), turn),
-            Some(Message::End { half, outcome, .. }) => self.end(*half, *outcome, turn),
-            Some(Message::Consumed { offset, .. }) => self.consumed(*offset, turn),
-            Some(Message::ConsumeLater { offset, .. }) => self.failed(*offset, turn),
+            Some(Message::Half { topic, body }) => self.store_half(from, *topic, body.clone(), turn),
+            Some(Message::End { half, outcome, .. }) => self.end_transaction(*half, *outcome, turn),
+            Some(Message::Consumed { offset, .. }) => self.on_consumed(*offset, turn),
+            Some(Message::ConsumeLater { offset, .. }) => self.on_consume_failed(*offset, turn),
             Some(Message::Register) => {
                 self.producers.insert(from);
             }
@@ -194,7 +194,7 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
                 self.postponed.remove(&offset);
                 self.deliver(turn);
             }
-            Timer::CheckHalves => self.check(turn),
+            Timer::CheckHalves => self.scan_halves(turn),
             Timer::Flush => {
                 self.flush_is_due = false;
                 turn.fsync();

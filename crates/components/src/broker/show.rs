@@ -33,15 +33,15 @@ fn waiting<B: Body>(entry: &Entry<B>, is_delivered: bool) -> Letter {
 
 /// The half topic, the op topic and the parked messages.
 pub fn half_mailboxes<B: Body>(node: NodeId, log: &Log<B>, checking: &Checking) -> Vec<Mailbox> {
-    let most = checking.checks_max;
-    let asked = |half: &Half<B>| {
+    let limit = checking.checks_max;
+    let check_status = |half: &Half<B>| {
         let checks = half.checks;
         match checks {
             0 => Text::new("unresolved", "状态未定"),
-            _ => say!("{checks} of {most} check-backs", "已回查 {checks}/{most} 次"),
+            _ => say!("{checks} of {limit} check-backs", "已回查 {checks}/{limit} 次"),
         }
     };
-    let halves = log.halves().map(|(_, half)| letter(&half.body, asked(half), Mood::Waiting));
+    let halves = log.halves().map(|(_, half)| letter(&half.body, check_status(half), Mood::Waiting));
     let operations = log.resolved().filter_map(|resolved| {
         let (state, mood) = match resolved.end {
             End::Resolved(Outcome::Commit) => (Text::new("commit", "提交"), Mood::Decided(Outcome::Commit)),

@@ -4,36 +4,36 @@ use super::*;
 use faultline_protocol::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-struct Word(u32);
+struct Payload(u32);
 
-impl About for Word {
+impl About for Payload {
     fn subject(&self) -> Subject {
         Subject(self.0)
     }
 }
 
-impl Body for Word {
+impl Body for Payload {
     fn key(&self) -> u32 {
         0
     }
 }
 
-fn append(log: &mut Log<Word>, number: u32) -> Offset {
+fn append(log: &mut Log<Payload>, number: u32) -> Offset {
     let offset = log.next();
-    log.read(&Record::Append { offset, topic: 0, body: Word(number) });
+    log.read(&Record::Append { offset, topic: 0, body: Payload(number) });
     offset
 }
 
-fn append_half(log: &mut Log<Word>, number: u32, checks: u8, replaces: Option<Offset>) -> Offset {
+fn append_half(log: &mut Log<Payload>, number: u32, checks: u8, replaces: Option<Offset>) -> Offset {
     let offset = log.next();
-    let half = Half { topic: 0, body: Word(number), checks, born: WallTime::from_micros(0) };
+    let half = Half { topic: 0, body: Payload(number), checks, born: WallTime::from_micros(0) };
     log.read(&Record::AppendHalf { offset, half, replaces });
     offset
 }
 
 /// The published values (`tests/vectors/retry_schedules.csv`).
 #[test]
-fn rocketmqs_schedules_are_the_published_ones() {
+fn schedules_match_rocketmq_documentation() {
     let table = include_str!("../../../../tests/vectors/retry_schedules.csv");
     let row = |system: &str| table.lines().find(|line| line.starts_with(system)).expect("a row");
     let seconds = |text: &str| {
@@ -58,16 +58,16 @@ fn rocketmqs_schedules_are_the_published_ones() {
 #[test]
 fn consumed_messages_are_dequeued_and_duplicates_are_stored() {
     let mut log = Log::default();
-    let (one, again) = (append(&mut log, 1), append(&mut log, 1));
-    assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [one, again]);
-    log.read(&Record::Progress { subject: Subject(1), offset: one });
-    log.read(&Record::Progress { subject: Subject(1), offset: one });
-    assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [again]);
+    let (original, duplicate) = (append(&mut log, 1), append(&mut log, 1));
+    assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [original, duplicate]);
+    log.read(&Record::Progress { subject: Subject(1), offset: original });
+    log.read(&Record::Progress { subject: Subject(1), offset: original });
+    assert_eq!(log.waiting().map(|(offset, _)| offset).collect::<Vec<_>>(), [duplicate]);
     assert_eq!(log.consumed().count(), 1);
 }
 
 #[test]
-fn a_message_that_fails_for_the_last_time_is_a_dead_letter() {
+fn a_message_is_dead_lettered_after_its_last_retry() {
     let mut log = Log::default();
     let offset = append(&mut log, 7);
     for failures in 1..=3 {

@@ -13,11 +13,11 @@ use crate::order_cards::{applied, flagged, listed};
 use crate::ranges::Ranges;
 use faultline_protocol::prelude::*;
 
-/// Kinds of message that are about an order but do not carry it any further by themselves.
-const RECEIPTS: [&str; 2] = ["consumed", "executed"];
+/// Acknowledgement kinds: they refer to an order but don't carry its message.
+const ACK_KINDS: [&str; 2] = ["consumed", "executed"];
 
-/// The card of the sender's database. `unsent` is an order whose message it still keeps, and `has_refused` says that
-/// it has refused orders.
+/// The card of the sender's database. `unsent` is an order with a pending message, and `has_refused` is whether
+/// any order was refused.
 pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction>, has_refused: bool) -> Card {
     let service = ServiceBooks { business, number: SENDER, books };
     let band = if unsent.is_some() {
@@ -32,7 +32,7 @@ pub fn sender_card(business: Business, books: &Books, unsent: Option<Transaction
     service.card(band)
 }
 
-/// The sender's side, which the receiver has to match.
+/// The sender's committed state, against which the receiver is checked.
 pub struct Committed<'a> {
     pub books: &'a Books,
     pub orders: &'a Ranges,
@@ -46,7 +46,7 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
     let card = service.card(service.band(BandKind::Value, Text::new("charged", "已收款")));
     let mut card = card.optional(Text::new("dedup table", "去重表"), seen);
     let is_in_flight = |order: Transaction| {
-        let mut carriers = world.in_flight().filter(|name| !RECEIPTS.contains(&name.kind));
+        let mut carriers = world.in_flight().filter(|name| !ACK_KINDS.contains(&name.kind));
         carriers.any(|name| name.subject == order.subject() && name.from != CLIENT && name.to != CLIENT)
     };
     let unpaid = sender.orders.difference(&disk.done).next().map(Transaction);
@@ -60,9 +60,9 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
         let detail = Text::new("message lost: never charged", "消息丢失，永远不会收款");
         card = flagged(card, Text::new("Message lost", "消息丢失"), detail);
     }
-    let (balance, due) = (service.available(), -sender.books.net_change() * PRICE_YUAN);
-    if let Some(field) = card.fields.first_mut().filter(|_| card.alert.is_some() && balance != due) {
-        field.value = FieldValue::Wrong(literal(format_args!("¥{balance} ≠ ¥{due}")));
+    let (balance, expected) = (service.available(), -sender.books.net_change() * PRICE_YUAN);
+    if let Some(field) = card.fields.first_mut().filter(|_| card.alert.is_some() && balance != expected) {
+        field.value = FieldValue::Wrong(literal(format_args!("¥{balance} ≠ ¥{expected}")));
     }
     card
 }
@@ -114,14 +114,14 @@ pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Ca
     card.band(business.band(kind, Some(event.transaction), label, short))
 }
 
-/// "duplicate", if a receiver responds at once to a message that its table has seen.
+/// "duplicate", if the delivered message is already in the receiver's dedup table.
 pub fn duplicate<R: Role<Durable = Tables<Inbox>>>(moment: &Moment, transaction: Transaction) -> Option<Text> {
     let (_, disk) = moment.ran::<R>()?;
     let is_duplicate = matches!(moment.step().kind, StepKind::Deliver(_)) && disk.table.has_seen(transaction);
     is_duplicate.then_some(Text::new("duplicate", "重复消息"))
 }
 
-/// A message that carries an order to the receiver.
+/// The label of a message that carries an order to the receiver.
 pub fn event_label(business: &Business, name: Text, event: &Event) -> MessageLabel {
     let price = event.order.price_yuan();
     business.label(event.transaction, name, Some(say!("charge ¥{price}", "收款 ¥{price}")))

@@ -66,10 +66,10 @@ impl<M: Carries<Message>> Client<M> {
 
     /// Sends or retries an order, always with the same ID.
     fn place(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(times) = self.orders.waiting.get_mut(&transaction) else { return };
-        let (first, other) = self.setup.services;
-        let service = if *times % 2 == 0 { first } else { other };
-        *times += 1;
+        let Some(attempts) = self.orders.waiting.get_mut(&transaction) else { return };
+        let (primary, fallback) = self.setup.services;
+        let service = if *attempts % 2 == 0 { primary } else { fallback };
+        *attempts += 1;
         let order = Order::drawn(transaction.0, self.setup.business.rows, |purpose, name| turn.draw(purpose, name));
         turn.send_connected(service, M::carrying(Message::Order { transaction, order }));
         turn.set(AnswerTimeout(transaction), self.setup.answer_timeout);

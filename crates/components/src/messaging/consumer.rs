@@ -103,7 +103,7 @@ pub enum Mistake {
 pub enum Refusal {
     /// record it
     ///
-    /// It tells people, and needs no repetition.
+    /// The order is flagged for manual handling and not redelivered.
     #[word("record", "留下记录")]
     Record,
     /// fail and redeliver
@@ -146,18 +146,18 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
     }
 
     /// Applies a message unless it is a duplicate, and responds either way.
-    fn take(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
+    fn consume(&mut self, source: Source, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         if self.desk.table().has_seen(transaction) && self.setup.mistake != Mistake::NoInbox {
             if !turn.disk().table.has_seen(transaction) {
                 turn.fsync();
             }
-            self.answer(source, Message::Done { transaction }, turn);
+            self.respond(source, Message::Done { transaction }, turn);
         } else if self.desk.table().has_rejected(transaction) {
             if !turn.disk().table.has_rejected(transaction) {
                 turn.fsync();
             }
-            self.answer(source, Message::Refused { transaction }, turn);
+            self.respond(source, Message::Refused { transaction }, turn);
         } else if matches!(source, Source::Broker { failures, .. } if failures < self.setup.failures) {
             self.fail(source, transaction, turn);
         } else if self.desk.allows(Operation::Action, event.order) {
@@ -166,7 +166,7 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
             self.fail(source, transaction, turn);
         } else {
             self.desk.write(Record::Row(Row::Rejected { transaction }), turn);
-            self.answer(source, Message::Refused { transaction }, turn);
+            self.respond(source, Message::Refused { transaction }, turn);
         }
     }
 
@@ -178,24 +178,24 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
         match self.setup.mistake {
             Mistake::None => {
                 self.desk.write(effect(self, Some(seen)), turn);
-                self.answer(source, done, turn);
+                self.respond(source, done, turn);
             }
             Mistake::NoInbox => {
                 self.desk.write(effect(self, None), turn);
-                self.answer(source, done, turn);
+                self.respond(source, done, turn);
             }
             Mistake::InboxAfterEffect => {
                 self.desk.write(effect(self, None), turn);
                 self.desk.write(Record::Row(seen), turn);
-                self.answer(source, done, turn);
+                self.respond(source, done, turn);
             }
             Mistake::InboxBeforeEffect => {
                 self.desk.write(Record::Row(seen), turn);
                 self.desk.write(effect(self, None), turn);
-                self.answer(source, done, turn);
+                self.respond(source, done, turn);
             }
             Mistake::AcknowledgeFirst => {
-                self.answer(source, done, turn);
+                self.respond(source, done, turn);
                 self.desk.write(effect(self, Some(seen)), turn);
             }
         }
@@ -209,13 +209,13 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Receiver<M>
     }
 
     /// The broker gets only an acknowledgement; the sender gets the outcome.
-    fn answer(&self, source: Source, answer: Message, turn: &mut Turn<Self>) {
+    fn respond(&self, source: Source, response: Message, turn: &mut Turn<Self>) {
         if let Source::Broker { node, offset, .. } = source {
-            let subject = answer.subject();
+            let subject = response.subject();
             turn.send(node, M::carrying(broker::message::Message::Consumed { subject, offset }));
         }
         if let Some(sender) = self.setup.tells {
-            turn.send(sender, M::carrying(answer));
+            turn.send(sender, M::carrying(response));
         }
     }
 }
@@ -233,12 +233,12 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         let delivered: Option<&broker::message::Message<Event>> = message.carried();
-        let told: Option<&Message> = message.carried();
-        match (delivered, told) {
+        let direct: Option<&Message> = message.carried();
+        match (delivered, direct) {
             (Some(broker::message::Message::Deliver { offset, body, failures }), _) => {
-                self.take(Source::Broker { node: from, offset: *offset, failures: *failures }, *body, turn);
+                self.consume(Source::Broker { node: from, offset: *offset, failures: *failures }, *body, turn);
             }
-            (_, Some(Message::Notify { event })) => self.take(Source::Relay, *event, turn),
+            (_, Some(Message::Notify { event })) => self.consume(Source::Relay, *event, turn),
             _ => {}
         }
     }

@@ -32,7 +32,7 @@ pub const CLIENT: NodeId = NodeId(0);
 pub const SENDER: u8 = 1;
 /// The receiver's database: Payments.
 pub const RECEIVER: u8 = 2;
-/// How many databases the business has here.
+/// The number of databases.
 pub const DATABASES: u8 = 2;
 
 /// The shared glossary terms with the given keys.

@@ -40,15 +40,15 @@ struct LossTracker {
 impl LossTracker {
     fn name(view: &View, message: MessageIndex) -> Option<Name> {
         let name = &view.trace.message(message).name;
-        let among_services = name.from != CLIENT && name.to != CLIENT;
-        among_services.then_some((name.from, name.to, name.kind, name.subject))
+        let is_between_services = name.from != CLIENT && name.to != CLIENT;
+        is_between_services.then_some((name.from, name.to, name.kind, name.subject))
     }
 
     fn mark_sent(&mut self, name: Name) {
         *self.in_flight.entry(name).or_insert(0) += 1;
     }
 
-    fn ends(&mut self, name: Name) {
+    fn mark_ended(&mut self, name: Name) {
         if let Some(count) = self.in_flight.get_mut(&name) {
             *count -= 1;
             if *count == 0 {
@@ -61,18 +61,18 @@ impl LossTracker {
         self.in_flight.keys().any(|(.., subject)| *subject == transaction.subject())
     }
 
-    fn judge<P: Probe>(&mut self, view: &View) -> Option<Transaction> {
+    fn find_lost<P: Probe>(&mut self, view: &View) -> Option<Transaction> {
         let suspects = std::mem::take(&mut self.suspects);
-        let lost_before = suspects.into_iter().find(|one| !P::in_hands(view, *one) && !self.is_in_flight(*one));
+        let lost_before = suspects.into_iter().find(|order| !P::in_hands(view, *order) && !self.is_in_flight(*order));
         if let StepKind::Deliver(message) | StepKind::Lose(message, _) = view.step.kind {
-            Self::name(view, message).into_iter().for_each(|name| self.ends(name));
+            Self::name(view, message).into_iter().for_each(|name| self.mark_ended(name));
         }
         let (sender, receiver) = P::done(view, Service::Sender).zip(P::done(view, Service::Receiver))?;
-        let is_lost = |one: &Transaction| !P::in_hands(view, *one) && !self.is_in_flight(*one);
-        let half_done = |one: &Transaction| sender.contains(one.0) && !receiver.contains(one.0);
+        let is_lost = |order: &Transaction| !P::in_hands(view, *order) && !self.is_in_flight(*order);
+        let is_unapplied = |order: &Transaction| sender.contains(order.0) && !receiver.contains(order.0);
         // An event about one order can't lose another; a crash loses everything in memory.
         let mut lost = match subject_of(view) {
-            Some(subject) => Some(Transaction(subject.0)).filter(half_done).filter(is_lost).into_iter().collect(),
+            Some(subject) => Some(Transaction(subject.0)).filter(is_unapplied).filter(is_lost).into_iter().collect(),
             None if may_lose_state(view) => sender.difference(receiver).map(Transaction).filter(is_lost).collect(),
             None => Vec::new(),
         };
@@ -100,14 +100,14 @@ fn may_lose_state(view: &View) -> bool {
 }
 
 pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
-    watching(LossTracker::default(), |memory, view| {
+    watching(LossTracker::default(), |tracker, view| {
         if let StepKind::Send(message) = view.step.kind {
-            LossTracker::name(view, message).into_iter().for_each(|name| memory.mark_sent(name));
+            LossTracker::name(view, message).into_iter().for_each(|name| tracker.mark_sent(name));
         }
         if !view.step.kind.is_event() {
             return Judgement::Unchanged;
         }
-        match memory.judge::<P>(view) {
+        match tracker.find_lost::<P>(view) {
             None => Judgement::Unchanged,
             Some(transaction) => Judgement::Broken(say!(
                 "Stock committed order {transaction:#}, but its message is lost before Payments has charged for it",

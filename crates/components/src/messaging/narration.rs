@@ -24,7 +24,7 @@ pub fn narrate<M: Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
         },
         StepKind::Fire(_) => match moment.fired() {
             Some(timer) => broker_timer::<M>(moment, *timer),
-            None => moment.fired().map(|AnswerTimeout(transaction)| answer_timeout(*transaction)),
+            None => moment.fired().map(|AnswerTimeout(transaction)| response_timeout(*transaction)),
         },
         _ => None,
     }
@@ -46,7 +46,7 @@ pub fn result(transaction: Transaction, outcome: Outcome) -> Text {
 }
 
 /// The client's request times out.
-fn answer_timeout(transaction: Transaction) -> Text {
+fn response_timeout(transaction: Transaction) -> Text {
     say!(
         "The client times out and retries order {transaction:#} with the same ID, so the sender must be idempotent",
         "客户端等待超时，用同一个订单号重试订单 {transaction:#}，发送方必须保证幂等",
@@ -76,13 +76,13 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
     let here = moment.display_name(node);
     let before = look::<Receiver<M>>(&*moment.before[node.index()])?.0?;
     let Event { transaction, order } = event;
-    let what = Business::describe(order);
-    let (en, zh) = (what.en, what.zh);
+    let description = Business::describe(order);
+    let (en, zh) = (description.en, description.zh);
     let inbox = before.desk().table();
     let was_done = before.desk().tables().has(transaction);
     let first_write = moment.written().next();
     let is_known = was_done || inbox.has_seen(transaction) || inbox.has_rejected(transaction);
-    let answers_first = moment.sends("consumed") && !is_known;
+    let acks_first = moment.sends("consumed") && !is_known;
     Some(match (was_done, first_write) {
         _ if moment.sends("consume-later") => say!(
             "{here} fails to process order {transaction:#}, changes nothing and asks for redelivery",
@@ -92,7 +92,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here} has already charged for order {transaction:#}, but misses the duplicate and charges again",
             "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
         ),
-        _ if answers_first => say!(
+        _ if acks_first => say!(
             "{here} acknowledges order {transaction:#} before charging: after a crash in between, the broker won't \
              redeliver it",
             "{here:#}先确认消费订单 {transaction:#}，再收款：如果在两者之间宕机，消息队列不会重投",
@@ -107,7 +107,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
              records the refusal",
             "{here:#}的账户超出限额，拒绝为订单 {transaction:#} 收款（{zh}），并留下记录",
         ),
-        (_, Some("local-commit")) if is_single(moment) => say!(
+        (_, Some("local-commit")) if is_atomic(moment) => say!(
             "{here} charges for order {transaction:#} ({en}) and writes its dedup record in one local transaction",
             "{here:#}为订单 {transaction:#} 收款（{zh}），并写入去重表，两者在同一个本地事务里",
         ),
@@ -133,7 +133,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
 }
 
 /// Whether the event writes the effect and the dedup record in one transaction.
-fn is_single(moment: &Moment) -> bool {
+fn is_atomic(moment: &Moment) -> bool {
     moment.effects().iter().any(|effect| match effect.kind {
         StepKind::Write(record) => {
             matches!(moment.trace.local(record).payload.get::<Record<Row>>(), Some(Record::Local { row: Some(_), .. }))
@@ -186,8 +186,9 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
         Brokered::Publish { body, .. } => {
             let transaction = body.transaction;
             let known = |entry: &Entry<Event>| entry.body.transaction == transaction;
-            let again = before.log().waiting().any(|(_, entry)| known(entry)) || before.log().consumed().any(known);
-            match again {
+            let is_duplicate =
+                before.log().waiting().any(|(_, entry)| known(entry)) || before.log().consumed().any(known);
+            match is_duplicate {
                 true => say!(
                     "{here} already has a message for order {transaction:#}, but doesn't deduplicate: it stores and \
                      delivers another",
@@ -287,13 +288,13 @@ fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<
 fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer) -> Option<Text> {
     let node = moment.step().node;
     let here = moment.display_name(node);
-    let about = |offset| {
+    let transaction_at = |offset| {
         let server = look::<Server<M, Event>>(&*moment.before[node.index()])?.0?;
         server.log().entry(offset).map(|entry| entry.body.transaction)
     };
     Some(match timer {
         BrokerTimer::Redeliver(offset) => {
-            let transaction = about(offset)?;
+            let transaction = transaction_at(offset)?;
             say!(
                 "The delivery of order {transaction:#} times out: the message or its acknowledgement may be lost, or \
                  the consumer down. {here} redelivers it",
@@ -301,7 +302,7 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
             )
         }
         BrokerTimer::RetryDue(offset) => {
-            let transaction = about(offset)?;
+            let transaction = transaction_at(offset)?;
             say!(
                 "The retry delay for order {transaction:#} ends, and the broker redelivers it",
                 "订单 {transaction:#} 到了重投时间，再次投递",
@@ -315,16 +316,16 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
 pub fn strike_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
     let node = moment.step().node;
     let here = moment.display_name(node);
-    let (was, old) = look::<Receiver<M>>(&*moment.before[node.index()])?;
-    let (is, new) = look::<Receiver<M>>(&*moment.after[node.index()])?;
-    if old.table != new.table && is.is_some() {
+    let (state_before, disk_before) = look::<Receiver<M>>(&*moment.before[node.index()])?;
+    let (state_after, disk_after) = look::<Receiver<M>>(&*moment.after[node.index()])?;
+    if disk_before.table != disk_after.table && state_after.is_some() {
         return Some(say!(
             "The dedup table of {here} is cleared, so a duplicate message will look new",
             "{here:#}的去重表被清空：重复的消息会被当成新的",
         ));
     }
-    let open = consumer::half_remembered(new);
-    match (was.is_some() && is.is_none(), open) {
+    let mismatch = consumer::half_remembered(disk_after);
+    match (state_before.is_some() && state_after.is_none(), mismatch) {
         (true, Some((transaction, true))) => Some(say!(
             "{here} crashes after charging for order {transaction:#} but before writing the dedup record",
             "{here:#}已为订单 {transaction:#} 收款，还没写入去重表就宕机了",

@@ -68,7 +68,7 @@ pub fn is_receiver(node: NodeId, topology: &Topology) -> bool {
     topology.name(node) == "b"
 }
 
-/// The deliberate mistakes of such a protocol.
+/// The parameter that selects a deliberate mistake.
 pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake").named("Mistake", "故意的错误").help(
         "A deliberate one-line bug in the protocol, of a kind seen in real systems.",

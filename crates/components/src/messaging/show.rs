@@ -53,15 +53,15 @@ pub fn ledger<S, R>(
     in_hands: impl Fn(Transaction) -> bool,
 ) -> Panel {
     let (stock, payments) = (&sender.stored, &receiver.stored);
-    let half_done = stock.done.difference(&payments.done).map(Transaction).next();
-    let under_way = half_done.is_some_and(in_hands);
+    let unapplied = stock.done.difference(&payments.done).map(Transaction).next();
+    let is_in_flight = unapplied.is_some_and(in_hands);
     let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
     let elsewhere = Elsewhere {
         name: Text::new("in flight", "在途消息中"),
-        yuan: if under_way { missing_yuan.max(0) } else { 0 },
+        yuan: if is_in_flight { missing_yuan.max(0) } else { 0 },
     };
     let sites = [sender.site(business, SENDER), receiver.site(business, RECEIVER)];
-    panel(Account::Direct, &sites, vec![elsewhere], under_way)
+    panel(Account::Direct, &sites, vec![elsewhere], is_in_flight)
 }
 
 /// The receiver's dedup table as a queue.

@@ -15,7 +15,7 @@ pub enum Record<R: Named> {
     /// A log record: one local transaction, covering both the business data and the message table.
     #[commit("local-commit" = "local commit", "本地提交（local commit）", "日志记录：一个本地事务，业务数据和消息表的改动都在其中。")]
     Local { posting: Posting, row: Option<R> },
-    /// A local transaction on the table of messages alone.
+    /// A local transaction that updates only the message table.
     #[inner]
     Row(R),
 }
@@ -152,22 +152,22 @@ mod tests {
 
     #[test]
     fn unsynced_writes_are_visible_locally_and_lost_in_a_crash() {
-        let shop = business(2, 2, Refuser::Nobody);
+        let model = business(2, 2, Refuser::Nobody);
         let disk = Tables::<Diskless>::default();
-        let mut desk = Desk::recovered(&shop, RECEIVER, &disk);
+        let mut desk = Desk::recovered(&model, RECEIVER, &disk);
         for number in 1..=2 {
             desk.read(&desk.local(Transaction(number), Operation::Action, ORDER, None));
         }
-        assert_eq!(desk.tables().books.net_change(), 120, "the second builds on the first");
+        assert_eq!(desk.tables().books.net_change(), 120, "the second write reads the first");
         assert!(desk.tables().has(Transaction(2)));
         assert!(desk.is_ahead_of(&disk) && !desk.is_ahead_of(desk.tables()));
-        assert!(!Desk::recovered(&shop, RECEIVER, &disk).tables().has(Transaction(1)));
+        assert!(!Desk::recovered(&model, RECEIVER, &disk).tables().has(Transaction(1)));
     }
 
     #[test]
     fn an_order_beyond_the_limit_is_refused() {
-        let shop = business(2, 2, Refuser::Receiver);
-        let desk = Desk::recovered(&shop, RECEIVER, &Tables::<Diskless>::default());
+        let model = business(2, 2, Refuser::Receiver);
+        let desk = Desk::recovered(&model, RECEIVER, &Tables::<Diskless>::default());
         assert!(!desk.allows(Operation::Action, ORDER));
     }
 }

@@ -89,7 +89,7 @@ impl Client {
             Reply::Mismatch | Reply::Invalid => self.belief = Belief::Rejected,
             Reply::InProgress if self.back_offs < MAX_BACKOFFS => self.back_off(turn),
             Reply::InProgress | Reply::Duplicate => self.belief = Belief::TurnedAway,
-            Reply::Failed => self.failed(turn),
+            Reply::Failed => self.on_error(turn),
             Reply::NotFound => match self.settings.on_timeout {
                 OnTimeout::QueryAndGiveUp => self.belief = Belief::Unpaid,
                 OnTimeout::QueryAndClose => self.send(Verb::Close, turn),
@@ -98,7 +98,7 @@ impl Client {
         }
     }
 
-    fn failed(&mut self, turn: &mut Turn<Client>) {
+    fn on_error(&mut self, turn: &mut Turn<Client>) {
         if self.settings.mistake == Mistake::KeyAfterError {
             self.generate_key();
         }
@@ -107,7 +107,7 @@ impl Client {
         }
     }
 
-    fn timed_out(&mut self, turn: &mut Turn<Client>) {
+    fn on_timeout(&mut self, turn: &mut Turn<Client>) {
         self.awaited.clear();
         if !self.spend_attempt() {
             return;
@@ -183,7 +183,7 @@ impl Role for Client {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         match timer {
-            Timer::Timeout => self.timed_out(turn),
+            Timer::Timeout => self.on_timeout(turn),
             Timer::BackOff => self.retry_payment(turn),
         }
     }

@@ -121,7 +121,7 @@ impl Instance {
         let claimed = State::Claimed { until: turn.wall().after(self.settings.lease) };
         let token = Key::Token { customer: handler.request.customer };
         let charge = Write::Insert(Row::Charge(receipt(handler.request)));
-        let alone = |write| Query::Transact(vec![write]);
+        let single_write = |write| Query::Transact(vec![write]);
         let query = match step {
             Step::Recall => return self.recall(handler, turn),
             Step::Remember => return self.remember(handler, turn),
@@ -134,19 +134,19 @@ impl Instance {
             Step::Look => Query::Get(handler.row.key),
             Step::CheckToken => Query::Get(token),
             Step::Scan => Query::Scan,
-            Step::DeleteToken => alone(Write::Delete(token)),
-            Step::Charge => alone(charge),
-            Step::Record => alone(Write::Put(handler.write(done))),
-            Step::Insert => alone(Write::Insert(handler.write(done))),
+            Step::DeleteToken => single_write(Write::Delete(token)),
+            Step::Charge => single_write(charge),
+            Step::Record => single_write(Write::Put(handler.write(done))),
+            Step::Insert => single_write(Write::Insert(handler.write(done))),
             Step::InsertAndCharge => Query::Transact(vec![Write::Insert(handler.write(done)), charge]),
-            Step::Claim => alone(Write::Insert(handler.write(claimed))),
-            Step::TakeOver => alone(Write::Update(handler.write(claimed), version)),
-            Step::Finish => alone(Write::Update(handler.write(done), version)),
+            Step::Claim => single_write(Write::Insert(handler.write(claimed))),
+            Step::TakeOver => single_write(Write::Update(handler.write(claimed), version)),
+            Step::Finish => single_write(Write::Update(handler.write(done), version)),
             Step::FinishAndCharge => Query::Transact(vec![Write::Update(handler.write(done), version), charge]),
             Step::Release if self.settings.mistake == Mistake::ReleaseAny => {
-                alone(Write::Put(handler.write(State::Released)))
+                single_write(Write::Put(handler.write(State::Released)))
             }
-            Step::Release => alone(Write::Update(handler.write(State::Released), version)),
+            Step::Release => single_write(Write::Update(handler.write(State::Released), version)),
         };
         self.call(self.settings.store(), Message::Store(store::Message::Ask { call, query }), handler, turn);
     }
@@ -244,7 +244,7 @@ impl Instance {
     }
 
     /// The sweeper retries abandoned requests as their clients would.
-    fn scanned(&mut self, rows: &[Row], turn: &mut Turn<Instance>) {
+    fn on_scan_result(&mut self, rows: &[Row], turn: &mut Turn<Instance>) {
         for row in rows {
             if let Row::Payment(row) = row
                 && row.is_abandoned(turn.wall())
@@ -276,7 +276,9 @@ impl Role for Instance {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Instance>) {
         match message {
             Message::Request(request) => self.on_request(from, *request, turn),
-            Message::Store(store::Message::Answer { answer: Answer::Rows(rows), .. }) => self.scanned(rows, turn),
+            Message::Store(store::Message::Answer { answer: Answer::Rows(rows), .. }) => {
+                self.on_scan_result(rows, turn)
+            }
             Message::Store(store::Message::Answer { call, answer }) => {
                 let Some(handler) = self.resume(call.handler, from) else { return };
                 self.on_store_response(call.step, handler, answer, turn);

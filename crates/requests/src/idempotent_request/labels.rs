@@ -37,7 +37,7 @@ pub(super) fn response(reply: Reply) -> MessageLabel {
 
 pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> {
     Some(match message {
-        Message::Request(request) => requested(*request),
+        Message::Request(request) => request_label(*request),
         Message::Reply { request, reply: Reply::Paid(Receipt { customer, .. }) } if *customer != request.customer => {
             let long = say!("receipt of Client {customer}", "客户端 {customer} 的回执");
             MessageLabel::new(long, Text::new("receipt", "回执"))
@@ -72,11 +72,11 @@ pub(super) fn label(message: &Message, moment: &Moment) -> Option<MessageLabel> 
         },
         // No instance follows the log.
         Message::Store(_) => return None,
-        Message::Redis(message) => in_redis(message),
+        Message::Redis(message) => redis_label(message),
     })
 }
 
-fn requested(Request { verb, key, amount, .. }: Request) -> MessageLabel {
+fn request_label(Request { verb, key, amount, .. }: Request) -> MessageLabel {
     let short = match verb {
         Verb::Pay => say!("pay {amount}", "支付 {amount}"),
         Verb::Query => Text::new("query", "查单"),
@@ -119,7 +119,7 @@ fn statement(step: Step, query: &Query<Row>) -> MessageLabel {
     MessageLabel::new(long, Text::new(en, zh))
 }
 
-fn in_redis(message: &Redis) -> MessageLabel {
+fn redis_label(message: &Redis) -> MessageLabel {
     let set = |verb: &'static str, value: &str| {
         let state = redis_state(value);
         MessageLabel::new(say!("{verb} key: {state}", "{verb} 键：{}", state.zh), Text::same(verb))

@@ -17,9 +17,15 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     let to_redis = sent(|message| matches!(message, Message::Redis(redis::message::Message::Ask { .. })));
     let commits = trace.steps.iter().filter(|step| matches!(step.kind, StepKind::Write(_))).count() as u64;
     let count = |id, en, zh, value| Measure::of(id, Text::new(en, zh), Unit::Count, Total::of(value), ending);
-    let answered = Total { value: final_response(trace).map(Instant::as_micros), goes_on: false };
+    let response_time = Total { value: final_response(trace).map(Instant::as_micros), goes_on: false };
     vec![
-        Measure::of("answer-time", Text::new("Time to final response", "最终响应耗时"), Unit::Micros, answered, ending),
+        Measure::of(
+            "answer-time",
+            Text::new("Time to final response", "最终响应耗时"),
+            Unit::Micros,
+            response_time,
+            ending,
+        ),
         count("requests", "Requests sent", "发出的请求数", requests),
         count("conflicts", "“In progress” responses (409)", "“处理中”（409）的次数", conflicts),
         count("store-calls", "Round trips to storage", "访问存储的次数", to_store + to_redis),

@@ -17,7 +17,7 @@ use faultline_sim::trace;
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     match moment.step().kind {
         StepKind::Lose(message, _) => lost(moment, moment.trace.message(message)),
-        _ => at_node(moment).map(|said| note_duplicate(moment, said)),
+        _ => at_node(moment).map(|sentence| note_duplicate(moment, sentence)),
     }
 }
 
@@ -220,12 +220,12 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
 }
 
 fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
-    let mut asked = moment.sent().filter_map(|(to, message)| match message {
+    let mut requests = moment.sent().filter_map(|(to, message)| match message {
         Message::Request(request) => Some((moment.display_name(to), *request)),
         _ => None,
     });
     let timed_out = matches!(moment.fired(), Some(Timer::Timeout));
-    if let Some((to, Request { verb, key: Some(key), amount, .. })) = asked.next() {
+    if let Some((to, Request { verb, key: Some(key), amount, .. })) = requests.next() {
         return Some(match verb {
             Verb::Query => say!(
                 "{here} times out and asks {to} for the status of key {key}",
@@ -241,7 +241,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
                     "{here:#}请求超时，用键 {key} 向{to:#}重试"
                 )
             }
-            Verb::Pay if asked.next().is_some() => {
+            Verb::Pay if requests.next().is_some() => {
                 say!(
                     "The customer double-clicks, so {here} sends the payment twice",
                     "用户连点两次，{here:#}发出两个支付请求"

@@ -52,20 +52,20 @@ pub mod claim {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    claim::ONCE.watched(|| watching((), once)),
-    claim::PAID_IS_TRUE.watched(|| watching(Default::default(), paid_is_true)),
+    claim::ONCE.watched(|| watching((), charged_once)),
+    claim::PAID_IS_TRUE.watched(|| watching(Default::default(), confirmed_is_charged)),
     claim::NOT_LOCKED_OUT.watched(|| watching(Outstanding::default(), not_locked_out)),
-    claim::SAME_ANSWER.watched(|| watching(SortedMap::new(), same_answer)),
+    claim::SAME_ANSWER.watched(|| watching(SortedMap::new(), same_response)),
     claim::RIGHT_AMOUNT.watched(|| watching((), right_amount)),
     claim::OWN_RECEIPT.watched(|| watching((), own_receipt)),
-    claim::UNPAID_IS_TRUE.watched(|| watching((), unpaid_is_true)),
+    claim::UNPAID_IS_TRUE.watched(|| watching((), unpaid_is_uncharged)),
 ];
 
 /// The durable charges on a node.
 pub fn charges_at<'a>(view: &View<'a>, node: NodeId) -> impl Iterator<Item = Receipt> + use<'a> {
-    let ours = view.node::<Store>(node).into_iter().flat_map(|(_, log)| tables::charges(log));
-    let theirs = view.node::<Provider>(node).into_iter().flat_map(|(_, books)| &books.0);
-    ours.chain(theirs.map(|booking| booking.receipt))
+    let in_database = view.node::<Store>(node).into_iter().flat_map(|(_, log)| tables::charges(log));
+    let at_provider = view.node::<Provider>(node).into_iter().flat_map(|(_, ledger)| &ledger.0);
+    in_database.chain(at_provider.map(|booking| booking.receipt))
 }
 
 pub fn times_charged(view: &View, customer: u8) -> usize {
@@ -79,12 +79,12 @@ fn shown(view: &View, belief: Belief) -> impl Iterator<Item = u8> {
 }
 
 /// The response sent in this step.
-fn replied(view: &View) -> Option<(Request, Reply)> {
+fn sent_response(view: &View) -> Option<(Request, Reply)> {
     let Message::Reply { request, reply } = view.sent()?.payload.get()? else { return None };
     Some((*request, *reply))
 }
 
-fn once(_: &mut (), view: &View) -> Judgement {
+fn charged_once(_: &mut (), view: &View) -> Judgement {
     let mut charged = SortedSet::new();
     match charges_at(view, view.step.node).find(|charge| !charged.insert(charge.customer)) {
         Some(Receipt { amount, .. }) => Judgement::Broken(say!(
@@ -95,7 +95,7 @@ fn once(_: &mut (), view: &View) -> Judgement {
     }
 }
 
-fn paid_is_true((confirmed, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> Judgement {
+fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstanding<u8>), view: &View) -> Judgement {
     for customer in shown(view, Belief::Paid) {
         confirmed.insert(customer);
     }
@@ -118,8 +118,8 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
     })
 }
 
-fn same_answer(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> Judgement {
-    let Some((Request { customer, key, .. }, reply @ (Reply::Paid(_) | Reply::Duplicate))) = replied(view) else {
+fn same_response(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> Judgement {
+    let Some((Request { customer, key, .. }, reply @ (Reply::Paid(_) | Reply::Duplicate))) = sent_response(view) else {
         return Judgement::Unchanged;
     };
     if *first.entry((customer, key)).or_insert(reply) == reply {
@@ -132,11 +132,11 @@ fn same_answer(first: &mut SortedMap<(u8, Option<u32>), Reply>, view: &View) -> 
 }
 
 fn right_amount(_: &mut (), view: &View) -> Judgement {
-    match replied(view) {
-        Some((Request { amount: asked, .. }, Reply::Paid(Receipt { amount, .. }))) if asked != amount => {
+    match sent_response(view) {
+        Some((Request { amount: requested, .. }, Reply::Paid(Receipt { amount, .. }))) if requested != amount => {
             Judgement::Broken(say!(
-                "a request for {asked} gets “paid” with a receipt for {amount}",
-                "请求支付 {asked}，得到的却是 {amount} 那笔的“支付成功”"
+                "a request for {requested} gets “paid” with a receipt for {amount}",
+                "请求支付 {requested}，得到的却是 {amount} 那笔的“支付成功”"
             ))
         }
         _ => Judgement::Unchanged,
@@ -144,18 +144,18 @@ fn right_amount(_: &mut (), view: &View) -> Judgement {
 }
 
 fn own_receipt(_: &mut (), view: &View) -> Judgement {
-    match replied(view) {
-        Some((Request { customer: asker, .. }, Reply::Paid(Receipt { customer, .. }))) if asker != customer => {
+    match sent_response(view) {
+        Some((Request { customer: requester, .. }, Reply::Paid(Receipt { customer, .. }))) if requester != customer => {
             Judgement::Broken(say!(
-                "customer {asker} is sent the receipt of customer {customer}",
-                "用户 {customer} 的回执发给了用户 {asker}"
+                "customer {requester} is sent the receipt of customer {customer}",
+                "用户 {customer} 的回执发给了用户 {requester}"
             ))
         }
         _ => Judgement::Unchanged,
     }
 }
 
-fn unpaid_is_true(_: &mut (), view: &View) -> Judgement {
+fn unpaid_is_uncharged(_: &mut (), view: &View) -> Judgement {
     match shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0) {
         Some(customer) => Judgement::Broken(say!(
             "customer {customer} is shown “not paid” but is charged",

@@ -27,7 +27,7 @@ fn safe_strategies_tolerate_power_loss_and_network_faults() {
 }
 
 #[test]
-fn only_a_closed_key_makes_not_found_final() {
+fn not_found_is_final_only_after_closing_the_payment() {
     for way in SAFE_STRATEGIES {
         let link = |then| format!("1/idempotent-request?way={way}&on-timeout=query-{then}");
         assert!(can_break(&link("give-up"), UNPAID_IS_TRUE, "pause=1").is_some(), "{way}");
@@ -44,7 +44,7 @@ struct Handled {
     row: Option<State>,
 }
 
-/// The requests of a run, in the order in which they were answered.
+/// The requests of a run, in response order.
 fn handled(link: &str) -> Vec<Handled> {
     let trace = Run::of(scenario(link)).trace;
     let (mut all, mut charges, mut row) = (Vec::new(), 0, None);
@@ -73,14 +73,14 @@ fn responses_to_retries_match_product_documentation() {
     const FAILS_BEFORE: &str = "do=s1@2ms:throw";
     const FAILS_AFTER: &str = "do=s1@4ms:throw";
     for line in table(include_str!("../../../../tests/vectors/data/idempotency_responses.csv")) {
-        let [policy, key_is, request, reply, effects, afterwards] = line.each_ref().map(String::as_str);
+        let [policy, key_state, request, reply, effects, final_state] = line.each_ref().map(String::as_str);
         let errors = match policy {
             "Stripe API v1" | "IETF draft (httpapi)" => "stored",
             "Stripe API v2" => "resumed",
             _ => "forgotten",
         };
         // The faults that put the key in this state, and the index of the response to check.
-        let (history, index) = match (key_is, request) {
+        let (history, index) = match (key_state, request) {
             ("missing", _) => ("customer=no-key", 0),
             ("absent", "valid") => ("", 0),
             ("absent", _) => ("customer=no-amount", 0),
@@ -101,9 +101,9 @@ fn responses_to_retries_match_product_documentation() {
             _ => matches!(this.reply, Reply::Paid(_)) && (effects != "0" || this.reply == first.reply),
         };
         let record_matches = match this.row {
-            None => ["", "absent"].contains(&afterwards),
-            Some(State::Done(_)) => afterwards.starts_with("done"),
-            Some(_) => afterwards == "in progress",
+            None => ["", "absent"].contains(&final_state),
+            Some(State::Done(_)) => final_state.starts_with("done"),
+            Some(_) => final_state == "in progress",
         };
         let charges = if effects == "only what was missing" { 1 - first.charges } else { effects.parse().unwrap() };
         assert!(response_matches && record_matches && this.charges == charges, "{line:?}: {all:?}");
@@ -170,9 +170,9 @@ fn the_provider_deduplicates_when_redis_loses_the_key() {
 #[test]
 fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
     let read = |way: &str| Link::read(&format!("1/idempotent-request?way={way}&keys-in=redis"), FAMILY);
-    let refusal = read("transaction").unwrap_err().sentence();
+    let error = read("transaction").unwrap_err().sentence();
     for way in super::way::Way::ALL {
-        for text in [&refusal.en, &refusal.zh] {
+        for text in [&error.en, &error.zh] {
             let (_, accepted) = text.rsplit_once("keys-in=redis ").unwrap();
             assert_eq!(accepted.contains(&format!("way={}", way.key)), read(way.key).is_ok(), "{}: {text}", way.key);
         }

@@ -30,8 +30,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         let mut jobs = view.all::<Instance>().filter_map(|(_, instance)| instance).flat_map(Instance::jobs);
         !applied.iter().any(covers) && !jobs.any(|job| job.step == **step)
     };
-    let with_lost = |card: Card, given_up: &mut dyn Iterator<Item = &Step>| {
-        let lost = listed(given_up.filter(is_lost).copied().collect(), settings);
+    let with_lost = |card: Card, candidates: &mut dyn Iterator<Item = &Step>| {
+        let lost = listed(candidates.filter(is_lost).copied().collect(), settings);
         let value = lost.clone().map_or(FieldValue::Absent, FieldValue::Wrong);
         let card = card.with(Text::new("lost", "已丢失"), value);
         let Some(lost) = lost else { return card };
@@ -57,8 +57,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
         } else if let Some((broker, disk)) = view.node::<Broker>(node) {
             let log = broker.map_or(disk, Broker::log);
             let card = partitioned::card(moment, world, node, log, broker.map(Broker::owners));
-            let mut passed = log.used().flat_map(|(it, steps)| steps.iter().take(log.committed(it) as usize));
-            with_lost(card, &mut passed)
+            let mut committed = log.used().flat_map(|(it, steps)| steps.iter().take(log.committed(it) as usize));
+            with_lost(card, &mut committed)
         } else if let Some((instance, _)) = view.node::<Instance>(node) {
             instance_card(view, world, node, instance.map_or(&[], Instance::jobs), settings)
         } else if let Some((redis, _)) = view.node::<redis::Server<Message>>(node) {
@@ -136,9 +136,9 @@ fn database_card(applied: &[Step], settings: &Settings) -> Card {
             if last == furthest {
                 return FieldValue::Text(state);
             }
-            let (last, later, due) = (last.name(), furthest.name(), furthest.state());
+            let (last, later, expected) = (last.name(), furthest.name(), furthest.state());
             reverted = Some(say!("{name}: {last} after {later}", "{}：先{}后{}", name.zh, later.zh, last.zh));
-            FieldValue::Wrong(say!("{state} ≠ {due}", "{} ≠ {}", state.zh, due.zh))
+            FieldValue::Wrong(say!("{state} ≠ {expected}", "{} ≠ {}", state.zh, expected.zh))
         });
         if orders.len() < NAMED_MAX {
             card = card.with(name, value);

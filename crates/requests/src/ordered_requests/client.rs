@@ -35,7 +35,7 @@ struct Request {
 enum State {
     Due,
     Sent,
-    /// Due when those before it in its partition are accepted.
+    /// Resent once the earlier requests of its partition are acknowledged.
     OutOfSequence,
 }
 
@@ -77,7 +77,7 @@ impl Client {
         for request in &mut self.open {
             let Request { number, step, partition, sequence, state } = *request;
             let oldest = *oldest.entry(partition).or_insert(sequence);
-            // The first goes alone, because the broker sees no gap before a producer's first batch. Kafka's Java
+            // The first is sent alone: the broker can't detect a gap before a producer's first batch. Kafka's Java
             // producer has no such guard.
             let in_flight_max = if oldest == 0 || state == State::OutOfSequence { 1 } else { REMEMBERED };
             if state == State::Sent || (is_idempotent && sequence >= oldest + in_flight_max) {
@@ -93,15 +93,15 @@ impl Client {
         }
     }
 
-    fn accepted(&mut self, step: Step, turn: &mut Turn<Client>) {
-        let Some(place) = self.open.iter().position(|request| request.step == step) else { return };
-        turn.cancel(ClientTimer::Resend { request: self.open.remove(place).number });
+    fn on_accepted(&mut self, step: Step, turn: &mut Turn<Client>) {
+        let Some(index) = self.open.iter().position(|request| request.step == step) else { return };
+        turn.cancel(ClientTimer::Resend { request: self.open.remove(index).number });
         if self.settings.client_waits {
             self.schedule_next(step, turn);
         }
     }
 
-    fn refused(&mut self, step: Step, turn: &mut Turn<Client>) {
+    fn on_out_of_sequence(&mut self, step: Step, turn: &mut Turn<Client>) {
         let Some(request) = self.open.iter_mut().find(|request| request.step == step) else { return };
         request.state = State::OutOfSequence;
         turn.cancel(ClientTimer::Resend { request: request.number });
@@ -135,9 +135,9 @@ impl Role for Client {
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Client>) {
         match *message {
             Message::Accepted(step) | Message::Broker(BrokerMessage::Stored { body: step }) => {
-                self.accepted(step, turn)
+                self.on_accepted(step, turn)
             }
-            Message::Broker(BrokerMessage::OutOfSequence { body }) => self.refused(body, turn),
+            Message::Broker(BrokerMessage::OutOfSequence { body }) => self.on_out_of_sequence(body, turn),
             Message::Broker(BrokerMessage::Metadata { partitions }) => {
                 self.partitions = self.partitions.max(partitions)
             }

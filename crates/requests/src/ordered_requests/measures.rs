@@ -44,16 +44,16 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     let Counts { accepted, settled, repeated, refused, .. } = counts;
     let throughput =
         settled.values().max().and_then(|last| (settled.len() as u64 * 1_000_000).checked_div(last.as_micros()));
-    let waits =
+    let latencies =
         settled.iter().filter_map(|(step, at)| Some(at.as_micros().saturating_sub(accepted.get(step)?.as_micros())));
-    let left = accepted.keys().filter(|step| !settled.contains_key(*step)).count() as u64;
-    let line =
+    let unfinished = accepted.keys().filter(|step| !settled.contains_key(*step)).count() as u64;
+    let measure =
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
     vec![
-        line("throughput", "Steps per second", "每秒处理的步骤数", Unit::Count, throughput),
-        line("longest-wait", "Max latency of finished steps", "已完成步骤的最大延迟", Unit::Micros, waits.max()),
-        line("unfinished", "Unfinished steps", "没处理完的步骤数", Unit::Count, Some(left)),
-        line("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Some(repeated)),
-        line("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Some(refused)),
+        measure("throughput", "Steps per second", "每秒处理的步骤数", Unit::Count, throughput),
+        measure("longest-wait", "Max latency of finished steps", "已完成步骤的最大延迟", Unit::Micros, latencies.max()),
+        measure("unfinished", "Unfinished steps", "没处理完的步骤数", Unit::Count, Some(unfinished)),
+        measure("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Some(repeated)),
+        measure("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Some(refused)),
     ]
 }

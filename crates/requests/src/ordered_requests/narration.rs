@@ -16,13 +16,13 @@ use faultline_protocol::prelude::*;
 use std::ops::Range;
 
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
-    let said = match moment.step().node {
+    let sentence = match moment.step().node {
         CLIENT => at_client(moment),
         FRONT if moment.runs::<Router>().is_some() => at_router(moment),
         FRONT => at_broker(moment),
         node => at_instance(moment, &moment.display_name(node)).or_else(|| at_store(moment)),
     };
-    said.map(|said| note_duplicate(moment, said))
+    sentence.map(|sentence| note_duplicate(moment, sentence))
 }
 
 fn at_client(moment: &Moment) -> Option<Text> {
@@ -109,15 +109,15 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         ));
     }
     let Message::Broker(message) = moment.delivered()? else { return None };
-    let (from, is_answered) = (sender(moment)?, moment.sent::<Message>().next().is_some());
+    let (from, has_response) = (sender(moment)?, moment.sent::<Message>().next().is_some());
     Some(match message {
         BrokerMessage::Join if moment.writes("generation") => {
             say!("{from} joins, which completes the group", "{from:#}加入，成员到齐了")
         }
-        BrokerMessage::Join if !is_answered => {
+        BrokerMessage::Join if !has_response => {
             say!("{from} joins and waits for the other members", "{from:#}已加入，等待其他成员")
         }
-        BrokerMessage::Heartbeat { .. } if !is_answered => {
+        BrokerMessage::Heartbeat { .. } if !has_response => {
             say!("A heartbeat renews the session of {from}", "{from:#}的会话得到续期")
         }
         BrokerMessage::Unlock { .. } => {
@@ -139,7 +139,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
             "The committed offset of partition {partition} advances to {offset}",
             "分区 {partition} 的消费位移推进到 {offset}"
         ),
-        BrokerMessage::Commit { .. } if is_answered => Text::new(
+        BrokerMessage::Commit { .. } if has_response => Text::new(
             "The broker rejects the offset commit, but can't fence database writes",
             "消息队列拒绝这次位移提交，但它管不到数据库",
         ),
@@ -165,7 +165,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
     let (before, after) = (moment.ran::<Instance>()?.0.jobs(), moment.runs::<Instance>()?.0.jobs());
     let job = |jobs: &[Job], number: u32| jobs.iter().copied().find(|job| job.number == number);
     if let Some(Timer::Work { job: number, step }) = moment.fired() {
-        return Some(worked(step.name(), job(after, *number).map(|job| job.phase), here));
+        return Some(work_finished(step.name(), job(after, *number).map(|job| job.phase), here));
     }
     if let Some(Timer::Retry { job: number }) = moment.fired() {
         let step = job(after, *number)?.step.name();
@@ -236,7 +236,7 @@ fn assigned(partitions: &Range<u32>, here: &Text) -> Text {
     }
 }
 
-fn worked(step: Text, phase: Option<Phase>, here: &Text) -> Text {
+fn work_finished(step: Text, phase: Option<Phase>, here: &Text) -> Text {
     match phase {
         Some(Phase::Writing) => say!("{here} sends {step} to the database", "{here:#}处理完{step:#}，开始写库"),
         Some(Phase::Suspended) => {

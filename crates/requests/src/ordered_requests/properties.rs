@@ -101,8 +101,8 @@ struct Progress {
 }
 
 impl Progress {
-    /// Waits while any accepted step is open.
-    fn judge(&mut self, view: &View, is_open: fn(&Progress, &Step) -> bool, why: fn(Text) -> Text) -> Judgement {
+    /// The property stays pending while any accepted step is.
+    fn judge(&mut self, view: &View, is_pending: fn(&Progress, &Step) -> bool, reason: fn(Text) -> Text) -> Judgement {
         let accepted = view.delivered().and_then(|message| message.payload.get::<Message>()?.accepts());
         let mut has_changed = accepted.is_some_and(|step| self.accepted.insert(step));
         for step in newly_applied(view, &mut self.position) {
@@ -113,8 +113,8 @@ impl Progress {
         if !has_changed && self.outstanding.has_begun() {
             return Judgement::Unchanged;
         }
-        let open = self.accepted.iter().copied().find(|step| is_open(self, step));
-        self.outstanding.judge(open, |step| why(step.name()))
+        let pending = self.accepted.iter().copied().find(|step| is_pending(self, step));
+        self.outstanding.judge(pending, |step| reason(step.name()))
     }
 
     fn is_behind(&self, step: &Step) -> bool {
@@ -123,8 +123,8 @@ impl Progress {
 }
 
 fn all_applied(progress: &mut Progress, view: &View) -> Judgement {
-    let why = |step: Text| say!("{step} was accepted but has not been applied", "{step:#}已受理，但没有执行");
-    progress.judge(view, |progress, step| !progress.applied.contains(step), why)
+    let reason = |step: Text| say!("{step} was accepted but has not been applied", "{step:#}已受理，但没有执行");
+    progress.judge(view, |progress, step| !progress.applied.contains(step), reason)
 }
 
 fn ends_right(progress: &mut Progress, view: &View) -> Judgement {

@@ -80,8 +80,8 @@ impl Role for Router {
                 turn.send(from, Message::Accepted(step));
             }
             Message::Done(step) => {
-                if let Some(place) = self.unfinished.iter().position(|open| *open == (from, step)) {
-                    self.unfinished.remove(place);
+                if let Some(index) = self.unfinished.iter().position(|open| *open == (from, step)) {
+                    self.unfinished.remove(index);
                 }
             }
             Message::Register => self.fleet.set_available(place(from).into(), true),

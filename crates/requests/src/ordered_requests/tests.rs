@@ -24,9 +24,9 @@ fn partitioners_match_the_java_client_and_librdkafka() {
         table::<11>(include_str!("../../../../tests/vectors/data/kafka_murmur2.csv"))
     {
         assert_eq!(Murmur2.hash(key.as_bytes()).to_string(), hash, "{key}");
-        let asked = [(Murmur2, 3), (Murmur2, 6), (Murmur2, 7), (Murmur2, 12), (Murmur2, 17), (Crc32, 7), (Crc32, 17)];
+        let cases = [(Murmur2, 3), (Murmur2, 6), (Murmur2, 7), (Murmur2, 12), (Murmur2, 17), (Crc32, 7), (Crc32, 17)];
         assert_eq!(
-            asked.map(|(by, partitions)| by.partition(key.as_bytes(), partitions).to_string()),
+            cases.map(|(by, partitions)| by.partition(key.as_bytes(), partitions).to_string()),
             expected,
             "{key}"
         );
@@ -44,7 +44,7 @@ fn batch_admission_matches_kafka() {
         let [known_epoch, _, remembered, epoch, first, last, result, _] = &line;
         let mut sequences = Sequences::default();
         if remembered.starts_with("5-9") {
-            // The sixth from the end, which must be forgotten.
+            // The sixth most recent batch, which must be evicted.
             sequences.append(batch(known_epoch, ("0", "4")));
         }
         for range in remembered.split(' ').filter_map(|range| range.split_once('-')) {
@@ -61,16 +61,16 @@ fn batch_admission_matches_kafka() {
 }
 
 #[test]
-fn a_generation_fences_offsets_and_only_a_database_that_checks_it() {
-    let (asker, other) = (NodeId(1), NodeId(2));
+fn a_generation_fences_offset_commits_but_only_guarded_database_writes() {
+    let (member, other) = (NodeId(1), NodeId(2));
     for line in table(include_str!("../../../../tests/vectors/data/kafka_group_fencing.csv")) {
         let [state, known, own, generation, action, result, _] = &line;
         let (own, generation) = (own.parse().ok(), generation.parse().unwrap());
         let word = if action.starts_with("commit offset") {
-            let members = [(known == "yes").then_some(asker), (state != "empty").then_some(other)];
+            let members = [(known == "yes").then_some(member), (state != "empty").then_some(other)];
             let phase = if state == "completing rebalance" { Phase::Completing } else { Phase::Stable };
             let group = Group { generation, members: members.into_iter().flatten().collect(), phase };
-            match group.may_commit(asker, own) {
+            match group.may_commit(member, own) {
                 Ok(()) => "accepted",
                 Err(Refusal::UnknownMember) => "UNKNOWN_MEMBER_ID",
                 Err(Refusal::IllegalGeneration) => "ILLEGAL_GENERATION",
@@ -117,7 +117,7 @@ fn a_hot_key_is_limited_to_single_thread_throughput() {
         let measures = Run::of(scenario(&format!("1/ordered-requests?orders=48&{more}"))).measures();
         measures.iter().find(|measure| measure.id == "throughput").and_then(|measure| measure.value).unwrap()
     };
-    // A step takes 15 ms of work and 2.5 ms to write: 57 a second, and as many of other keys beside them.
+    // A step takes 15 ms of work and 2.5 ms to write: 57/s for the hot key, and 57/s for the other keys.
     assert_eq!([throughput("key=seller"), throughput("key=seller&instances=4")], [114, 114]);
     assert!(throughput("instances=4") > 3 * 114);
 }
@@ -139,12 +139,12 @@ fn the_suggested_lock_does_not_prevent_reordering() {
 fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
     for way in [Way::Partitions, Way::LockedQueue].map(Way::key) {
         let run = suggested("instance-dies", "way", way);
-        let given_to = run.trace.steps.iter().filter_map(|step| {
+        let recipients = run.trace.steps.iter().filter_map(|step| {
             let StepKind::Deliver(message) = step.kind else { return None };
             let message = run.trace.message(message).payload.get();
             matches!(message, Some(Message::Broker(BrokerMessage::Deliver { offset: 0, .. }))).then_some(step.node)
         });
-        assert_eq!(given_to.collect::<Vec<_>>(), [instance(0), instance(1)], "{way}");
+        assert_eq!(recipients.collect::<Vec<_>>(), [instance(0), instance(1)], "{way}");
         assert!(holds(&run, ALL_APPLIED) && holds(&run, IN_ORDER), "{way}");
     }
 }

@@ -95,7 +95,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             return qualified(label, duplicate::<Receiver>(moment, *transaction));
         }
         // A forged notification is an intervention, not a message.
-        Message::Notice(Notice::Failure { .. }) if is_forgery_refused(moment) => {
+        Message::Notice(Notice::Failure { .. }) if is_forgery_rejected(moment) => {
             (Text::new("rejected", "拒绝"), Some(Text::new("bad signature", "验签失败")))
         }
         Message::Notice(Notice::Failure { .. }) if !settings.confirms() => {
@@ -106,7 +106,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
     business.label(Transaction::of(message), name, content)
 }
 
-fn is_forgery_refused(moment: &Moment) -> bool {
+fn is_forgery_rejected(moment: &Moment) -> bool {
     matches!(moment.step().kind, StepKind::Strike(_))
         && moment.runs::<Receiver>().is_some_and(|(receiver, _)| receiver.checks_signatures())
 }

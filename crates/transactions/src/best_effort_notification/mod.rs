@@ -12,8 +12,8 @@
 //! it, so it must verify the signature and the amount. An outage longer than the schedule needs reconciliation. If the
 //! receiver refuses an order, nothing rolls the sender back.
 //!
-//! **Where to read.** [`notifier`] and [`receiver`]; [`schedule`] has the published schedules; [`settings`] what can be
-//! varied.
+//! **Where to read.** [`notifier`] and [`receiver`]; [`schedule`] has the published schedules; [`settings`] has the
+//! parameters.
 //!
 //! **Sources.** WeChat Pay, API v3, *Payment notification* (支付通知), and API v2, *Notes on callbacks* (回调通知注意事项).
 //! · Alipay, *Asynchronous notification* (异步通知).
@@ -148,11 +148,11 @@ impl Definition for BestEffortNotification {
 }
 
 fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
-    let most = gaps + 1;
+    let limit = gaps + 1;
     let letters = notices.rows().map(|row| {
         let attempts = row.attempts;
         let (state, mood) = match row.status {
-            Status::Due(_) => (say!("{attempts} of {most} attempts", "已通知 {attempts}/{most} 次"), Mood::Waiting),
+            Status::Due(_) => (say!("{attempts} of {limit} attempts", "已通知 {attempts}/{limit} 次"), Mood::Waiting),
             Status::Confirmed => {
                 (say!("confirmed, attempt {attempts}", "第 {attempts} 次通知得到确认"), Mood::Decided(Outcome::Commit))
             }
@@ -168,7 +168,7 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
 /// Whether a live node or a disk holds the order's notification, for delivery or manual handling.
 fn in_hands(look: &impl Look, transaction: Transaction) -> bool {
     let sender = look.node::<Sender>(SENDER_NODE);
-    let hands_over = sender.is_some_and(|(_, disk)| disk.table.to_hand_over().any(|waiting| waiting == transaction));
+    let at_sender = sender.is_some_and(|(_, disk)| disk.table.to_hand_over().any(|waiting| waiting == transaction));
     let at_broker = || {
         let broker = look.node::<Broker>(BROKER);
         broker.is_some_and(|(server, disk)| server.map_or(disk, Server::log).keeps(transaction.subject()))
@@ -181,16 +181,16 @@ fn in_hands(look: &impl Look, transaction: Transaction) -> bool {
     };
     let at_receiver = || {
         look.node::<Receiver>(RECEIVER_NODE).is_some_and(|(receiver, disk)| {
-            let asks = receiver.is_some_and(Receiver::reconciles);
+            let reconciles = receiver.is_some_and(Receiver::reconciles);
             let working = receiver.is_some_and(|receiver| receiver.desk().tables().has(transaction));
-            asks || working || disk.table.has_rejected(transaction)
+            reconciles || working || disk.table.has_rejected(transaction)
         })
     };
-    hands_over || at_broker() || at_notifier() || at_receiver()
+    at_sender || at_broker() || at_notifier() || at_receiver()
 }
 
-/// The first order that the sender has committed and that is neither confirmed nor given up.
-fn first_open(view: &View) -> Option<Transaction> {
+/// The first order that the sender has committed and that is neither confirmed nor abandoned.
+fn first_unsettled(view: &View) -> Option<Transaction> {
     let (_, sender) = view.node::<Sender>(SENDER_NODE)?;
     let (notifier, disk) = view.node::<Notifier>(NOTIFIER)?;
     let table = notifier.map_or(disk, Notifier::table);

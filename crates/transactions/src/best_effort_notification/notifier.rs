@@ -59,13 +59,13 @@ impl Named for Record {
     }
 }
 
-/// The outbox.
+/// The notification table.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Notices {
     rows: SortedMap<Transaction, Row>,
     /// An index of confirmed and abandoned orders.
     settled: Ranges,
-    /// Indexes of the rows that are due, and of those that were given up.
+    /// Indexes of the rows that are due, and of those that were abandoned.
     due: SortedSet<Transaction>,
     given_up: SortedSet<Transaction>,
 }
@@ -135,7 +135,7 @@ impl Notifier {
     }
 
     /// Stores a row, durably unless the table is only in memory.
-    fn keep(&mut self, row: Row, turn: &mut Turn<Self>) {
+    fn store(&mut self, row: Row, turn: &mut Turn<Self>) {
         let record = Record(row);
         self.table.apply(&record);
         if self.settings.mistake != Mistake::MemoryQueue {
@@ -144,17 +144,17 @@ impl Notifier {
         }
     }
 
-    /// Takes over an order from the broker.
-    fn take(&mut self, broker: NodeId, offset: Offset, event: Event, turn: &mut Turn<Self>) {
+    /// Stores an order delivered by the broker, then acknowledges it.
+    fn on_delivery(&mut self, broker: NodeId, offset: Offset, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
-        let fresh = self.table.row(transaction).is_none();
-        if fresh {
-            self.keep(Row { event, attempts: 0, status: Status::Due(turn.wall()) }, turn);
+        let is_new = self.table.row(transaction).is_none();
+        if is_new {
+            self.store(Row { event, attempts: 0, status: Status::Due(turn.wall()) }, turn);
         } else if self.settings.mistake != Mistake::MemoryQueue && turn.disk().row(transaction).is_none() {
             turn.fsync();
         }
         turn.send(broker, Message::Broker(Brokered::Consumed { subject: transaction.subject(), offset }));
-        if fresh {
+        if is_new {
             self.attempt(transaction, turn);
         }
     }
@@ -164,10 +164,10 @@ impl Notifier {
         let Some(Row { event, attempts, status: Status::Due(_) }) = self.table.row(transaction).copied() else {
             return;
         };
-        let gap = self.gap(attempts);
+        let gap = self.retry_interval(attempts);
         // A crash loses the send time and the response, so assume the latest: the response timeout.
         let due = turn.wall().after(self.settings.answer_wait).after(gap.unwrap_or(Span::ZERO));
-        self.keep(Row { event, attempts: attempts + 1, status: Status::Due(due) }, turn);
+        self.store(Row { event, attempts: attempts + 1, status: Status::Due(due) }, turn);
         turn.send(RECEIVER_NODE, Message::Notice(Notice::Notify { event, is_signed: true }));
         self.calling.insert(transaction);
         turn.set(NotifierTimer::NoAnswer(transaction), self.settings.answer_wait);
@@ -177,7 +177,7 @@ impl Notifier {
     }
 
     /// The interval after the next attempt, given the number already made.
-    fn gap(&self, attempts: u8) -> Option<Span> {
+    fn retry_interval(&self, attempts: u8) -> Option<Span> {
         match self.settings.mistake {
             Mistake::Impatient => Some(self.settings.answer_wait),
             _ => self.settings.schedule.gaps().get(usize::from(attempts)).copied(),
@@ -186,7 +186,7 @@ impl Notifier {
 
     /// The interval after the given attempt; `None` after the last.
     pub fn next_after(&self, attempt: u8) -> Option<Span> {
-        self.gap(attempt.saturating_sub(1)).filter(|_| !self.is_last(attempt))
+        self.retry_interval(attempt.saturating_sub(1)).filter(|_| !self.is_last(attempt))
     }
 
     /// Whether this many attempts exhaust the schedule.
@@ -194,25 +194,25 @@ impl Notifier {
         usize::from(attempts) > self.settings.schedule.gaps().len()
     }
 
-    /// Whether the response is still awaited.
-    fn hears(&mut self, transaction: Transaction, turn: &mut Turn<Self>) -> bool {
+    /// Stops waiting for the response, and returns whether it was still awaited.
+    fn take_pending(&mut self, transaction: Transaction, turn: &mut Turn<Self>) -> bool {
         turn.cancel(NotifierTimer::NoAnswer(transaction));
         self.calling.remove(&transaction)
     }
 
     /// Handles a failed attempt: retries on schedule, or gives up.
-    fn failed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn on_failure(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let row = self.table.row(transaction).copied().filter(|row| matches!(row.status, Status::Due(_)));
         if let Some(row) = row.filter(|row| self.is_last(row.attempts)) {
-            self.keep(Row { status: Status::GivenUp, ..row }, turn);
+            self.store(Row { status: Status::GivenUp, ..row }, turn);
         }
     }
 
-    fn confirmed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn on_confirmed(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(row) = self.table.row(transaction).copied() else { return };
         if row.status != Status::Confirmed {
             turn.cancel(NotifierTimer::Attempt(transaction));
-            self.keep(Row { status: Status::Confirmed, ..row }, turn);
+            self.store(Row { status: Status::Confirmed, ..row }, turn);
         }
     }
 }
@@ -230,7 +230,7 @@ impl Role for Notifier {
         for row in rows {
             let transaction = row.event.transaction;
             match row.status {
-                Status::Due(_) if notifier.is_last(row.attempts) => notifier.failed(transaction, turn),
+                Status::Due(_) if notifier.is_last(row.attempts) => notifier.on_failure(transaction, turn),
                 Status::Due(due) => turn.set(NotifierTimer::Attempt(transaction), due.since(turn.wall())),
                 Status::Confirmed | Status::GivenUp => {}
             }
@@ -240,14 +240,14 @@ impl Role for Notifier {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Broker(Brokered::Deliver { offset, body, .. }) => self.take(from, *offset, *body, turn),
-            Message::Notice(Notice::Success { transaction }) if self.hears(*transaction, turn) => {
-                self.confirmed(*transaction, turn);
+            Message::Broker(Brokered::Deliver { offset, body, .. }) => self.on_delivery(from, *offset, *body, turn),
+            Message::Notice(Notice::Success { transaction }) if self.take_pending(*transaction, turn) => {
+                self.on_confirmed(*transaction, turn);
             }
-            Message::Notice(Notice::Failure { transaction }) if self.hears(*transaction, turn) => {
+            Message::Notice(Notice::Failure { transaction }) if self.take_pending(*transaction, turn) => {
                 match self.settings.mistake {
-                    Mistake::AnyAnswer => self.confirmed(*transaction, turn),
-                    _ => self.failed(*transaction, turn),
+                    Mistake::AnyAnswer => self.on_confirmed(*transaction, turn),
+                    _ => self.on_failure(*transaction, turn),
                 }
             }
             _ => {}
@@ -258,7 +258,7 @@ impl Role for Notifier {
         match *timer {
             NotifierTimer::NoAnswer(transaction) => {
                 self.calling.remove(&transaction);
-                self.failed(transaction, turn);
+                self.on_failure(transaction, turn);
             }
             NotifierTimer::Attempt(transaction) => self.attempt(transaction, turn),
         }

@@ -37,7 +37,7 @@ pub static PROPERTIES: [Property; 8] = [
     messaging::in_hands::<BestEffortNotification>(),
     SCHEDULE.watched(|| watching(Keeps::default(), Keeps::judge)),
     flexible::all_or_nothing::<BestEffortNotification>(),
-    TOLD_OR_GIVEN_UP.watched(told_or_given_up),
+    TOLD_OR_GIVEN_UP.watched(confirmed_or_abandoned),
     flexible::conserved::<BestEffortNotification>(),
     flexible::answered::<BestEffortNotification>(),
 ];
@@ -86,13 +86,14 @@ impl Keeps {
     }
 }
 
-fn told_or_given_up() -> Box<dyn Monitor> {
+fn confirmed_or_abandoned() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
-        let changes = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Deliver(_));
-        if outstanding.has_begun() && !changes {
+        let may_have_changed =
+            matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Deliver(_));
+        if outstanding.has_begun() && !may_have_changed {
             return Judgement::Unchanged;
         }
-        outstanding.judge(super::first_open(view), |transaction| {
+        outstanding.judge(super::first_unsettled(view), |transaction| {
             say!(
                 "the notification of order {transaction:#} is neither confirmed nor given up",
                 "订单 {transaction:#} 既没有得到接收方确认，也没有放弃的记录"

@@ -35,17 +35,17 @@ impl Receiver {
         self.settings.mistake != Mistake::NoSignature
     }
 
-    fn notified(&mut self, event: Event, is_signed: bool, turn: &mut Turn<Self>) {
+    fn on_notification(&mut self, event: Event, is_signed: bool, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         if !is_signed && self.checks_signatures() {
             turn.send(NOTIFIER, Message::Notice(Notice::Failure { transaction }));
             return;
         }
-        if self.knows(transaction) {
+        if self.is_duplicate(transaction) {
             if self.desk.tables() != turn.disk() {
                 turn.fsync();
             }
-            self.answer(transaction, turn);
+            self.respond(transaction, turn);
             return;
         }
         let failures = self.failures.get(&transaction).copied().unwrap_or(0);
@@ -56,13 +56,13 @@ impl Receiver {
         }
         self.apply_order(event, turn);
         match self.settings.work {
-            Span::ZERO => self.answer(transaction, turn),
+            Span::ZERO => self.respond(transaction, turn),
             work => turn.set(ReceiverTimer::Work(transaction), work),
         }
     }
 
     /// Whether the order ID is already known.
-    fn knows(&self, transaction: Transaction) -> bool {
+    fn is_duplicate(&self, transaction: Transaction) -> bool {
         let inbox = self.desk.table();
         inbox.has_rejected(transaction) || (inbox.has_seen(transaction) && self.settings.mistake != Mistake::NoNumber)
     }
@@ -76,24 +76,24 @@ impl Receiver {
         self.desk.write(record, turn);
     }
 
-    fn answer(&self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let answer = match self.settings.confirms() {
+    fn respond(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+        let response = match self.settings.confirms() {
             true => Notice::Success { transaction },
             false => Notice::Failure { transaction },
         };
-        turn.send(NOTIFIER, Message::Notice(answer));
+        turn.send(NOTIFIER, Message::Notice(response));
     }
 
-    fn reconcile_later(&self, turn: &mut Turn<Self>) {
+    fn schedule_reconciliation(&self, turn: &mut Turn<Self>) {
         if self.settings.reconcile > Span::ZERO {
             turn.set(ReceiverTimer::Reconcile, self.settings.reconcile);
         }
     }
 
     /// Applies committed orders whose notifications were missed.
-    fn compare(&mut self, events: &[Event], turn: &mut Turn<Self>) {
+    fn reconcile(&mut self, events: &[Event], turn: &mut Turn<Self>) {
         for event in events {
-            if !self.knows(event.transaction) && !self.desk.table().has_seen(event.transaction) {
+            if !self.is_duplicate(event.transaction) && !self.desk.table().has_seen(event.transaction) {
                 self.apply_order(*event, turn);
             }
         }
@@ -109,24 +109,24 @@ impl Role for Receiver {
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let desk = Desk::recovered(&settings.business(), RECEIVER, turn.disk());
         let receiver = Receiver { settings: *settings, desk, failures: SortedMap::new() };
-        receiver.reconcile_later(turn);
+        receiver.schedule_reconciliation(turn);
         receiver
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
-            Message::Notice(Notice::Notify { event, is_signed }) => self.notified(*event, *is_signed, turn),
-            Message::Notice(Notice::Statement { events }) => self.compare(events, turn),
+            Message::Notice(Notice::Notify { event, is_signed }) => self.on_notification(*event, *is_signed, turn),
+            Message::Notice(Notice::Statement { events }) => self.reconcile(events, turn),
             _ => {}
         }
     }
 
     fn fire(&mut self, timer: &ReceiverTimer, turn: &mut Turn<Self>) {
         match *timer {
-            ReceiverTimer::Work(transaction) => self.answer(transaction, turn),
+            ReceiverTimer::Work(transaction) => self.respond(transaction, turn),
             ReceiverTimer::Reconcile => {
                 turn.send(SENDER_NODE, Message::Notice(Notice::Query));
-                self.reconcile_later(turn);
+                self.schedule_reconciliation(turn);
             }
         }
     }
@@ -136,7 +136,7 @@ impl Role for Receiver {
         match (key, arguments) {
             ("forge", [number]) => {
                 let event = Event { transaction: Transaction(*number), order: Order { row: 0, units: 3 } };
-                self.notified(event, false, turn);
+                self.on_notification(event, false, turn);
                 true
             }
             _ => self.desk.intervene(key, arguments),

@@ -7,17 +7,17 @@ use faultline_protocol::prelude::*;
 pub enum Schedule {
     /// WeChat Pay (API v3)
     ///
-    /// WeChat Pay's result notification: 15 more attempts in 24 h 4 min.
+    /// WeChat Pay's result notification: 15 retries in 24 h 4 min.
     #[word("wechat", "微信支付（API v3）")]
     WeChatPay,
     /// WeChat Pay (API v2, its old schedule)
     ///
-    /// The same in its version 2: 9 more in some three hours.
+    /// The same in API v2: 9 retries in 3 h 4 min.
     #[word("wechat-v2", "微信支付（API v2 旧版间隔）")]
     WeChatPayV2,
     /// Alipay
     ///
-    /// Alipay's asynchronous notification: 7 more in 24 h 24 min.
+    /// Alipay's asynchronous notification: 7 retries in 24 h 24 min.
     #[word("alipay", "支付宝")]
     Alipay,
 }
@@ -72,7 +72,7 @@ impl Schedule {
         }
     }
 
-    /// Whether the status 200 alone confirms, whatever the body says.
+    /// Whether status 200 counts as success regardless of the body.
     pub fn looks_at_the_status_only(self) -> bool {
         self == Schedule::WeChatPay
     }

@@ -12,7 +12,7 @@ use faultline_components::messaging::{CLIENT, Event, SENDER, client};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// A change of the sender's table of orders.
+/// An update of the sender's order table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
     /// A committed row of the sender's order table.
@@ -84,28 +84,28 @@ impl Sender {
     }
 
     /// Handles an order, deduplicating by ID.
-    fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn on_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if self.desk.tables().has(transaction) {
             if !turn.disk().has(transaction) {
                 turn.fsync();
             }
-            self.answer(transaction, Outcome::Commit, turn);
+            self.respond(transaction, Outcome::Commit, turn);
         } else if self.desk.table().rejected.contains(&transaction) || !self.desk.allows(Operation::Message, order) {
             self.desk.write(Record::Row(Row::Rejected { transaction }), turn);
-            self.answer(transaction, Outcome::Abort, turn);
+            self.respond(transaction, Outcome::Abort, turn);
         } else {
             let row = Row::Committed { event: Event { transaction, order } };
             self.desk.write(self.desk.local(transaction, Operation::Message, order, Some(row)), turn);
-            self.answer(transaction, Outcome::Commit, turn);
-            self.hand_over(transaction, turn);
+            self.respond(transaction, Outcome::Commit, turn);
+            self.publish(transaction, turn);
         }
     }
 
-    fn answer(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    fn respond(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.send_connected(CLIENT, Message::Client(client::Message::Result { transaction, outcome }));
     }
 
-    fn hand_over(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn publish(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         let table = self.desk.table();
         if let Some(body) = table.event(transaction).filter(|_| table.to_hand_over.contains(&transaction)) {
             turn.send(BROKER, Message::Broker(Brokered::Publish { topic: TOPIC, body }));
@@ -113,7 +113,7 @@ impl Sender {
         }
     }
 
-    fn handed_over(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn on_published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         turn.cancel(Republish(transaction));
         if self.desk.table().to_hand_over.contains(&transaction) {
             self.desk.write(Record::Row(Row::HandedOver { transaction }), turn);
@@ -130,17 +130,17 @@ impl Role for Sender {
     /// Recovery: republishes every unacknowledged message.
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let sender = Sender { desk: Desk::recovered(&settings.business(), SENDER, turn.disk()) };
-        let open: Vec<Transaction> = sender.desk.table().to_hand_over().collect();
-        open.into_iter().for_each(|transaction| sender.hand_over(transaction, turn));
+        let unpublished: Vec<Transaction> = sender.desk.table().to_hand_over().collect();
+        unpublished.into_iter().for_each(|transaction| sender.publish(transaction, turn));
         sender
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
             Message::Client(client::Message::Order { transaction, order }) => {
-                self.ordered(*transaction, *order, turn);
+                self.on_order(*transaction, *order, turn);
             }
-            Message::Broker(Brokered::Published { subject }) => self.handed_over(Transaction(subject.0), turn),
+            Message::Broker(Brokered::Published { subject }) => self.on_published(Transaction(subject.0), turn),
             Message::Notice(Notice::Query) => {
                 let events: Vec<Event> = turn.disk().table.statement().collect();
                 turn.send(from, Message::Notice(Notice::Statement { events }));
@@ -150,7 +150,7 @@ impl Role for Sender {
     }
 
     fn fire(&mut self, timer: &Republish, turn: &mut Turn<Self>) {
-        self.hand_over(timer.0, turn);
+        self.publish(timer.0, turn);
     }
 
     fn face(&self, disk: &Tables<Orders>) -> Face {

@@ -16,9 +16,9 @@ pub const NOTIFIER: NodeId = NodeId(3);
 pub const RECEIVER_NODE: NodeId = NodeId(4);
 /// The only topic.
 pub const TOPIC: broker::Topic = 0;
-/// How long the sender waits for the broker before it sends again (RocketMQ: `sendMsgTimeout`).
+/// The sender's publish timeout (RocketMQ: `sendMsgTimeout`).
 pub const PUBLISH_RETRY: Span = Span::seconds(3);
-/// How long the broker waits for the notifier (Amazon SQS: visibility timeout).
+/// The broker's redelivery timeout (Amazon SQS: visibility timeout).
 const REDELIVER: Span = Span::seconds(30);
 
 settings! {
@@ -47,7 +47,7 @@ settings! {
                 "How long an attempt waits for a response before it counts as failed.",
                 "一次通知等待响应的时长，超过就算失败。",
             )
-            .source("WeChat Pay, Notes on callbacks: answer within 5 s", "微信支付《回调通知注意事项》：5 秒内响应"),
+            .source("WeChat Pay, Notes on callbacks: respond within 5 s", "微信支付《回调通知注意事项》：5 秒内响应"),
         says_success: bool = unless("answers", const { &[
             word("success", "as the sender requires", "按发送方的要求"),
             word("other", "status 200 with the body “ok”", "状态码 200，内容为 ok"),

@@ -14,8 +14,8 @@ fn run(parameters: &[(&str, &str)], faults: &[&str], until: Span) -> Run {
     Run::of(trial::scenario_with(ONLY[0], parameters, faults, until))
 }
 
-/// The gaps between the attempts of a run whose receiver never comes up, in seconds.
-fn gaps_of(schedule: &str) -> Vec<u64> {
+/// The retry intervals, in seconds, when the receiver stays down.
+fn retry_intervals(schedule: &str) -> Vec<u64> {
     let run = run(&[("schedule", schedule)], &["crash=b@1ms"], Span::seconds(200_000));
     let notified = run.trace.messages.iter().filter(|message| message.name.kind == "notify");
     let times: Vec<u64> =
@@ -23,7 +23,7 @@ fn gaps_of(schedule: &str) -> Vec<u64> {
     times.windows(2).map(|pair| pair[1] - pair[0]).collect()
 }
 
-/// A span as the published table writes it: 15s, 3m, 1h.
+/// Parses a duration of the published table: 15s, 3m, 1h.
 fn seconds(text: &str) -> u64 {
     let (number, unit) = text.split_at(text.len() - 1);
     let factor = match unit {
@@ -37,7 +37,7 @@ fn seconds(text: &str) -> u64 {
 
 /// Runs reproduce the published schedules (`tests/vectors/retry_schedules.csv`).
 #[test]
-fn the_published_schedules_are_kept_to_the_second() {
+fn retries_match_the_published_schedules() {
     let table = include_str!("../../../../tests/vectors/retry_schedules.csv");
     let mut compared = 0;
     for line in table.lines().skip(1) {
@@ -56,21 +56,21 @@ fn the_published_schedules_are_kept_to_the_second() {
             "WeChat Pay notify (old v2)" => ("wechat-v2", 3 * 3_600 + 4 * 60),
             _ => ("alipay", 24 * 3_600 + 24 * 60),
         };
-        assert_eq!(gaps_of(schedule), published, "{system}");
+        assert_eq!(retry_intervals(schedule), published, "{system}");
         assert_eq!(published.iter().sum::<u64>(), total, "{system}");
         compared += 1;
     }
     assert_eq!(compared, 3);
 }
 
-/// WeChat Pay's API v3 looks at the status only; its API v2 and Alipay at the body.
+/// WeChat Pay's API v3 checks only the status; its API v2 and Alipay check the body.
 #[test]
 fn the_success_response_depends_on_the_provider() {
-    let attempts = |schedule, answers| {
-        let run = run(&[("schedule", schedule), ("answers", answers)], &[], Span::seconds(200_000));
+    let attempts = |schedule, response| {
+        let run = run(&[("schedule", schedule), ("answers", response)], &[], Span::seconds(200_000));
         trial::count(&run, "notify")
     };
-    for (schedule, answers, notified) in [
+    for (schedule, response, notified) in [
         ("wechat", "success", 1),
         ("wechat", "other", 1),
         ("wechat-v2", "success", 1),
@@ -78,18 +78,18 @@ fn the_success_response_depends_on_the_provider() {
         ("alipay", "success", 1),
         ("alipay", "other", 8),
     ] {
-        assert_eq!(attempts(schedule, answers), notified, "{schedule}, {answers}");
+        assert_eq!(attempts(schedule, response), notified, "{schedule}, {response}");
     }
 }
 
 #[test]
 fn the_sender_does_not_wait_for_the_receiver() {
-    let answered_at = |faults: &[&str]| {
+    let responded_at = |faults: &[&str]| {
         let run = run(&[], faults, Span::seconds(10));
-        let result = run.trace.messages.iter().find(|message| message.name.kind == "result").expect("an answer");
+        let result = run.trace.messages.iter().find(|message| message.name.kind == "result").expect("a response");
         run.trace.steps[result.sent as usize].at
     };
-    assert_eq!(answered_at(&[]), answered_at(&["crash=b@500us", "crash=n@500us", "crash=mq@500us"]));
+    assert_eq!(responded_at(&[]), responded_at(&["crash=b@500us", "crash=n@500us", "crash=mq@500us"]));
 }
 
 fn any_fault() -> impl Strategy<Value = String> {
@@ -121,16 +121,16 @@ proptest! {
 }
 
 #[test]
-fn the_search_finds_every_anomaly_and_nothing_without_a_mistake() {
-    let safety = |mistake, property, faults, at_most| {
-        trial::search(ONLY, &format!("1/notify?{mistake}until=40s"), property, faults, at_most)
+fn fault_search_finds_violations_only_in_unsafe_configurations() {
+    let safety = |mistake, property, faults, max_faults| {
+        trial::search(ONLY, &format!("1/notify?{mistake}until=40s"), property, faults, max_faults)
     };
-    for (mistake, property, faults, needed) in [
+    for (mistake, property, faults, min_faults) in [
         ("mistake=memory-queue&", messaging::IN_HANDS, "crash", 1),
         ("mistake=no-number&", flexible::NO_EFFECT_TWICE, "drop", 1),
     ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(needed), "{mistake}");
+        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
     }
-    assert_eq!(safety("", "", "crash,restart", 1), None, "nothing is lost or doubled by crashes");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "nothing is lost or doubled by the network");
+    assert_eq!(safety("", "", "crash,restart", 1), None, "crashes cause no loss or duplicates");
+    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
 }

@@ -50,7 +50,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let in_hands = |transaction| in_hands(world, nodes(), transaction);
     let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
     let card = receiver_card(business, payments, &committed, world);
-    cards.push(match overtaking(&stock.books, payments).filter(|_| card.alert.is_none()) {
+    cards.push(match find_reordering(&stock.books, payments).filter(|_| card.alert.is_none()) {
         Some((Transaction(later), Transaction(earlier))) => {
             let detail = say!("order {later} before order {earlier}", "订单 {later} 先于订单 {earlier}");
             flagged(card, Text::new("Out of order", "乱序"), detail)
@@ -61,18 +61,18 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
 }
 
 fn outbox_card(settings: &Settings, sender: Option<&Sender>, disk: &Tables<Outbox>) -> Card {
-    let with =
+    let with_status =
         |status| disk.table.rows().filter(move |(_, row)| row.status == status).map(|(_, row)| row.event.transaction);
     let in_memory = disk.books.last().map(|posting| posting.transaction);
     let in_memory = in_memory.filter(|order| sender.is_some_and(|sender| sender.will_send(*order)));
-    let unsent = with(Status::New).next().or(in_memory);
+    let unsent = with_status(Status::New).next().or(in_memory);
     let card = sender_card(settings.business(), &disk.books, unsent, disk.table.is_rejected(Transaction(1)));
     if matches!(settings.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit) {
         return card.field(Text::new("outbox", "消息表"), Text::new("not used", "未使用"));
     }
-    let card = card.optional(Text::new("outbox", "消息表"), listed(&mut with(Status::New)));
+    let card = card.optional(Text::new("outbox", "消息表"), listed(&mut with_status(Status::New)));
     match settings.calls_back() {
-        true => card.optional(Text::new("unconfirmed", "待回执"), listed(&mut with(Status::Sent))),
+        true => card.optional(Text::new("unconfirmed", "待回执"), listed(&mut with_status(Status::Sent))),
         false => card,
     }
 }
@@ -85,7 +85,7 @@ fn is_blocked(log: &Log<Event>) -> bool {
 }
 
 /// The order that the receiver applied last, and an earlier one for the same product that it has not applied.
-fn overtaking(stock: &Books, payments: &Tables<Inbox>) -> Option<(Transaction, Transaction)> {
+fn find_reordering(stock: &Books, payments: &Tables<Inbox>) -> Option<(Transaction, Transaction)> {
     let row = |posting: &Posting| posting.written.map(|written| written.change.row);
     let last = payments.books.last()?;
     let mut earlier = None;

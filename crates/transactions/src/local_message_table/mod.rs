@@ -13,8 +13,8 @@
 //! back. Other failures are deliberate [mistakes](settings::Mistake).
 //!
 //! **Where to read.** [`sender`], [`relay`], and the receiver, which is shared:
-//! [`parts::messaging::consumer`](faultline_components::messaging::consumer). Then [`settings`] for what can be
-//! varied.
+//! [`parts::messaging::consumer`](faultline_components::messaging::consumer). Then [`settings`] for the
+//! parameters.
 //!
 //! **Sources.** D. Pritchett, *BASE: An ACID Alternative*, ACM Queue 2008. · C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3: transactional outbox, polling publisher, transaction log tailing. · Debezium documentation, *Outbox
@@ -149,13 +149,13 @@ impl Definition for LocalMessageTable {
 }
 
 fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
-    let over = outbox.over().map(|(event, well)| Letter {
+    let finished = outbox.over().map(|(event, is_applied)| Letter {
         name: event.transaction.to_string(),
-        state: match well {
+        state: match is_applied {
             true => Text::new("done", "已完成"),
             false => Text::new("refused, needs manual handling", "被拒绝，待人工处理"),
         },
-        mood: Mood::Decided(if well { Outcome::Commit } else { Outcome::Abort }),
+        mood: Mood::Decided(if is_applied { Outcome::Commit } else { Outcome::Abort }),
     });
     let rows = outbox.rows().map(|(_, row)| Letter {
         name: row.event.transaction.to_string(),
@@ -168,14 +168,15 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
             Status::Sent => Mood::Waiting,
         },
     });
-    Mailbox { node: SENDER_NODE, name: Text::new("Outbox", "消息表"), letters: over.chain(rows).collect() }
+    Mailbox { node: SENDER_NODE, name: Text::new("Outbox", "消息表"), letters: finished.chain(rows).collect() }
 }
 
 /// Whether a live node or a disk holds the order's message, for delivery or manual handling.
 fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transaction: Transaction) -> bool {
     nodes.any(|node| {
         if let Some((sender, disk)) = look.node::<Sender>(node) {
-            sender.is_some_and(|sender| sender.will_send(transaction)) || waits_in(&disk.table, transaction, sender)
+            sender.is_some_and(|sender| sender.will_send(transaction))
+                || is_retained_in(&disk.table, transaction, sender)
         } else if let Some((relay, _)) = look.node::<Relay>(node) {
             relay.is_some_and(|relay| relay.has(transaction))
         } else if let Some((server, disk)) = look.node::<Broker>(node) {
@@ -190,9 +191,9 @@ fn in_hands(look: &impl Look, mut nodes: impl Iterator<Item = NodeId>, transacti
 }
 
 /// Whether an outbox row will be sent, resent or handled manually. A crashed sender resumes it on restart.
-fn waits_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sender>) -> bool {
-    let passed_over = |row| sender.is_some_and(|sender| sender.passes_over(outbox, row));
-    outbox.is_refused(transaction) || outbox.row_of(transaction).is_some_and(|(row, _)| !passed_over(row))
+fn is_retained_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sender>) -> bool {
+    let is_skipped = |row| sender.is_some_and(|sender| sender.passes_over(outbox, row));
+    outbox.is_refused(transaction) || outbox.row_of(transaction).is_some_and(|(row, _)| !is_skipped(row))
 }
 
 impl flexible::Probe for LocalMessageTable {

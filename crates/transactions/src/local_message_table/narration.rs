@@ -96,8 +96,8 @@ impl Narrator<'_> {
             Message::Broker(Brokered::Deliver { body, .. }) => shared::arrives::<Message>(self.moment, *body),
             Message::Broker(Brokered::Published { subject }) => {
                 let transaction = Transaction(subject.0);
-                let has_it = self.moment.ran::<Relay>().is_some_and(|(relay, _)| relay.has(transaction));
-                Some(match has_it {
+                let is_in_flight = self.moment.ran::<Relay>().is_some_and(|(relay, _)| relay.has(transaction));
+                Some(match is_in_flight {
                     true => say!(
                         "The broker has persisted order {transaction:#}, so {here} now marks the row as sent",
                         "订单 {transaction:#} 的消息已在消息队列落盘，{here:#}这时才把该行标记为已发送",
@@ -109,7 +109,7 @@ impl Narrator<'_> {
                 })
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
-            Message::Receiver(message) => self.told(*message),
+            Message::Receiver(message) => self.direct_message(*message),
             Message::Table(message) => self.table(from, message),
         }
     }
@@ -118,8 +118,8 @@ impl Narrator<'_> {
         let here = self.here;
         match message {
             client::Message::Order { transaction, order } => {
-                let what = Business::describe(order);
-                let (en, zh) = (what.en, what.zh);
+                let description = Business::describe(order);
+                let (en, zh) = (description.en, description.zh);
                 let known = self.sender_before().is_some_and(|sender| {
                     sender.desk().tables().has(transaction) || sender.desk().table().is_rejected(transaction)
                 });
@@ -158,7 +158,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn told(&self, message: consumer::Message) -> Option<Text> {
+    fn direct_message(&self, message: consumer::Message) -> Option<Text> {
         let here = self.here;
         match message {
             consumer::Message::Notify { event } => shared::arrives::<Message>(self.moment, event),
@@ -334,8 +334,8 @@ impl Narrator<'_> {
                 )
             });
         }
-        if let (Some((Some(was), _)), Some((None, _))) = (look::<Relay>(before), look::<Relay>(after)) {
-            return Some(match was.is_idle() {
+        if let (Some((Some(state_before), _)), Some((None, _))) = (look::<Relay>(before), look::<Relay>(after)) {
+            return Some(match state_before.is_idle() {
                 true => say!(
                     "{here} crashes with nothing in flight; pending messages are in the outbox",
                     "{here:#}宕机，没有正在发送的消息；待发送的都在消息表里",

@@ -72,7 +72,7 @@ pub struct Outbox {
 
 impl Outbox {
     /// The number of finished rows retained.
-    const KEPT: usize = 16;
+    const RETAINED: usize = 16;
 
     /// The next row ID.
     pub fn next(&self) -> RowId {
@@ -110,11 +110,11 @@ impl Outbox {
         self.rejected.contains(transaction.0)
     }
 
-    fn end(&mut self, id: RowId, well: bool) {
+    fn finish(&mut self, id: RowId, is_applied: bool) {
         if let Some(row) = self.rows.remove(&id) {
             self.by_order.remove(&row.event.transaction);
-            self.over.push_back((row.event, well));
-            if self.over.len() > Self::KEPT {
+            self.over.push_back((row.event, is_applied));
+            if self.over.len() > Self::RETAINED {
                 self.over.pop_front();
             }
         }
@@ -135,7 +135,7 @@ impl Durable for Outbox {
                 self.position = self.position.max(row);
                 match self.rows.get_mut(&row) {
                     Some(sent) if kept => sent.status = Status::Sent,
-                    _ => self.end(row, true),
+                    _ => self.finish(row, true),
                 }
             }
             Change::Again { row, .. } => {
@@ -143,10 +143,10 @@ impl Durable for Outbox {
                     row.status = Status::New;
                 }
             }
-            Change::Done { row, .. } => self.end(row, true),
+            Change::Done { row, .. } => self.finish(row, true),
             Change::Refused { row, transaction } => {
                 self.refused.insert(transaction.0);
-                self.end(row, false);
+                self.finish(row, false);
             }
             Change::Rejected { transaction } => {
                 self.rejected.insert(transaction.0);
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_goes_from_new_to_sent_to_done_and_may_have_to_be_sent_again() {
+    fn a_sent_row_can_be_resent_until_it_is_done() {
         let (mut outbox, row, transaction) = (Outbox::default(), RowId(0), Transaction(1));
         let status = |outbox: &Outbox| outbox.row_of(transaction).map(|(_, row)| row.status);
         outbox.apply(&Change::Insert { row, event: event(1) });

@@ -48,12 +48,12 @@ struct InOrder {
 
 impl InOrder {
     /// Drops the orders that the receiver skipped: applying them later is a reordering.
-    fn done(&mut self, row: RowNumber, transaction: Transaction) -> Option<Transaction> {
+    fn record_applied(&mut self, row: RowNumber, transaction: Transaction) -> Option<Transaction> {
         let waiting = self.committed.get_mut(&row)?;
-        let place = waiting.iter().position(|waits| *waits == transaction)?;
-        let passed_over = waiting.first().copied().filter(|first| *first != transaction);
-        waiting.drain(..=place);
-        passed_over
+        let index = waiting.iter().position(|pending| *pending == transaction)?;
+        let skipped = waiting.first().copied().filter(|first| *first != transaction);
+        waiting.drain(..=index);
+        skipped
     }
 
     fn judge(&mut self, view: &View) -> Judgement {
@@ -61,7 +61,7 @@ impl InOrder {
             let Some(row) = written.map(|written| written.change.row) else { continue };
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
-            } else if let Some(first) = self.done(row, transaction) {
+            } else if let Some(first) = self.record_applied(row, transaction) {
                 let (product, first) = (row + 1, first.0);
                 return Judgement::Broken(say!(
                     "Payments applied order {transaction:#} before order {first}, which Stock committed first for product {product}",
@@ -75,8 +75,8 @@ impl InOrder {
 
 fn outbox_empty() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
-        let changes = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Start);
-        if outstanding.has_begun() && (!changes || view.step.node != SENDER_NODE) {
+        let may_have_changed = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Start);
+        if outstanding.has_begun() && (!may_have_changed || view.step.node != SENDER_NODE) {
             return Judgement::Unchanged;
         }
         let row = view.node::<Sender>(SENDER_NODE).and_then(|(_, disk)| disk.table.rows().next());

@@ -42,7 +42,7 @@ impl Relay {
     }
 
     /// Polls the outbox unless messages are still in flight, and schedules the next poll.
-    fn look(&self, turn: &mut Turn<Self>) {
+    fn fetch_rows(&self, turn: &mut Turn<Self>) {
         match self.settings.relaying {
             Relaying::Polling => {
                 if self.is_idle() {
@@ -54,8 +54,8 @@ impl Relay {
         }
     }
 
-    /// Sends a batch. Rows are marked after the broker's acknowledgement, or immediately with direct calls.
-    fn take(&mut self, row: RowId, event: Event, turn: &mut Turn<Self>) {
+    /// Sends a row and marks it after the broker's acknowledgement, or immediately with direct calls.
+    fn relay_row(&mut self, row: RowId, event: Event, turn: &mut Turn<Self>) {
         let transaction = event.transaction;
         match (self.settings.transport, self.settings.mistake) {
             (_, Mistake::MarkBeforeSend) => {
@@ -98,22 +98,22 @@ impl Relay {
     }
 
     /// Polls again immediately after a full batch.
-    fn go_on(&mut self, turn: &mut Turn<Self>) {
+    fn poll_if_more(&mut self, turn: &mut Turn<Self>) {
         if self.is_idle() && std::mem::take(&mut self.may_be_more) {
-            self.look(turn);
+            self.fetch_rows(turn);
         }
     }
 
     /// Handles a marked row, which matters only if it was marked before sending.
-    fn marked(&mut self, row: RowId, turn: &mut Turn<Self>) {
+    fn on_marked(&mut self, row: RowId, turn: &mut Turn<Self>) {
         if let Some(event) = self.marking.remove(&row) {
             self.send(event, turn);
-            self.go_on(turn);
+            self.poll_if_more(turn);
         }
     }
 
     /// Handles the broker's acknowledgement: marks the row and sends the next.
-    fn published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn on_published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some((row, event)) = self.row_of(transaction).and_then(|row| Some((row, self.in_hand.remove(&row)?)))
         else {
             return;
@@ -123,7 +123,7 @@ impl Relay {
         if let Some((next, _)) = self.first_of(event.key()) {
             self.send_if_first(next, turn);
         }
-        self.go_on(turn);
+        self.poll_if_more(turn);
     }
 }
 
@@ -136,21 +136,21 @@ impl Role for Relay {
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let relay =
             Relay { settings: *settings, in_hand: SortedMap::new(), marking: SortedMap::new(), may_be_more: false };
-        relay.look(turn);
+        relay.fetch_rows(turn);
         relay
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
             Message::Table(Table::Rows { rows }) => {
-                rows.iter().for_each(|(row, event)| self.take(*row, *event, turn));
+                rows.iter().for_each(|(row, event)| self.relay_row(*row, *event, turn));
                 let is_full = rows.len() as u32 >= self.settings.batch;
                 self.may_be_more = is_full && self.settings.relaying == Relaying::Polling;
-                self.go_on(turn);
+                self.poll_if_more(turn);
             }
-            Message::Table(Table::Marked { row, .. }) => self.marked(*row, turn),
+            Message::Table(Table::Marked { row, .. }) => self.on_marked(*row, turn),
             Message::Broker(broker::message::Message::Published { subject }) => {
-                self.published(Transaction(subject.0), turn);
+                self.on_published(Transaction(subject.0), turn);
             }
             _ => {}
         }
@@ -158,7 +158,7 @@ impl Role for Relay {
 
     fn fire(&mut self, timer: &RelayTimer, turn: &mut Turn<Self>) {
         match *timer {
-            RelayTimer::Interval => self.look(turn),
+            RelayTimer::Interval => self.fetch_rows(turn),
             RelayTimer::Republish(transaction) => {
                 if let Some(row) = self.row_of(transaction) {
                     self.send_if_first(row, turn);

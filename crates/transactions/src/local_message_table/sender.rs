@@ -54,22 +54,22 @@ impl Sender {
 
     /// Whether the order's local transaction is open or waiting for its product's row lock.
     pub fn is_at_work_on(&self, transaction: Transaction) -> bool {
-        self.open.contains_key(&transaction) || self.waiting.iter().any(|(waits, _)| *waits == transaction)
+        self.open.contains_key(&transaction) || self.waiting.iter().any(|(queued, _)| *queued == transaction)
     }
 
-    fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn on_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if self.is_at_work_on(transaction) {
             return;
         }
-        let remembers = self.settings.mistake != Mistake::ForgetsOrders;
-        if self.desk.tables().has(transaction) && remembers {
+        let deduplicates = self.settings.mistake != Mistake::ForgetsOrders;
+        if self.desk.tables().has(transaction) && deduplicates {
             if !turn.disk().has(transaction) {
                 turn.fsync();
             }
-            self.answer(transaction, Outcome::Commit, turn);
+            self.respond(transaction, Outcome::Commit, turn);
         } else if self.desk.table().is_rejected(transaction) {
             turn.fsync();
-            self.answer(transaction, Outcome::Abort, turn);
+            self.respond(transaction, Outcome::Abort, turn);
         } else {
             self.begin(transaction, order, turn);
         }
@@ -90,8 +90,8 @@ impl Sender {
         match self.settings.work.as_micros() {
             0 => self.finish(transaction, turn),
             work => {
-                let drawn = turn.draw("work", &[u64::from(transaction.0)]) % (2 * work + 1);
-                turn.set(SenderTimer::Work(transaction), Span::micros(drawn));
+                let duration = turn.draw("work", &[u64::from(transaction.0)]) % (2 * work + 1);
+                turn.set(SenderTimer::Work(transaction), Span::micros(duration));
             }
         }
     }
@@ -99,43 +99,43 @@ impl Sender {
     /// Commits the deduction and the message in one record if there is stock, and only then responds.
     fn finish(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(Open { order, row }) = self.open.remove(&transaction) else { return };
-        self.end(transaction, order, row, turn);
-        if let Some(place) = self.waiting.iter().position(|(_, waits)| waits.row == order.row) {
-            let (next, order) = self.waiting.remove(place);
+        self.commit_or_reject(transaction, order, row, turn);
+        if let Some(index) = self.waiting.iter().position(|(_, queued)| queued.row == order.row) {
+            let (next, order) = self.waiting.remove(index);
             self.begin(next, order, turn);
         }
     }
 
-    fn end(&mut self, transaction: Transaction, order: Order, row: RowId, turn: &mut Turn<Self>) {
+    fn commit_or_reject(&mut self, transaction: Transaction, order: Order, row: RowId, turn: &mut Turn<Self>) {
         if !self.desk.allows(Operation::Message, order) {
             self.desk.write(Record::Row(Change::Rejected { transaction }), turn);
-            self.answer(transaction, Outcome::Abort, turn);
+            self.respond(transaction, Outcome::Abort, turn);
             return;
         }
         let event = Event { transaction, order };
-        let has_table = !matches!(self.settings.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit);
-        let insert = has_table.then_some(Change::Insert { row, event });
+        let has_outbox = !matches!(self.settings.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit);
+        let insert = has_outbox.then_some(Change::Insert { row, event });
         self.desk.write(self.desk.local(transaction, Operation::Message, order, insert), turn);
-        self.answer(transaction, Outcome::Commit, turn);
+        self.respond(transaction, Outcome::Commit, turn);
         if self.settings.mistake == Mistake::SendAfterCommit {
             self.publish_from_memory(event, turn);
         }
-        if let Some(relay) = self.capturing.filter(|_| has_table) {
+        if let Some(relay) = self.capturing.filter(|_| has_outbox) {
             turn.send_connected(relay, Message::Table(Table::Rows { rows: vec![(row, event)] }));
         }
     }
 
-    fn answer(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    fn respond(&self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.send_connected(CLIENT, Message::Client(client::Message::Result { transaction, outcome }));
     }
 
     /// The dual-write mistake: the message is only in memory, outside the transaction.
     fn publish_from_memory(&mut self, event: Event, turn: &mut Turn<Self>) {
         self.unsent.insert(event.transaction, event);
-        self.publish_again(event.transaction, turn);
+        self.publish_unsent(event.transaction, turn);
     }
 
-    fn publish_again(&self, transaction: Transaction, turn: &mut Turn<Self>) {
+    fn publish_unsent(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(event) = self.unsent.get(&transaction) {
             turn.send(self.settings.next_hop(), self.settings.forward(*event));
             turn.set(SenderTimer::Republish(transaction), self.settings.publish_retry);
@@ -146,14 +146,14 @@ impl Sender {
     fn sendable(&self, committed: &Outbox) -> Vec<(RowId, Event)> {
         let table = self.desk.table();
         let is_new = |transaction| table.row_of(transaction).is_some_and(|(_, row)| row.status == Status::New);
-        let is_taken = |id: RowId, row: &Row| {
+        let is_sendable = |id: RowId, row: &Row| {
             is_new(row.event.transaction) && !self.passes_over(table, id) && !self.locked.contains_key(&id)
         };
-        let rows = committed.rows().filter(|(id, row)| is_taken(*id, row));
+        let rows = committed.rows().filter(|(id, row)| is_sendable(*id, row));
         rows.map(|(id, row)| (id, row.event)).take(self.settings.batch as usize).collect()
     }
 
-    fn polled(&mut self, relay: NodeId, turn: &mut Turn<Self>) {
+    fn on_poll(&mut self, relay: NodeId, turn: &mut Turn<Self>) {
         self.unlock(relay);
         let rows = self.sendable(&turn.disk().table);
         if self.settings.locks_rows {
@@ -163,7 +163,7 @@ impl Sender {
     }
 
     /// A new CDC subscriber first receives all pending rows.
-    fn captured(&mut self, relay: NodeId, turn: &mut Turn<Self>) {
+    fn on_subscribe(&mut self, relay: NodeId, turn: &mut Turn<Self>) {
         self.capturing = Some(relay);
         for row in self.sendable(&turn.disk().table) {
             turn.send_connected(relay, Message::Table(Table::Rows { rows: vec![row] }));
@@ -187,7 +187,7 @@ impl Sender {
     }
 
     /// Handles the receiver's callback.
-    fn heard(&mut self, transaction: Transaction, refused: bool, turn: &mut Turn<Self>) {
+    fn on_callback(&mut self, transaction: Transaction, refused: bool, turn: &mut Turn<Self>) {
         turn.cancel(SenderTimer::Rescan(transaction));
         let Some((row, _)) = self.desk.table().row_of(transaction) else { return };
         self.locked.remove(&row);
@@ -235,12 +235,14 @@ impl Role for Sender {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Client(client::Message::Order { transaction, order }) => self.ordered(transaction, order, turn),
-            Message::Table(Table::Poll) => self.polled(from, turn),
-            Message::Table(Table::Capture) if self.settings.relaying == Relaying::Capture => self.captured(from, turn),
+            Message::Client(client::Message::Order { transaction, order }) => self.on_order(transaction, order, turn),
+            Message::Table(Table::Poll) => self.on_poll(from, turn),
+            Message::Table(Table::Capture) if self.settings.relaying == Relaying::Capture => {
+                self.on_subscribe(from, turn)
+            }
             Message::Table(Table::MarkSent { row, transaction }) => self.mark_sent(from, row, transaction, turn),
-            Message::Receiver(consumer::Message::Done { transaction }) => self.heard(transaction, false, turn),
-            Message::Receiver(consumer::Message::Refused { transaction }) => self.heard(transaction, true, turn),
+            Message::Receiver(consumer::Message::Done { transaction }) => self.on_callback(transaction, false, turn),
+            Message::Receiver(consumer::Message::Refused { transaction }) => self.on_callback(transaction, true, turn),
             Message::Broker(broker::message::Message::Published { subject }) => {
                 let transaction = Transaction(subject.0);
                 self.unsent.remove(&transaction);
@@ -254,7 +256,7 @@ impl Role for Sender {
         match *timer {
             SenderTimer::Work(transaction) => self.finish(transaction, turn),
             SenderTimer::Rescan(transaction) => self.rescan(transaction, turn),
-            SenderTimer::Republish(transaction) => self.publish_again(transaction, turn),
+            SenderTimer::Republish(transaction) => self.publish_unsent(transaction, turn),
         }
     }
 

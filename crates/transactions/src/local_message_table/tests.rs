@@ -36,7 +36,7 @@ fn cdc_publishes_immediately_and_polling_waits_for_the_interval() {
 }
 
 #[test]
-fn a_message_that_is_lost_is_not_overtaken_by_the_next_of_its_product() {
+fn a_dropped_message_does_not_break_per_key_order() {
     let parameters = [("orders", "3"), ("at-once", "3"), ("rows", "1")];
     let run = run(&parameters, &["drop=r1:publish.1:mq", "drop=r1:publish.1:mq*2"], Span::seconds(12));
     assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
@@ -91,19 +91,19 @@ proptest! {
             faults.iter().map(String::as_str).chain(restarts).filter(has_broker).collect();
         let run = trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60));
         for judged in &run.verdicts {
-            let claimed = judged.property.id != properties::IN_ORDER.id || transport == "broker";
-            prop_assert!(!claimed || judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
+            let must_hold = judged.property.id != properties::IN_ORDER.id || transport == "broker";
+            prop_assert!(!must_hold || judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
         }
     }
 }
 
 #[test]
-fn the_search_finds_every_anomaly_and_nothing_without_a_mistake() {
-    let safety = |mistake, property, faults, at_most| {
+fn fault_search_finds_violations_only_in_unsafe_configurations() {
+    let safety = |mistake, property, faults, max_faults| {
         let link = format!("1/outbox?{mistake}until=4s&redeliver=1s");
-        trial::search(ONLY, &link, property, faults, at_most)
+        trial::search(ONLY, &link, property, faults, max_faults)
     };
-    for (mistake, property, faults, needed) in [
+    for (mistake, property, faults, min_faults) in [
         ("mistake=send-after-commit&", messaging::IN_HANDS, "crash", 1),
         ("mistake=mark-before-send&callback=off&", messaging::IN_HANDS, "crash", 1),
         ("mistake=no-inbox&", flexible::NO_EFFECT_TWICE, "twice", 1),
@@ -111,8 +111,8 @@ fn the_search_finds_every_anomaly_and_nothing_without_a_mistake() {
         ("mistake=inbox-before-effect&", messaging::IN_HANDS, "crash,restart", 2),
         ("mistake=acknowledge-first&callback=off&", messaging::IN_HANDS, "crash", 1),
     ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(needed), "{mistake}");
+        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
     }
-    assert_eq!(safety("", "", "crash,restart", 2), None, "nothing is lost or doubled by crashes");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "nothing is lost or doubled by the network");
+    assert_eq!(safety("", "", "crash,restart", 2), None, "crashes cause no loss or duplicates");
+    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
 }

@@ -13,7 +13,7 @@
 //! message is parked. A tombstone on the transaction's unique key makes rollback safe. Answering from memory is wrong,
 //! because any instance can be asked. Messages can be duplicated, and the receiver can't roll back the sender.
 //!
-//! **Where to read.** [`producer`], its database [`store`], and the broker's side of it,
+//! **Where to read.** [`producer`], its database [`store`], and the broker's half-message handling,
 //! [`parts::broker::halves`](faultline_components::broker::halves). Then [`settings`].
 //!
 //! **Sources.** Apache RocketMQ, documentation, *Transaction Message*; source of `TransactionalMessageServiceImpl`,

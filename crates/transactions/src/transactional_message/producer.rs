@@ -19,7 +19,7 @@ struct UnderWay {
     order: Order,
     /// The number of times its half message was sent.
     sends: u8,
-    /// The half messages that were acknowledged. With the first, the local transaction begins.
+    /// Acknowledged half messages. The first one starts the local transaction.
     halves: Vec<Offset>,
     executing: bool,
 }
@@ -37,7 +37,7 @@ pub struct Producer {
 impl Producer {
     /// Whether the producer will send commit once it learns that the order has committed.
     pub fn will_commit(&self, transaction: Transaction) -> bool {
-        self.under_way.get(&transaction).is_some_and(|under_way| under_way.executing && !under_way.halves.is_empty())
+        self.under_way.get(&transaction).is_some_and(|pending| pending.executing && !pending.halves.is_empty())
     }
 
     /// Whether any order is in progress.
@@ -55,22 +55,22 @@ impl Producer {
         self.under_way.keys().copied()
     }
 
-    fn ordered(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
+    fn on_order(&mut self, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if !self.under_way.contains_key(&transaction) {
-            let fresh = UnderWay { order, sends: 0, halves: Vec::new(), executing: false };
-            self.under_way.insert(transaction, fresh);
+            let pending = UnderWay { order, sends: 0, halves: Vec::new(), executing: false };
+            self.under_way.insert(transaction, pending);
             self.send_half(transaction, turn);
         }
     }
 
     /// Sends the half message, with retries. The local transaction must not begin without it.
     fn send_half(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(under_way) = self.under_way.get_mut(&transaction).filter(|under_way| !under_way.executing) else {
+        let Some(pending) = self.under_way.get_mut(&transaction).filter(|pending| !pending.executing) else {
             return;
         };
-        if under_way.sends < 1 + BROKER_RETRIES {
-            under_way.sends += 1;
-            let body = Event { transaction, order: under_way.order };
+        if pending.sends < 1 + BROKER_RETRIES {
+            pending.sends += 1;
+            let body = Event { transaction, order: pending.order };
             turn.send(self.settings.broker_node(), Message::Broker(Brokered::Half { topic: TOPIC, body }));
             turn.set(ProducerTimer::SendTimeout(transaction), SEND_TIMEOUT);
         } else if self.settings.mistake == Mistake::RunsAnyway {
@@ -81,45 +81,45 @@ impl Producer {
         }
     }
 
-    fn half_stored(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
+    fn on_half_stored(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
         turn.cancel(ProducerTimer::SendTimeout(transaction));
-        let Some(under_way) = self.under_way.get_mut(&transaction) else { return };
-        under_way.halves.push(half);
+        let Some(pending) = self.under_way.get_mut(&transaction) else { return };
+        pending.halves.push(half);
         if self.settings.mistake == Mistake::CommitsFirst {
-            self.end(transaction, half, Some(Outcome::Commit), turn);
+            self.send_outcome(transaction, half, Some(Outcome::Commit), turn);
         }
         self.execute(transaction, turn);
     }
 
     fn execute(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(under_way) = self.under_way.get_mut(&transaction) else { return };
-        if !std::mem::replace(&mut under_way.executing, true) {
-            let execute = Database::Execute { transaction, order: under_way.order };
+        let Some(pending) = self.under_way.get_mut(&transaction) else { return };
+        if !std::mem::replace(&mut pending.executing, true) {
+            let execute = Database::Execute { transaction, order: pending.order };
             turn.send_connected(self.settings.database_node(), Message::Database(execute));
         }
     }
 
     /// Sends the local transaction's outcome to the broker, once, and to the client.
-    fn executed(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
-        let Some(under_way) = self.under_way.remove(&transaction) else { return };
+    fn on_executed(&mut self, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+        let Some(pending) = self.under_way.remove(&transaction) else { return };
         self.ended.insert(transaction, outcome);
-        for half in under_way.halves {
-            self.end(transaction, half, Some(outcome), turn);
+        for half in pending.halves {
+            self.send_outcome(transaction, half, Some(outcome), turn);
         }
         turn.send_connected(CLIENT, Message::Client(client::Message::Result { transaction, outcome }));
     }
 
-    fn end(&self, transaction: Transaction, half: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
+    fn send_outcome(&self, transaction: Transaction, half: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
         let end = Brokered::End { subject: transaction.subject(), half, outcome };
         turn.send(self.settings.broker_node(), Message::Broker(end));
     }
 
     /// Handles a check-back, possibly for another producer's transaction.
-    fn asked(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
+    fn on_check_back(&mut self, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
         if self.settings.mistake == Mistake::FromMemory {
             let known = self.ended.get(&transaction).copied();
             let unknown = if self.has(transaction) { None } else { Some(Outcome::Abort) };
-            self.end(transaction, half, known.or(unknown), turn);
+            self.send_outcome(transaction, half, known.or(unknown), turn);
         } else {
             let query = Message::Database(Database::Query { transaction, half });
             turn.send_connected(self.settings.database_node(), query);
@@ -127,27 +127,27 @@ impl Producer {
     }
 
     /// Answers a check-back from the database's response. A missing row is inconclusive.
-    fn standing(&self, transaction: Transaction, half: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
-        let absent = match self.settings.mistake {
+    fn on_status(&self, transaction: Transaction, half: Offset, outcome: Option<Outcome>, turn: &mut Turn<Self>) {
+        let if_missing = match self.settings.mistake {
             Mistake::AbsentRollsBack => Some(Outcome::Abort),
             _ => None,
         };
-        self.end(transaction, half, outcome.or(absent), turn);
+        self.send_outcome(transaction, half, outcome.or(if_missing), turn);
     }
 
     /// The database has disconnected, so pending outcomes are unknown.
-    fn database_is_gone(&mut self, turn: &mut Turn<Self>) {
-        let executing = |under_way: &UnderWay| under_way.executing;
-        let lost: Vec<(Transaction, UnderWay)> = self
+    fn on_database_disconnected(&mut self, turn: &mut Turn<Self>) {
+        let executing = |pending: &UnderWay| pending.executing;
+        let in_doubt: Vec<(Transaction, UnderWay)> = self
             .under_way
             .iter()
-            .filter(|(_, under_way)| executing(under_way))
-            .map(|(transaction, under_way)| (*transaction, under_way.clone()))
+            .filter(|(_, pending)| executing(pending))
+            .map(|(transaction, pending)| (*transaction, pending.clone()))
             .collect();
-        for (transaction, under_way) in lost {
+        for (transaction, pending) in in_doubt {
             self.under_way.remove(&transaction);
-            for half in under_way.halves {
-                self.end(transaction, half, None, turn);
+            for half in pending.halves {
+                self.send_outcome(transaction, half, None, turn);
             }
         }
     }
@@ -166,14 +166,16 @@ impl Role for Producer {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Client(client::Message::Order { transaction, order }) => self.ordered(transaction, order, turn),
+            Message::Client(client::Message::Order { transaction, order }) => self.on_order(transaction, order, turn),
             Message::Broker(Brokered::HalfStored { subject, half }) => {
-                self.half_stored(Transaction(subject.0), half, turn);
+                self.on_half_stored(Transaction(subject.0), half, turn);
             }
-            Message::Broker(Brokered::CheckBack { half, body }) => self.asked(body.transaction, half, turn),
-            Message::Database(Database::Executed { transaction, outcome }) => self.executed(transaction, outcome, turn),
+            Message::Broker(Brokered::CheckBack { half, body }) => self.on_check_back(body.transaction, half, turn),
+            Message::Database(Database::Executed { transaction, outcome }) => {
+                self.on_executed(transaction, outcome, turn)
+            }
             Message::Database(Database::Standing { transaction, half, outcome }) => {
-                self.standing(transaction, half, outcome, turn);
+                self.on_status(transaction, half, outcome, turn);
             }
             _ => {}
         }
@@ -192,12 +194,12 @@ impl Role for Producer {
         if peer == self.settings.broker_node() {
             turn.set(ProducerTimer::Heartbeat, HEARTBEAT);
         } else if peer == self.settings.database_node() {
-            self.database_is_gone(turn);
+            self.on_database_disconnected(turn);
         }
     }
 
     fn face(&self, _disk: &Diskless) -> Face {
-        let executing = self.under_way.values().any(|under_way| under_way.executing);
+        let executing = self.under_way.values().any(|pending| pending.executing);
         match (self.under_way.is_empty(), executing) {
             (true, _) => Face { word: Text::new("idle", "空闲"), mood: Mood::Idle },
             (false, false) => Face { word: Text::new("half sent", "已发半消息"), mood: Mood::Waiting },

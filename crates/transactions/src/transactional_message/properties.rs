@@ -64,7 +64,7 @@ fn half_hidden() -> Box<dyn Monitor> {
 }
 
 /// The first unresolved message, and whether it is a half message.
-fn first_open(log: &Log<Event>) -> Option<(Transaction, bool)> {
+fn first_unresolved(log: &Log<Event>) -> Option<(Transaction, bool)> {
     let half = log.halves().next().map(|(_, half)| (half.body.transaction, true));
     half.or_else(|| log.waiting().next().map(|(_, entry)| (entry.body.transaction, false)))
 }
@@ -75,7 +75,7 @@ fn settled() -> Box<dyn Monitor> {
             return Judgement::Unchanged;
         }
         let broker = view.nodes().find_map(|node| view.node::<Broker>(node));
-        let first = broker.and_then(|(server, disk)| first_open(server.map_or(disk, Server::log)));
+        let first = broker.and_then(|(server, disk)| first_unresolved(server.map_or(disk, Server::log)));
         outstanding.judge(first, |(transaction, is_half)| match is_half {
             true => say!(
                 "the half message of order {transaction:#} is neither committed, rolled back nor parked",

@@ -135,7 +135,7 @@ pub enum Flushing {
     BeforeReply,
 }
 
-/// What a producer answers when the database has no row.
+/// The check-back response when the database has no row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
     /// answer UNKNOWN
@@ -250,8 +250,8 @@ impl Settings {
 
     /// The reason why these settings conflict, if any.
     pub fn conflict(&self) -> Option<Text> {
-        let answers_otherwise = matches!(self.mistake, Mistake::AbsentRollsBack | Mistake::FromMemory);
-        (self.check == Check::Tombstone && answers_otherwise).then_some(Text::new(
+        let overrides_check_back = matches!(self.mistake, Mistake::AbsentRollsBack | Mistake::FromMemory);
+        (self.check == Check::Tombstone && overrides_check_back).then_some(Text::new(
             "check-back=tombstone already defines the answer for a missing row, so it can't be combined with this \
              mistake",
             "check-back=tombstone 已规定查不到时如何回答，不能与这方面的错误同时选用",

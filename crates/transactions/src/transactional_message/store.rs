@@ -81,7 +81,7 @@ impl Store {
         &self.desk
     }
 
-    /// Whether the transaction's local transaction is open.
+    /// Whether the order's local transaction is open.
     pub fn has_open(&self, transaction: Transaction) -> bool {
         self.open.contains_key(&transaction)
     }
@@ -99,7 +99,7 @@ impl Store {
     }
 
     /// Syncs pending writes before responding.
-    fn make_sure(&self, turn: &mut Turn<Self>) {
+    fn sync_pending(&self, turn: &mut Turn<Self>) {
         if self.desk.tables() != turn.disk() {
             turn.fsync();
         }
@@ -107,8 +107,8 @@ impl Store {
 
     fn execute(&mut self, caller: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
         if let Some(outcome) = self.outcome(transaction) {
-            self.make_sure(turn);
-            self.tell(caller, transaction, outcome, turn);
+            self.sync_pending(turn);
+            self.send_outcome(caller, transaction, outcome, turn);
         } else if let Some(open) = self.open.get_mut(&transaction) {
             open.callers.insert(caller);
         } else {
@@ -135,42 +135,42 @@ impl Store {
             }
         };
         for caller in open.callers {
-            self.tell(caller, transaction, outcome, turn);
+            self.send_outcome(caller, transaction, outcome, turn);
         }
-        for (asker, half) in open.questions {
-            self.answer(asker, transaction, half, Some(outcome), turn);
+        for (producer, half) in open.questions {
+            self.send_status(producer, transaction, half, Some(outcome), turn);
         }
     }
 
-    fn query(&mut self, asker: NodeId, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
+    fn query(&mut self, producer: NodeId, transaction: Transaction, half: Offset, turn: &mut Turn<Self>) {
         let outcome = self.outcome(transaction);
         match (outcome, self.open.get_mut(&transaction), self.settings.check) {
             (Some(_), ..) => {
-                self.make_sure(turn);
-                self.answer(asker, transaction, half, outcome, turn);
+                self.sync_pending(turn);
+                self.send_status(producer, transaction, half, outcome, turn);
             }
-            (None, Some(open), Check::Tombstone) => open.questions.push((asker, half)),
+            (None, Some(open), Check::Tombstone) => open.questions.push((producer, half)),
             (None, None, Check::Tombstone) => {
                 self.desk.write(Record::Row(Row::Tombstone { transaction }), turn);
-                self.answer(asker, transaction, half, Some(Outcome::Abort), turn);
+                self.send_status(producer, transaction, half, Some(Outcome::Abort), turn);
             }
-            (None, ..) => self.answer(asker, transaction, half, None, turn),
+            (None, ..) => self.send_status(producer, transaction, half, None, turn),
         }
     }
 
-    fn tell(&self, caller: NodeId, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
+    fn send_outcome(&self, caller: NodeId, transaction: Transaction, outcome: Outcome, turn: &mut Turn<Self>) {
         turn.send_connected(caller, Message::Database(Database::Executed { transaction, outcome }));
     }
 
-    fn answer(
+    fn send_status(
         &self,
-        asker: NodeId,
+        producer: NodeId,
         transaction: Transaction,
         half: Offset,
         outcome: Option<Outcome>,
         turn: &mut Turn<Self>,
     ) {
-        turn.send_connected(asker, Message::Database(Database::Standing { transaction, half, outcome }));
+        turn.send_connected(producer, Message::Database(Database::Standing { transaction, half, outcome }));
     }
 }
 

@@ -17,7 +17,7 @@ fn run(parameters: &[(&str, &str)], faults: &[&str], until: Span) -> Run {
 }
 
 /// The send times of one kind of message, in seconds.
-fn seconds_of(run: &Run, kind: &str) -> Vec<u64> {
+fn send_times(run: &Run, kind: &str) -> Vec<u64> {
     let sent = run.trace.messages.iter().filter(|message| message.name.kind == kind);
     sent.map(|message| run.trace.steps[message.sent as usize].at.as_micros() / 1_000_000).collect()
 }
@@ -44,14 +44,13 @@ fn the_message_is_copied_into_its_topic_before_the_half_message_is_resolved() {
     assert!(written("append-half") < written("append") && written("append") < written("op-commit"));
 }
 
-/// `BrokerConfig`: first check at the first scan with an age above 6 s, then every 30 s, 15 times; parked on the 16th visit.
+/// `BrokerConfig`: checked at every 30 s scan once older than 6 s, 15 times, and parked on the 16th scan.
 #[test]
 fn an_unresolved_half_message_is_checked_fifteen_times_and_parked_after_eight_minutes() {
     let faults = ["drop=a1:end-commit.1:mq", "crash=a1@1s", "crash=db@1s"];
     let run = run(&[("answer-timeout", "1000s")], &faults, Span::seconds(900));
     let checks: Vec<u64> = (1..=15).map(|check| 30 * check).collect();
-    let asked: Vec<u64> = seconds_of(&run, "check-back");
-    assert_eq!(asked, checks);
+    assert_eq!(send_times(&run, "check-back"), checks);
     let parked = run.trace.steps.iter().find(|step| match step.kind {
         StepKind::Write(record) => run.trace.local(record).name.kind == "park",
         _ => false,
@@ -65,7 +64,7 @@ fn a_message_immunity_time_delays_the_first_check_back_and_uses_up_checks() {
     let check_backs = |immunity| {
         let faults = ["drop=a1:end-commit.1:mq", "crash=a1@1s", "crash=db@1s"];
         let run = run(&[("message-immunity", immunity), ("answer-timeout", "1000s")], &faults, Span::seconds(900));
-        seconds_of(&run, "check-back")
+        send_times(&run, "check-back")
     };
     assert_eq!(check_backs("100s"), (4..=15).map(|scan| 30 * scan).collect::<Vec<u64>>());
     assert!(check_backs("10min").is_empty(), "parked after 15 scans without any check-back");
@@ -82,40 +81,40 @@ fn a_commit_is_accepted_only_within_the_message_immunity_time() {
     ] {
         let parameters = [("message-immunity", immunity), ("work", work), ("answer-timeout", "1000s")];
         let run = run(&parameters, &[], Span::seconds(200));
-        assert_eq!(seconds_of(&run, "deliver"), deliveries, "{immunity}");
-        assert_eq!(seconds_of(&run, "check-back"), check_backs, "{immunity}");
+        assert_eq!(send_times(&run, "deliver"), deliveries, "{immunity}");
+        assert_eq!(send_times(&run, "check-back"), check_backs, "{immunity}");
     }
 }
 
-/// `FlushRealTimeService`: every 500 ms where 16 KiB have gathered, every 10 s where they have not. The producer's commit is
-/// lost, so all depends on the half message, and the power fails five seconds later.
+/// `FlushRealTimeService`: every 500 ms once 16 KiB are dirty, otherwise every 10 s. The producer's commit is
+/// dropped, so only the half message remains when the power fails 5 s later.
 #[test]
 fn a_power_failure_loses_unflushed_messages_only_on_a_quiet_broker() {
     let faults = ["drop=a1:end-commit.1:mq", "power=mq@5s", "restart=mq@6s"];
-    for (flush, is_kept) in [("async", true), ("async-quiet", false), ("sync", true)] {
+    for (flush, survives) in [("async", true), ("async-quiet", false), ("sync", true)] {
         let run = run(&[("flush", flush), ("answer-timeout", "100s")], &faults, Span::seconds(70));
         let judged =
             run.verdicts.iter().find(|judged| judged.property.id == messaging::IN_HANDS.id).expect("a verdict");
-        assert_eq!(judged.verdict == Verdict::Holds, is_kept, "{flush}: {:?}", judged.verdict);
+        assert_eq!(judged.verdict == Verdict::Holds, survives, "{flush}: {:?}", judged.verdict);
     }
 }
 
 #[test]
-fn a_half_message_younger_than_six_seconds_is_left_alone() {
-    let first_asked_at = |interval| {
+fn a_half_message_is_not_checked_within_the_immunity_time() {
+    let first_check_back_at = |interval| {
         let parameters = [("check-interval", interval), ("answer-timeout", "1000s"), ("producers", "1")];
         let run = run(&parameters, &["drop=a1:end-commit.1:mq"], Span::seconds(100));
-        seconds_of(&run, "check-back").first().copied()
+        send_times(&run, "check-back").first().copied()
     };
-    assert_eq!(first_asked_at("7s"), Some(7));
-    assert_eq!(first_asked_at("4s"), Some(8), "at the first scan it was four seconds old");
+    assert_eq!(first_check_back_at("7s"), Some(7));
+    assert_eq!(first_check_back_at("4s"), Some(8), "at the first scan it was four seconds old");
 }
 
-/// `SubscriptionGroupConfig`: 16 retries at levels 3 to 18, 4 h 45 min 40 s in all, then the dead letters.
+/// `SubscriptionGroupConfig`: 16 retries at levels 3 to 18, 4 h 45 min 40 s in all, then the dead-letter queue.
 #[test]
-fn a_consumer_that_always_fails_is_retried_by_rocketmqs_levels() {
+fn consumer_retries_follow_rocketmq_delay_levels() {
     let run = run(&[("failures", "20")], &[], Span::seconds(20_000));
-    let delivered = seconds_of(&run, "deliver");
+    let delivered = send_times(&run, "deliver");
     let gaps: Vec<u64> = delivered.windows(2).map(|pair| pair[1] - pair[0]).collect();
     assert_eq!(gaps, [10, 30, 60, 120, 180, 240, 300, 360, 420, 480, 540, 600, 1_200, 1_800, 3_600, 7_200]);
     assert_eq!(gaps.iter().sum::<u64>(), 4 * 3_600 + 45 * 60 + 40);
@@ -134,11 +133,11 @@ fn a_late_commit_is_delivered_although_the_check_back_rolled_it_back() {
 #[test]
 fn the_check_back_goes_to_a_live_producer() {
     let run = run(&[("answer-timeout", "100s")], &["crash=a1@before:end-commit.1:mq"], Span::seconds(40));
-    let asked =
+    let check_back =
         run.trace.messages.iter().find(|message| {
             matches!(message.payload.get::<Message>(), Some(Message::Broker(Brokered::CheckBack { .. })))
         });
-    assert_eq!(asked.map(|message| run.topology.name(message.name.to)), Some("a2"));
+    assert_eq!(check_back.map(|message| run.topology.name(message.name.to)), Some("a2"));
 }
 
 /// A random fault in the first few seconds. The broker never loses power, since asynchronous flush would lose
@@ -178,21 +177,21 @@ proptest! {
 }
 
 #[test]
-fn the_search_finds_every_anomaly_and_nothing_without_a_mistake() {
-    let safety = |mistake, property, faults, at_most| {
+fn fault_search_finds_violations_only_in_unsafe_configurations() {
+    let safety = |mistake, property, faults, max_faults| {
         let link = format!("1/mq-transaction?{mistake}until=65s&answer-timeout=100s&redeliver=2s");
-        trial::search(ONLY, &link, property, faults, at_most)
+        trial::search(ONLY, &link, property, faults, max_faults)
     };
-    for (mistake, property, faults, needed) in [
+    for (mistake, property, faults, min_faults) in [
         ("mistake=from-memory&", messaging::IN_HANDS, "crash", 1),
         ("mistake=absent-rolls-back&work=40s&", messaging::IN_HANDS, "drop", 1),
         ("mistake=no-inbox&", flexible::NO_EFFECT_TWICE, "twice", 1),
         ("mistake=acknowledge-first&", messaging::IN_HANDS, "crash", 1),
         ("", messaging::IN_HANDS, "power", 1),
     ] {
-        assert_eq!(safety(mistake, property.id, faults, 2), Some(needed), "{mistake}");
+        assert_eq!(safety(mistake, property.id, faults, 2), Some(min_faults), "{mistake}");
     }
-    assert_eq!(safety("", "", "crash,restart", 1), None, "nothing is lost or doubled by crashes");
-    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "nothing is lost or doubled by the network");
-    assert_eq!(safety("check-back=tombstone&work=40s&", "", "drop,twice", 1), None, "a tombstone settles it");
+    assert_eq!(safety("", "", "crash,restart", 1), None, "crashes cause no loss or duplicates");
+    assert_eq!(safety("", "", "drop,twice,delay", 1), None, "network faults cause no loss or duplicates");
+    assert_eq!(safety("check-back=tombstone&work=40s&", "", "drop,twice", 1), None, "a tombstone makes rollback safe");
 }

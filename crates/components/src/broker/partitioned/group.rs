@@ -15,7 +15,7 @@ pub struct Group {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Phase {
-    /// Waits until all members have joined, or their sessions have ended.
+    /// Waits until all members have joined, or their sessions have expired.
     Preparing {
         joined: SortedSet<NodeId>,
     },
@@ -67,7 +67,7 @@ impl Group {
         is_complete
     }
 
-    /// While a rebalance is prepared, members still commit what they have finished.
+    /// Members can still commit offsets while a rebalance is being prepared.
     pub fn may_commit(&self, member: NodeId, generation: Option<u32>) -> Result<(), Refusal> {
         match generation {
             None if self.members.is_empty() => Ok(()),
@@ -87,7 +87,7 @@ impl Group {
     /// first members.
     pub fn assignment(&self, partitions: u32) -> Vec<(NodeId, Range<Partition>)> {
         let members = self.members.len() as u32;
-        let start = |place: u32| place * (partitions / members) + place.min(partitions % members);
-        (0..).zip(self.members.iter()).map(|(place, member)| (*member, start(place)..start(place + 1))).collect()
+        let start = |index: u32| index * (partitions / members) + index.min(partitions % members);
+        (0..).zip(self.members.iter()).map(|(index, member)| (*member, start(index)..start(index + 1))).collect()
     }
 }

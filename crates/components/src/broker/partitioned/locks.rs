@@ -1,14 +1,14 @@
-//! RocketMQ's locks on queues. A consumer stops trusting its lock long before the broker gives it to another.
+//! RocketMQ's queue locks. A lock expires at the consumer long before the broker reassigns it.
 
 use super::Partition;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// How long a lock lasts at the broker (`rocketmq.broker.rebalance.lockMaxLiveTime`).
+/// The lock's TTL at the broker (`rocketmq.broker.rebalance.lockMaxLiveTime`).
 pub const LASTS: Span = Span::seconds(60);
-/// How long its holder trusts it (`rocketmq.client.rebalance.lockMaxLiveTime`).
+/// The lock's TTL at the consumer (`rocketmq.client.rebalance.lockMaxLiveTime`).
 pub const TRUSTED: Span = Span::seconds(30);
-/// How often a consumer renews its locks and asks for those that it lacks (`rocketmq.client.rebalance.lockInterval`).
+/// The interval for renewing locks and requesting missing ones (`rocketmq.client.rebalance.lockInterval`).
 pub const RENEWED: Span = Span::seconds(20);
 /// The session timeout (`channelExpiredTimeout`).
 pub const SESSION: Span = Span::seconds(120);
@@ -27,11 +27,11 @@ impl Locks {
     }
 
     pub fn renew(&mut self, queue: Partition, consumer: NodeId, now: WallTime) -> bool {
-        self.is_with(queue, consumer) && self.acquire(queue, consumer, now)
+        self.is_held_by(queue, consumer) && self.acquire(queue, consumer, now)
     }
 
     pub fn release(&mut self, queue: Partition, consumer: NodeId) -> bool {
-        self.is_with(queue, consumer) && self.0.remove(&queue).is_some()
+        self.is_held_by(queue, consumer) && self.0.remove(&queue).is_some()
     }
 
     /// A queue's lock holder and expiry.
@@ -39,7 +39,7 @@ impl Locks {
         self.0.get(&queue).copied().filter(|(_, until)| now <= *until)
     }
 
-    fn is_with(&self, queue: Partition, consumer: NodeId) -> bool {
+    fn is_held_by(&self, queue: Partition, consumer: NodeId) -> bool {
         self.0.get(&queue).is_some_and(|(holder, _)| *holder == consumer)
     }
 }
@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     const HOLDER: NodeId = NodeId(1);
-    const STRANGER: NodeId = NodeId(2);
+    const OTHER: NodeId = NodeId(2);
 
     fn at(millis: u64) -> WallTime {
         WallTime::default().after(Span::millis(millis))
@@ -62,29 +62,29 @@ mod tests {
     }
 
     #[test]
-    fn a_lock_keeps_others_from_its_queue_for_sixty_seconds() {
+    fn a_lock_is_exclusive_for_sixty_seconds() {
         let mut locks = held();
-        assert!(locks.acquire(1, STRANGER, at(0)));
-        assert!(!locks.acquire(0, STRANGER, at(60_000)));
-        assert!(locks.acquire(0, STRANGER, at(60_001)));
+        assert!(locks.acquire(1, OTHER, at(0)));
+        assert!(!locks.acquire(0, OTHER, at(60_000)));
+        assert!(locks.acquire(0, OTHER, at(60_001)));
         assert!(!locks.renew(0, HOLDER, at(60_002)));
     }
 
     #[test]
-    fn a_renewal_restarts_the_sixty_seconds() {
+    fn a_renewal_resets_the_ttl() {
         let mut locks = held();
         assert!(locks.renew(0, HOLDER, at(20_000)));
-        assert!(!locks.renew(0, STRANGER, at(40_000)));
-        assert!(!locks.acquire(0, STRANGER, at(80_000)));
-        assert!(locks.acquire(0, STRANGER, at(80_001)));
+        assert!(!locks.renew(0, OTHER, at(40_000)));
+        assert!(!locks.acquire(0, OTHER, at(80_000)));
+        assert!(locks.acquire(0, OTHER, at(80_001)));
     }
 
     #[test]
     fn only_the_holder_releases_a_lock() {
         let mut locks = held();
-        assert!(!locks.release(0, STRANGER));
-        assert!(!locks.acquire(0, STRANGER, at(1)));
+        assert!(!locks.release(0, OTHER));
+        assert!(!locks.acquire(0, OTHER, at(1)));
         assert!(locks.release(0, HOLDER));
-        assert!(locks.acquire(0, STRANGER, at(1)));
+        assert!(locks.acquire(0, OTHER, at(1)));
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// How many batches of a producer a partition remembers, and so how many may be in flight.
+/// The number of batches that a partition retains per producer, which limits in-flight batches.
 pub const REMEMBERED: u32 = 5;
 
 /// The sequence numbers of messages that are sent together.
@@ -29,7 +29,7 @@ pub struct Sequences(Vec<Batch>);
 
 impl Sequences {
     pub fn admit(&self, batch: Batch) -> Admission {
-        // Its earlier batches may have been deleted with old segments: an unknown producer begins anywhere.
+        // Its earlier batches may have been deleted with old segments: a new producer may start at any sequence.
         let Some(latest) = self.0.last() else { return Admission::Append };
         let expected = if batch.epoch > latest.epoch || latest.last == i32::MAX as u32 { 0 } else { latest.last + 1 };
         if batch.epoch < latest.epoch {

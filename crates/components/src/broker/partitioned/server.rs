@@ -19,7 +19,7 @@ pub const GROW: &str = "grow";
 pub struct Setup {
     pub ownership: Ownership,
     pub partitions: u32,
-    /// How far deliveries may be ahead of a partition's committed offset.
+    /// The maximum number of uncommitted deliveries per partition.
     pub prefetch: u32,
     pub producer: NodeId,
     /// The members that the first assignment waits for.
@@ -40,7 +40,7 @@ pub struct Server<M, B> {
     setup: Setup,
     /// Includes unsynced records.
     log: Log<B>,
-    /// With locks, only its members count.
+    /// With queue locks, only the membership is used.
     group: Group,
     locks: Locks,
     /// Each partition's consumer and its next offset.
@@ -57,7 +57,7 @@ pub struct Owners<'a> {
 }
 
 impl Owners<'_> {
-    /// A partition's owner, with the end of its lock if it has one.
+    /// A partition's owner, with its lock's expiry, if any.
     pub fn of(self, partition: Partition, now: WallTime) -> Option<(NodeId, Option<WallTime>)> {
         match self.locks {
             Some(locks) => locks.holder(partition, now).map(|(holder, until)| (holder, Some(until))),
@@ -109,8 +109,8 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         let mut due = Vec::new();
         for (partition, messages) in turn.disk().used() {
             let Some((reader, next)) = self.readers.get_mut(&partition) else { continue };
-            let room = *next..self.log.committed(partition) + self.setup.prefetch;
-            for (offset, body) in room.zip(messages.iter().skip(*next as usize)) {
+            let window = *next..self.log.committed(partition) + self.setup.prefetch;
+            for (offset, body) in window.zip(messages.iter().skip(*next as usize)) {
                 due.push((*reader, Message::Deliver { body: body.clone(), partition, offset }));
                 *next = offset + 1;
             }
@@ -120,7 +120,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         }
     }
 
-    fn begin_reading(&mut self, partition: Partition, consumer: NodeId) {
+    fn assign_reader(&mut self, partition: Partition, consumer: NodeId) {
         self.readers.insert(partition, (consumer, self.log.committed(partition)));
     }
 
@@ -183,9 +183,9 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         }
     }
 
-    fn announce(&self, is_told: impl Fn(NodeId) -> bool, turn: &mut Turn<Self>) {
+    fn announce(&self, should_notify: impl Fn(NodeId) -> bool, turn: &mut Turn<Self>) {
         for (member, partitions) in self.group.assignment(self.partitions()) {
-            if is_told(member) {
+            if should_notify(member) {
                 turn.send_connected(
                     member,
                     M::carrying(Message::Assigned { generation: self.group.generation, partitions }),
@@ -199,7 +199,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         self.announce(|_| true, turn);
         for (member, partitions) in self.group.assignment(self.partitions()) {
             self.keep_alive(member, turn);
-            partitions.for_each(|partition| self.begin_reading(partition, member));
+            partitions.for_each(|partition| self.assign_reader(partition, member));
         }
     }
 
@@ -216,7 +216,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Server<M, B> {
         let (mut acquired, mut renewed) = (acquire.to_vec(), renew.to_vec());
         acquired.retain(|queue| self.locks.acquire(*queue, consumer, turn.wall()));
         renewed.retain(|queue| self.locks.renew(*queue, consumer, turn.wall()));
-        acquired.iter().for_each(|queue| self.begin_reading(*queue, consumer));
+        acquired.iter().for_each(|queue| self.assign_reader(*queue, consumer));
         turn.send_connected(consumer, M::carrying(Message::Locked { acquired, renewed }));
         // It counts as the consumer's heartbeat too.
         match self.group.members.contains(&consumer) {

@@ -8,7 +8,7 @@ use super::server::Owners;
 use crate::broker::Body;
 use faultline_protocol::prelude::*;
 
-/// With more partitions in use than this, the card counts them.
+/// Above this many non-empty partitions, the card shows only their count.
 const NAMED_MAX: usize = 2;
 
 /// The card of a broker; `owners` is none while it is down.
@@ -25,13 +25,13 @@ pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owner
     let card = Card::new(Icon::Queue)
         .field(Text::new("lag", "积压"), literal(log.lag()))
         .optional(Text::new("consumer", "消费者"), consumer.clone());
-    let unread = Band::new(
+    let unowned = Band::new(
         BandKind::Waiting,
         say!("{partitions}: no consumer", "{partitions}：没有消费者"),
         Text::new("no owner", "无消费者"),
     );
     let (Some((_, until)), Some(consumer)) = (owner, consumer) else {
-        return card.band((used.len() == 1 && owners.is_some()).then_some(unread));
+        return card.band((used.len() == 1 && owners.is_some()).then_some(unowned));
     };
     let label = match until {
         Some(_) => say!("{partitions} locked by {consumer}", "{partitions} 被{} 锁定", consumer.zh),
@@ -42,7 +42,7 @@ pub fn card<B>(moment: &Moment, world: &World, node: NodeId, log: &Log<B>, owner
     let expiry = ends.map(|ends| Expiry {
         at: clock.instant_of(ends),
         label: Some(Text::new("lock expires", "锁过期")),
-        then: Some(unread),
+        then: Some(unowned),
     });
     card.band(Some(Band::new(BandKind::Held, label, consumer))).expiry(expiry)
 }

@@ -20,7 +20,7 @@ pub struct Consumer {
     generation: u32,
     assigned: Range<Partition>,
     reading: SortedMap<Partition, Reading>,
-    /// Whether a request for locks is unanswered.
+    /// Whether a lock request is outstanding.
     is_locking: bool,
 }
 
@@ -80,18 +80,18 @@ impl Consumer {
     pub fn receive(&mut self, message: &BrokerMessage, workers: &mut Workers, turn: &mut Turn<Instance>) {
         match (message, self.membership) {
             (BrokerMessage::Assigned { generation, partitions }, Membership::Joining | Membership::Member) => {
-                self.assigned(*generation, partitions.clone(), turn)
+                self.on_assigned(*generation, partitions.clone(), turn)
             }
             (BrokerMessage::Refused(_), Membership::Member) => self.membership = Membership::Rejoining,
-            (BrokerMessage::Locked { acquired, renewed }, _) => self.locked(acquired, renewed, turn.now()),
+            (BrokerMessage::Locked { acquired, renewed }, _) => self.on_locked(acquired, renewed, turn.now()),
             (&BrokerMessage::Deliver { body, partition, offset }, _) => {
-                self.delivered(body, partition, offset, workers)
+                self.on_delivered(body, partition, offset, workers)
             }
             _ => {}
         }
     }
 
-    fn assigned(&mut self, generation: u32, partitions: Range<Partition>, turn: &mut Turn<Instance>) {
+    fn on_assigned(&mut self, generation: u32, partitions: Range<Partition>, turn: &mut Turn<Instance>) {
         (self.membership, self.generation, self.assigned) = (Membership::Member, generation, partitions.clone());
         if self.has_locks() {
             return self.lock(turn);
@@ -108,7 +108,7 @@ impl Consumer {
         }
     }
 
-    fn locked(&mut self, acquired: &[Partition], renewed: &[Partition], now: LocalTime) {
+    fn on_locked(&mut self, acquired: &[Partition], renewed: &[Partition], now: LocalTime) {
         self.is_locking = false;
         let trusted_until = Some(now.after(locks::TRUSTED));
         for queue in acquired {
@@ -119,7 +119,7 @@ impl Consumer {
         }
     }
 
-    fn delivered(&mut self, step: Step, partition: Partition, offset: u32, workers: &mut Workers) {
+    fn on_delivered(&mut self, step: Step, partition: Partition, offset: u32, workers: &mut Workers) {
         let Some(reading) = self.reading.get_mut(&partition).filter(|reading| offset >= reading.next) else { return };
         reading.unfinished.insert(offset);
         reading.next = offset + 1;

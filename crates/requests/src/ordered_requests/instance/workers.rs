@@ -80,7 +80,7 @@ impl Job {
         self.failures > 0
     }
 
-    /// Whether it has failed as often as a step that would be skipped.
+    /// Whether it has reached the failure limit.
     pub(crate) fn is_stuck(&self) -> bool {
         self.failures == FAILURES_MAX
     }
@@ -122,15 +122,17 @@ impl Job {
     fn fail(&mut self, settings: &Settings, turn: &mut Turn<Instance>) {
         self.failures = FAILURES_MAX.min(self.failures + 1);
         let phase = match settings.on_failure {
-            OnFailure::Skip if self.failures == FAILURES_MAX => return self.leave_thread(Phase::Ended, settings, turn),
+            OnFailure::Skip if self.failures == FAILURES_MAX => {
+                return self.release_thread(Phase::Ended, settings, turn);
+            }
             OnFailure::Wait | OnFailure::Skip => Phase::Suspended,
             OnFailure::Requeue => Phase::SetAside,
         };
-        self.leave_thread(phase, settings, turn);
+        self.release_thread(phase, settings, turn);
         self.retry_after(SUSPENDED, turn);
     }
 
-    fn leave_thread(&mut self, phase: Phase, settings: &Settings, turn: &mut Turn<Instance>) {
+    fn release_thread(&mut self, phase: Phase, settings: &Settings, turn: &mut Turn<Instance>) {
         self.phase = phase;
         if settings.way == Way::Lock {
             let command =
@@ -140,9 +142,9 @@ impl Job {
     }
 
     fn back_off(&mut self, turn: &mut Turn<Instance>) {
-        let longest = BACKOFF.times(1 << self.back_offs);
+        let cap = BACKOFF.times(1 << self.back_offs);
         let name = [self.step.order, self.step.action.number(), self.back_offs.into()].map(u64::from);
-        let jittered = Distribution::Uniform { from: Span::micros(longest.as_micros() / 2), to: longest };
+        let jittered = Distribution::Uniform { from: Span::micros(cap.as_micros() / 2), to: cap };
         self.retry_after(jittered.sample(turn.draw("back-off", &name)), turn);
         self.back_offs = DOUBLINGS_MAX.min(self.back_offs + 1);
     }
@@ -191,11 +193,12 @@ impl Workers {
     pub fn dispatch(&mut self, turn: &mut Turn<Instance>) {
         let busy = self.jobs.iter().filter(|job| job.has_thread()).count() as u32;
         for _ in busy..self.settings.threads {
-            let may_begin = |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.blocks(job));
-            let Some(place) = self.jobs.iter().position(may_begin) else { return };
+            let is_runnable =
+                |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.blocks(job));
+            let Some(index) = self.jobs.iter().position(is_runnable) else { return };
             match self.settings.way {
-                Way::Lock => self.jobs[place].lock(&self.settings, turn),
-                _ => self.jobs[place].work(&self.settings, turn),
+                Way::Lock => self.jobs[index].lock(&self.settings, turn),
+                _ => self.jobs[index].work(&self.settings, turn),
             }
         }
     }
@@ -226,10 +229,10 @@ impl Workers {
         match answer {
             Answer::RolledBack(found) if tables::is_early(job.step, *found) => {
                 job.is_prepared = true;
-                job.leave_thread(Phase::SetAside, &self.settings, turn);
+                job.release_thread(Phase::SetAside, &self.settings, turn);
                 job.back_off(turn);
             }
-            _ => job.leave_thread(Phase::Ended, &self.settings, turn),
+            _ => job.release_thread(Phase::Ended, &self.settings, turn),
         }
     }
 

@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 
 impl Narrator<'_> {
     /// Narrates a response to a notification.
-    pub(super) fn answered(&self, from: &Text, transaction: Transaction, confirms: bool) -> Option<Text> {
+    pub(super) fn response(&self, from: &Text, transaction: Transaction, confirms: bool) -> Option<Text> {
         let (here, notifier) = (self.here, self.notifier()?);
         let confirmation = notifier.schedule().confirmation();
         let (confirmation_en, confirmation_zh) = (confirmation.en, confirmation.zh);

@@ -127,8 +127,8 @@ impl Narrator<'_> {
         let here = self.here;
         match message {
             client::Message::Order { transaction, order } => {
-                let what = Business::describe(order);
-                let (en, zh) = (what.en, what.zh);
+                let description = Business::describe(order);
+                let (en, zh) = (description.en, description.zh);
                 Some(match (self.moment.writes("local-commit"), self.moment.writes("order-rejected")) {
                     (true, _) => say!(
                         "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is \
@@ -153,8 +153,8 @@ impl Narrator<'_> {
         let here = self.here;
         Some(match notice {
             Notice::Notify { event, .. } => self.notified(*event)?,
-            Notice::Success { transaction } => self.answered(from, *transaction, true)?,
-            Notice::Failure { transaction } => self.answered(from, *transaction, false)?,
+            Notice::Success { transaction } => self.response(from, *transaction, true)?,
+            Notice::Failure { transaction } => self.response(from, *transaction, false)?,
             Notice::Query => say!(
                 "{from} queries for committed orders, and {here} responds from its order table",
                 "{from:#}主动查询已提交的订单，{here:#}按自己的订单表返回",
@@ -177,8 +177,8 @@ impl Narrator<'_> {
 
     fn notified(&self, Event { transaction, order }: Event) -> Option<Text> {
         let here = self.here;
-        let what = Business::describe(order);
-        let (en, zh) = (what.en, what.zh);
+        let description = Business::describe(order);
+        let (en, zh) = (description.en, description.zh);
         let before = self.moment.ran::<Receiver>().map(|(receiver, _)| receiver.desk().tables());
         let was_done = before.is_some_and(|tables| tables.has(transaction));
         let is_known = was_done || before.is_some_and(|tables| tables.table.has_rejected(transaction));
@@ -261,24 +261,25 @@ impl Narrator<'_> {
         let index = self.moment.step().node.index();
         let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
         let here = self.here;
-        if let Some((Some(was), _)) = look::<Notifier>(before) {
-            let forgets = look::<Notifier>(after).is_some_and(|(is, disk)| is.is_none() && disk.first_open().is_none());
-            return (forgets && was.table().first_open().is_some()).then(|| {
+        if let Some((Some(notifier), _)) = look::<Notifier>(before) {
+            let loses_queue =
+                look::<Notifier>(after).is_some_and(|(state, disk)| state.is_none() && disk.first_open().is_none());
+            return (loses_queue && notifier.table().first_open().is_some()).then(|| {
                 say!(
                     "{here} crashes and loses its pending notifications, which were only in memory",
                     "{here:#}宕机，待通知的订单只在内存里，随之丢失",
                 )
             });
         }
-        let was = look::<Receiver>(before)?.1.table.rows().count();
-        let (is, disk) = look::<Receiver>(after)?;
-        if was > 0 && disk.table.rows().next().is_none() && is.is_some() {
+        let rows_before = look::<Receiver>(before)?.1.table.rows().count();
+        let (receiver, disk) = look::<Receiver>(after)?;
+        if rows_before > 0 && disk.table.rows().next().is_none() && receiver.is_some() {
             return Some(say!(
                 "The dedup table of {here} is cleared, so a duplicate notification will look new",
                 "{here:#}的去重表被清空：重复的通知会被当成新的",
             ));
         }
-        if self.moment.sends("failure") && is?.checks_signatures() {
+        if self.moment.sends("failure") && receiver?.checks_signatures() {
             return Some(say!(
                 "{here} rejects a forged notification: the signature is invalid",
                 "{here:#}收到伪造的通知，验签失败，拒绝处理",

@@ -12,8 +12,8 @@ impl Narrator<'_> {
         let store = || Some(self.moment.ran::<Store>()?.0);
         Some(match message {
             Database::Execute { transaction, .. } => {
-                let ruled_out = store()?.desk().table().rules_out(transaction);
-                match (ruled_out, store()?.desk().tables().has(transaction)) {
+                let cannot_commit = store()?.desk().table().rules_out(transaction);
+                match (cannot_commit, store()?.desk().tables().has(transaction)) {
                     (true, _) => say!(
                         "Order {transaction:#} arrives too late: its unique key is taken, so it can't commit",
                         "订单 {transaction:#} 来晚了：唯一键已被占住，无法提交",
@@ -34,10 +34,12 @@ impl Narrator<'_> {
                     ),
                 }
             }
-            Database::Executed { transaction, outcome: Outcome::Commit } if self.is_cut_short(transaction) => say!(
-                "{here} learns that order {transaction:#} has committed; the broker doesn't know yet",
-                "{here:#}得知订单 {transaction:#} 已提交；消息队列还不知道"
-            ),
+            Database::Executed { transaction, outcome: Outcome::Commit } if self.crashes_before_commit(transaction) => {
+                say!(
+                    "{here} learns that order {transaction:#} has committed; the broker doesn't know yet",
+                    "{here:#}得知订单 {transaction:#} 已提交；消息队列还不知道"
+                )
+            }
             Database::Executed { transaction, outcome: Outcome::Commit } => match self.moment.sends("end-commit") {
                 true => say!(
                     "Order {transaction:#} has committed: {here} sends the broker a one-way commit and responds to \

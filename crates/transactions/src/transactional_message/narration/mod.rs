@@ -30,7 +30,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
             } else if let Some(timer) = moment.fired() {
                 Some(event.producer_timer(*timer))
             } else if let Some(Work(transaction)) = moment.fired() {
-                Some(event.worked(*transaction))
+                Some(event.work_finished(*transaction))
             } else if let Some(timer) = moment.fired() {
                 event.broker_timer(*timer)
             } else {
@@ -48,9 +48,9 @@ struct Narrator<'a> {
 
 impl Narrator<'_> {
     /// Whether the producer crashes before sending commit for a half message.
-    fn is_cut_short(&self, transaction: Transaction) -> bool {
-        let had_one = self.moment.ran::<Producer>().is_some_and(|(producer, _)| producer.will_commit(transaction));
-        had_one && !self.moment.sends("end-commit")
+    fn crashes_before_commit(&self, transaction: Transaction) -> bool {
+        let had_half = self.moment.ran::<Producer>().is_some_and(|(producer, _)| producer.will_commit(transaction));
+        had_half && !self.moment.sends("end-commit")
     }
 
     fn start(&self) -> Option<Text> {
@@ -94,7 +94,7 @@ impl Narrator<'_> {
             Message::Broker(Brokered::End { subject, half, outcome }) => {
                 self.end(from, Transaction(subject.0), *half, *outcome)
             }
-            Message::Broker(Brokered::CheckBack { body, .. }) => Some(self.checked_back(body.transaction)),
+            Message::Broker(Brokered::CheckBack { body, .. }) => Some(self.check_back(body.transaction)),
             Message::Broker(Brokered::Register) => {
                 let here = self.here;
                 Some(say!(
@@ -112,8 +112,8 @@ impl Narrator<'_> {
         let here = self.here;
         match message {
             client::Message::Order { transaction, order } => {
-                let what = Business::describe(order);
-                let (en, zh) = (what.en, what.zh);
+                let description = Business::describe(order);
+                let (en, zh) = (description.en, description.zh);
                 Some(match self.moment.sends("half") {
                     true => say!(
                         "{here} sends a half message for order {transaction:#} ({en}) before deducting any stock",
@@ -211,7 +211,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn checked_back(&self, transaction: Transaction) -> Text {
+    fn check_back(&self, transaction: Transaction) -> Text {
         let here = self.here;
         if self.moment.sends("query") {
             say!(
@@ -263,7 +263,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn worked(&self, transaction: Transaction) -> Text {
+    fn work_finished(&self, transaction: Transaction) -> Text {
         let here = self.here;
         say!(
             "The local transaction for order {transaction:#} finishes at {here}; until now it was invisible to other \
@@ -345,8 +345,8 @@ impl Narrator<'_> {
         let index = self.moment.step().node.index();
         let (before, after) = (&*self.moment.before[index], &*self.moment.after[index]);
         let here = self.here;
-        let was = look::<Producer>(before)?.0?;
-        (look::<Producer>(after)?.0.is_none() && was.is_busy()).then(|| {
+        let state_before = look::<Producer>(before)?.0?;
+        (look::<Producer>(after)?.0.is_none() && state_before.is_busy()).then(|| {
             say!(
                 "{here} crashes with an order in progress; only the database knows whether it committed",
                 "{here:#}在处理订单途中宕机；本地事务是否提交，要看数据库",
