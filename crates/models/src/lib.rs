@@ -65,21 +65,21 @@ pub struct ReferenceModel {
     /// The source.
     pub source: &'static str,
     pub constants: &'static [Constant],
-    /// Searches it with these values, one for each constant. An error says which size does not fit.
+    /// Searches with one value for each constant. Fails if the state does not fit its encoding.
     pub search: SearchWith,
     /// The search with symmetry reduction, if the model has a symmetry.
     pub by_symmetry: Option<SearchWith>,
 }
 
 impl ReferenceModel {
-    /// The model of this name; hyphens, underscores and capitals make no difference.
+    /// Looks up a model by name, ignoring case, hyphens and underscores.
     pub fn of(name: &str) -> Option<&'static ReferenceModel> {
-        let plain = |name: &str| name.to_lowercase().replace(['-', '_'], "");
-        let wanted = plain(name);
+        let normalise = |name: &str| name.to_lowercase().replace(['-', '_'], "");
+        let wanted = normalise(name);
         CATALOGUE
             .iter()
             .copied()
-            .find(|model| plain(model.id) == wanted || model.names.iter().any(|other| plain(other) == wanted))
+            .find(|model| normalise(model.id) == wanted || model.names.iter().any(|other| normalise(other) == wanted))
     }
 
     /// Whether there is one value for each constant, within its range.

@@ -48,7 +48,7 @@ enum Status {
     Committed,
 }
 
-/// `voted`: in which ballot the replica accepted a command last, and which.
+/// `voted`: the replica's last accepted ballot and command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 struct Vote {
     ballot: Number,
@@ -73,14 +73,14 @@ struct Replica {
     prepared: Number,
     known: Number,
     slots: Slots<Instance>,
-    /// What it voted for when it answered each ballot's prepare.
+    /// The votes that it reported in each ballot's prepare reply.
     replies: [Option<Slots<Vote>>; BALLOTS_MAX],
-    /// In which ballots it has accepted a command for each slot, as bits.
+    /// For each slot, the bit set of ballots in which it accepted a command.
     accepted: Slots<u8>,
     is_done: bool,
 }
 
-/// What a client observes: a request, or an answer with the value from before.
+/// A client-visible event: a request, or a response with the previous value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 enum Event {
     #[default]
@@ -93,10 +93,10 @@ enum Event {
 struct State {
     /// Each replica, with the messages that it has sent.
     replicas: [Replica; REPLICAS_MAX],
-    /// Who leads each ballot, and the command that it proposes for each slot, plus 1.
+    /// Each ballot's leader, and its proposed command for each slot, plus 1.
     leaders: [Number; BALLOTS_MAX],
     proposed: [Slots<Number>; BALLOTS_MAX],
-    /// The slots that notices say are committed, as bits.
+    /// The bit set of slots with a commit notice.
     notices: u8,
     observed: [Event; 2 * COMMANDS_MAX],
 }
@@ -122,7 +122,7 @@ struct Action {
 
 impl MultiPaxos {
     fn of(values: &[u32]) -> MultiPaxos {
-        let [replicas, writes, reads, ballots] = [0, 1, 2, 3].map(|place| values[place] as u8);
+        let [replicas, writes, reads, ballots] = [0, 1, 2, 3].map(|index| values[index] as u8);
         MultiPaxos { replicas, writes, commands: writes + reads, ballots }
     }
 
@@ -135,21 +135,21 @@ impl MultiPaxos {
     }
 
     fn is_terminated(&self, state: &State) -> bool {
-        let answers = state.observed.iter().filter(|event| matches!(event, Event::Answer(..)));
-        let mut answered: Vec<Number> = answers.filter_map(|event| event.answered()).collect();
-        answered.sort_unstable();
-        answered.dedup();
-        answered.len() == usize::from(self.commands)
+        let responses = state.observed.iter().filter(|event| matches!(event, Event::Answer(..)));
+        let mut completed: Vec<Number> = responses.filter_map(|event| event.response_to()).collect();
+        completed.sort_unstable();
+        completed.dedup();
+        completed.len() == usize::from(self.commands)
     }
 
-    /// The first request that is not answered and not in this replica's log.
+    /// The first request that has no response and is not in this replica's log.
     fn unseen(&self, state: &State, replica: &Replica) -> Option<Number> {
-        let is_answered = |command| state.observed.iter().any(|event| event.answered() == Some(command));
+        let is_complete = |command| state.observed.iter().any(|event| event.response_to() == Some(command));
         let is_seen = |command| replica.slots.iter().any(|slot| slot.command == command);
-        (1..=self.commands).find(|command| !is_answered(*command) && !is_seen(*command))
+        (1..=self.commands).find(|command| !is_complete(*command) && !is_seen(*command))
     }
 
-    /// `PeakVotedCmd`: what was voted for in the highest ballot, by those who have answered this one.
+    /// `PeakVotedCmd`: the highest-ballot vote among this ballot's prepare replies.
     fn peak(&self, state: &State, ballot: Number, slot: usize) -> Number {
         let replies = state.replicas.iter().filter_map(|replica| replica.replies[usize::from(ballot) - 1]);
         replies.map(|votes| votes[slot]).max_by_key(|vote| vote.ballot).map_or(0, |vote| vote.command)
@@ -208,14 +208,14 @@ impl MultiPaxos {
 }
 
 impl Event {
-    /// The command that it answers.
-    fn answered(&self) -> Option<Number> {
+    /// The command that it responds to.
+    fn response_to(&self) -> Option<Number> {
         if let Event::Answer(command, _) = self { Some(*command) } else { None }
     }
 }
 
 impl Replica {
-    /// Answers a prepare, its own or another's.
+    /// Handles a prepare, including its own.
     fn follow(&mut self, leader: Number, ballot: Number) {
         (self.leader, self.known) = (leader, ballot);
         for slot in self.slots.iter_mut().filter(|slot| slot.status == Status::Accepting) {
@@ -252,19 +252,19 @@ impl State {
     }
 
     /// Whether the history is linearizable. `value` is the value after the commands in the bit set `placed`.
-    fn is_linear(&self, model: &MultiPaxos, placed: u32, value: Number) -> bool {
+    fn is_linearizable(&self, model: &MultiPaxos, placed: u32, value: Number) -> bool {
         let at = |event: Event| self.observed.iter().position(|other| *other == event);
-        let answer = |command| self.observed.iter().position(|event| event.answered() == Some(command));
+        let responded_at = |command| self.observed.iter().position(|event| event.response_to() == Some(command));
         let open = |command: &Number| placed >> command & 1 == 0;
         let mut commands = (1..=model.commands).filter(open);
         commands.clone().next().is_none()
             || commands.any(|command| {
-                let asked = at(Event::Request(command));
-                let is_first = (1..=model.commands).filter(open).all(|other| answer(other) >= asked);
+                let requested_at = at(Event::Request(command));
+                let is_first = (1..=model.commands).filter(open).all(|other| responded_at(other) >= requested_at);
                 let after = if command <= model.writes { command } else { value };
                 is_first
                     && at(Event::Answer(command, value)).is_some()
-                    && self.is_linear(model, placed | 1 << command, after)
+                    && self.is_linearizable(model, placed | 1 << command, after)
             })
     }
 }
@@ -279,41 +279,41 @@ impl Model for MultiPaxos {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         if self.is_terminated(state) {
-            let going = (0..usize::from(self.replicas)).filter(|replica| !state.replicas[*replica].is_done);
-            match going.clone().next() {
+            let running = (0..usize::from(self.replicas)).filter(|replica| !state.replicas[*replica].is_done);
+            match running.clone().next() {
                 None => actions.push(Action { replica: 0, name: Name::Terminating }),
-                Some(_) => actions.extend(going.map(|replica| Action { replica, name: Name::Finish })),
+                Some(_) => actions.extend(running.map(|replica| Action { replica, name: Name::Finish })),
             }
             return;
         }
         for replica in 0..usize::from(self.replicas) {
             let (own, me) = (&state.replicas[replica], replica as Number + 1);
-            let mut can = |name| actions.push(Action { replica, name });
+            let mut enable = |name| actions.push(Action { replica, name });
             let (leads, is_prepared) = (own.leader == me, own.prepared == own.known);
             for ballot in own.known + 1..=self.ballots {
                 match state.leaders[usize::from(ballot) - 1] {
-                    0 if !leads => can(Name::BecomeLeader(ballot)),
+                    0 if !leads => enable(Name::BecomeLeader(ballot)),
                     0 => {}
-                    _ => can(Name::HandlePrepare(ballot)),
+                    _ => enable(Name::HandlePrepare(ballot)),
                 }
             }
-            let answered = |ballot: Number| {
-                let has_answered = |replica: &&Replica| replica.replies[usize::from(ballot) - 1].is_some();
-                state.replicas.iter().filter(has_answered).count()
+            let replies = |ballot: Number| {
+                let has_replied = |replica: &&Replica| replica.replies[usize::from(ballot) - 1].is_some();
+                state.replicas.iter().filter(has_replied).count()
             };
-            if leads && own.prepared == 0 && answered(own.known) >= self.majority() {
-                can(Name::HandlePrepareReplies);
+            if leads && own.prepared == 0 && replies(own.known) >= self.majority() {
+                enable(Name::HandlePrepareReplies);
             }
             if leads && is_prepared && self.unseen(state, own).is_some() {
-                // The specification asks for any empty slot, and each is a way in which this can happen.
+                // The specification quantifies over empty slots, so each is a witness.
                 let empty = own.slots[self.slots()].iter().filter(|slot| slot.status == Status::Empty);
-                empty.for_each(|_| can(Name::TakeNewRequest));
+                empty.for_each(|_| enable(Name::TakeNewRequest));
             }
             for ballot in own.known.max(1)..=self.ballots {
                 for slot in self.slots() {
                     let is_proposed = state.proposed[usize::from(ballot) - 1][slot] > 0;
                     if is_proposed && ballot > own.slots[slot].voted.ballot {
-                        can(Name::HandleAccept(ballot, slot));
+                        enable(Name::HandleAccept(ballot, slot));
                     }
                 }
             }
@@ -323,10 +323,10 @@ impl Model for MultiPaxos {
             }
             let has_accepted = |replica: &&Replica| replica.accepted[slot] >> own.prepared & 1 == 1;
             if leads && is_prepared && state.replicas.iter().filter(has_accepted).count() >= self.majority() {
-                can(Name::HandleAcceptReplies);
+                enable(Name::HandleAcceptReplies);
             }
             if !leads && state.notices >> slot & 1 == 1 {
-                can(Name::HandleCommitNotice);
+                enable(Name::HandleCommitNotice);
             }
         }
     }
@@ -340,7 +340,7 @@ impl Model for MultiPaxos {
             StateProperty::always(
                 "linearizability",
                 "The client history is linearizable",
-                |model: &MultiPaxos, state: &State| !model.is_terminated(state) || state.is_linear(model, 0, 0),
+                |model: &MultiPaxos, state: &State| !model.is_terminated(state) || state.is_linearizable(model, 0, 0),
             ),
             StateProperty::always(
                 "same-commands",
@@ -375,12 +375,12 @@ impl Symmetric for MultiPaxos {
     /// The minimum over all permutations of replicas.
     fn representative(&self, state: &State) -> State {
         const ORDERS: [[usize; 3]; 6] = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
-        let all = |order: &&[usize; 3]| (usize::from(self.replicas)..3).all(|place| order[place] == place);
+        let all = |order: &&[usize; 3]| (usize::from(self.replicas)..3).all(|index| order[index] == index);
         let states = ORDERS.iter().filter(all).map(|order| {
             let renamed = |leader: Number| if leader == 0 { 0 } else { order[usize::from(leader) - 1] as Number + 1 };
             let mut other = State { leaders: state.leaders.map(renamed), ..*state };
-            for (replica, place) in state.replicas.iter().zip(order) {
-                other.replicas[*place] = Replica { leader: renamed(replica.leader), ..*replica };
+            for (replica, index) in state.replicas.iter().zip(order) {
+                other.replicas[*index] = Replica { leader: renamed(replica.leader), ..*replica };
             }
             other
         });

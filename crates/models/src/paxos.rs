@@ -57,7 +57,7 @@ enum Action {
     Phase1a {
         ballot: u32,
     },
-    /// Once for each quorum, and for each vote in it, that allows it.
+    /// Generated once for each witness: a quorum and a vote in it.
     Phase2a(Vote),
     Phase1b {
         acceptor: u32,
@@ -89,7 +89,7 @@ impl Paxos {
         vote.ballot * self.values + vote.value
     }
 
-    /// How many promises for ballots below this one an acceptor could make: each says no vote, or one in a lower ballot.
+    /// The number of possible promises for lower ballots: each reports no vote, or one in a lower ballot.
     fn promises_below(&self, ballot: u32) -> u32 {
         ballot + self.values * (ballot * ballot.saturating_sub(1) / 2)
     }
@@ -114,7 +114,7 @@ impl Paxos {
         1 << (before + self.promises_below(ballot) + vote.map_or(0, |vote| 1 + self.vote_number(vote)))
     }
 
-    /// How many different messages there can be.
+    /// The number of possible messages.
     fn messages(&self) -> u32 {
         let votes = self.ballots * self.values;
         self.ballots + votes * (1 + self.acceptors) + self.acceptors * self.promises_below(self.ballots)
@@ -137,26 +137,27 @@ impl Paxos {
         state.acceptors & !((BALLOT_MASK | VOTE_MASK << 4) << shift) | fields << shift
     }
 
-    /// What the acceptor said when it promised this ballot; none if it has not.
+    /// The vote reported in the acceptor's promise for this ballot; `None` if it has not promised.
     fn promise(&self, state: &State, acceptor: u32, ballot: u32) -> Option<Option<Vote>> {
         let below = self.votes().filter(|vote| vote.ballot < ballot).map(Some);
         std::iter::once(None).chain(below).find(|vote| state.messages & self.sent_1b(acceptor, ballot, *vote) != 0)
     }
 
-    /// In how many ways the leader of the ballot may propose each value: once for each quorum of promises without any
-    /// vote, and once for each highest vote for the value in a quorum of promises.
+    /// Adds a phase 2a action for each witness: a quorum of promises without votes, or a highest vote for the value in
+    /// a quorum of promises.
     fn propose(&self, state: &State, ballot: u32, actions: &mut Vec<Action>) {
         let promises: Vec<_> = (0..self.acceptors).map(|acceptor| self.promise(state, acceptor, ballot)).collect();
         for value in 0..self.values {
             for quorum in &self.quorums {
                 let members = (0..self.acceptors).filter(|acceptor| quorum >> acceptor & 1 == 1);
-                let Some(said) = members.map(|acceptor| promises[acceptor as usize]).collect::<Option<Vec<_>>>() else {
+                let Some(reported) = members.map(|acceptor| promises[acceptor as usize]).collect::<Option<Vec<_>>>()
+                else {
                     continue;
                 };
-                let highest = said.iter().flatten().map(|vote| vote.ballot).max();
+                let highest = reported.iter().flatten().map(|vote| vote.ballot).max();
                 let witnesses = match highest {
                     None => 1,
-                    Some(ballot) => said.iter().filter(|vote| **vote == Some(Vote { ballot, value })).count(),
+                    Some(ballot) => reported.iter().filter(|vote| **vote == Some(Vote { ballot, value })).count(),
                 };
                 actions.extend(std::iter::repeat_n(Action::Phase2a(Vote { ballot, value }), witnesses));
             }

@@ -35,7 +35,7 @@ struct ReplicatedLog {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct State {
-    /// Transactions from 1, then zeros; with room for one that is written before others are dropped.
+    /// Transaction IDs from 1, padded with zeros. The extra entry holds an append before garbage collection.
     log: [u8; LENGTH_MAX + 1],
     executed: [u8; NODES_MAX],
 }
@@ -65,11 +65,11 @@ impl Model for ReplicatedLog {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         for node in 0..self.nodes {
-            // The published count has three for each: a step with a reduction is two in one, and the state between them counts.
-            let ways = |writes| [false, false, true].map(|reduces| Action { node, writes, reduces });
+            // TLC generates three states here: a step with a reduction is composite, and its intermediate state counts.
+            let variants = |writes| [false, false, true].map(|reduces| Action { node, writes, reduces });
             match state.executed[node] < state.length() {
-                true => actions.extend(ways(None)),
-                false => actions.extend((1..=self.transactions).map(Some).flat_map(ways)),
+                true => actions.extend(variants(None)),
+                false => actions.extend((1..=self.transactions).map(Some).flat_map(variants)),
             }
         }
     }
@@ -87,7 +87,7 @@ impl Model for ReplicatedLog {
             next.log[..usize::from(by_all)].fill(0);
             next.log.rotate_left(by_all.into());
         }
-        // TLC counts a step beyond its bound, and does not keep the state.
+        // TLC counts a step that exceeds the state constraint, but discards the state.
         Some(if next.length() > self.length { *state } else { next })
     }
 

@@ -12,7 +12,7 @@ const NODES: usize = 3;
 const BYZANTINE: usize = 0;
 const CORRECT: [usize; 2] = [1, 2];
 const ROUNDS_MAX: usize = 5;
-/// From this round on the network is synchronous: a correct node hears all correct ones.
+/// GST: from this round on, a correct node receives every correct node's vertex.
 const SYNCHRONOUS_FROM: usize = 3;
 
 /// A bit for each node.
@@ -20,7 +20,7 @@ type Nodes = u8;
 /// A bit for each vertex, by [`vertex`].
 type Vertices = u32;
 
-/// Any two have the third node in common, which is correct.
+/// Any two quorums intersect in the third node, which is correct.
 const QUORUMS: [Nodes; 3] = [0b101, 0b110, 0b111];
 const ALL_CORRECT: Nodes = 0b110;
 
@@ -43,9 +43,9 @@ struct State {
     /// Each vertex's edges to the previous round, by round and node; empty if there is no vertex. Round 0 is the
     /// genesis, a vertex of every node.
     edges: [[Nodes; NODES]; ROUNDS_MAX + 1],
-    /// Of correct nodes.
+    /// Each correct node's current round.
     round: [u8; NODES],
-    /// The round of the leader's vertex in which a node's log ends. Edges never change, so that says what the log is.
+    /// The round of each node's last committed leader vertex. Edges are immutable, so it determines the log.
     committed: [u8; NODES],
 }
 
@@ -57,8 +57,8 @@ fn has(nodes: Nodes, node: usize) -> bool {
     nodes & 1 << node != 0
 }
 
-fn those(is_one: impl Fn(usize) -> bool) -> Nodes {
-    (0..NODES).filter(|node| is_one(*node)).fold(0, |nodes, node| nodes | 1 << node)
+fn nodes_where(predicate: impl Fn(usize) -> bool) -> Nodes {
+    (0..NODES).filter(|node| predicate(*node)).fold(0, |nodes, node| nodes | 1 << node)
 }
 
 fn vertex(round: usize, node: usize) -> Vertices {
@@ -68,30 +68,32 @@ fn vertex(round: usize, node: usize) -> Vertices {
 impl State {
     /// The nodes with a vertex in that round.
     fn present(&self, round: usize) -> Nodes {
-        those(|node| self.edges[round][node] != 0)
+        nodes_where(|node| self.edges[round][node] != 0)
     }
 
     /// The nodes whose vertex in that round links to the previous leader's.
     fn votes(&self, round: usize) -> Nodes {
-        those(|node| self.edges[round][node] != 0 && (round == 1 || has(self.edges[round][node], leader(round - 1))))
+        nodes_where(|node| {
+            self.edges[round][node] != 0 && (round == 1 || has(self.edges[round][node], leader(round - 1)))
+        })
     }
 
-    /// For how many reasons a correct node may enter a round after the first with these vertices of the one before. TLC counts
-    /// a step once for each.
-    fn ways_to_enter(&self, node: usize, round: usize, delivered: Nodes) -> usize {
+    /// The number of witnesses for a correct node entering a later round with these vertices of the previous one. TLC
+    /// counts the step once for each.
+    fn entry_witnesses(&self, node: usize, round: usize, delivered: Nodes) -> usize {
         if round >= SYNCHRONOUS_FROM && delivered & ALL_CORRECT != ALL_CORRECT {
             return 0;
         }
         let (before, votes) = (round - 1, self.votes(round - 1));
         let has_leader = has(delivered, leader(before));
-        // A leader has an edge to the one before it, or a quorum shows that that one cannot be committed.
+        // A leader links to the previous leader, or a quorum shows that the previous leader cannot be committed.
         let reasons = |has_edge: bool, against: Nodes| usize::from(has_edge) + usize::from(QUORUMS.contains(&against));
         let of_last = if has_leader { reasons(has(votes, leader(before)), delivered & !votes) } else { 1 };
         let against = self.present(round) & !self.votes(round) | 1 << node;
         of_last * if node == leader(round) { reasons(has_leader, against) } else { 1 }
     }
 
-    /// The vertex of that round's leader, and all that it reaches.
+    /// The causal history of that round's leader vertex, including itself.
     fn reached(&self, round: usize) -> Vertices {
         let (mut nodes, mut reached): (Nodes, Vertices) = (1 << leader(round), 0);
         for round in (1..=round).rev() {
@@ -101,7 +103,7 @@ impl State {
         reached
     }
 
-    /// The leaders' vertices by which a node's log is put in order: each has the latest that it reaches before it.
+    /// The leader vertices that order a node's log. Each is preceded by the latest one in its causal history.
     fn anchors(&self, node: usize) -> Vertices {
         let (mut round, mut anchors) = (usize::from(self.committed[node]), 0);
         while round > 0 {
@@ -118,7 +120,7 @@ impl State {
         [one, other].contains(&(one & other))
     }
 
-    /// Two rounds after a correct leader's, in a synchronous network, its vertex is in a node's log.
+    /// After GST, a correct leader's vertex is committed within two rounds.
     fn commits_in_time(&self, node: usize) -> bool {
         let mut due = SYNCHRONOUS_FROM..usize::from(self.round[node]).saturating_sub(1);
         let committed = usize::from(self.committed[node]);
@@ -134,7 +136,7 @@ enum Action {
         round: usize,
         delivered: Nodes,
     },
-    /// Nothing changes: the published configuration has this step where correct nodes are done.
+    /// A stuttering step, which the published configuration has once correct nodes are done.
     Terminate,
 }
 
@@ -153,11 +155,12 @@ impl Model for Sailfish {
             let (is_correct, current) = (node != BYZANTINE, usize::from(state.round[node]));
             let last = if is_correct && current == 0 { 1 } else { self.rounds };
             for round in (current + 1..=last).filter(|round| state.edges[*round][node] == 0) {
-                // There is one way to have an edge to the genesis.
+                // Only one set of edges leads to the genesis.
                 let quorums = if round == 1 { &QUORUMS[2..] } else { &QUORUMS[..] };
                 for delivered in quorums.iter().copied().filter(|quorum| quorum & !state.present(round - 1) == 0) {
-                    let ways = if is_correct && round > 1 { state.ways_to_enter(node, round, delivered) } else { 1 };
-                    actions.extend(std::iter::repeat_n(Action::Add { node, round, delivered }, ways));
+                    let witnesses =
+                        if is_correct && round > 1 { state.entry_witnesses(node, round, delivered) } else { 1 };
+                    actions.extend(std::iter::repeat_n(Action::Add { node, round, delivered }, witnesses));
                 }
             }
         }

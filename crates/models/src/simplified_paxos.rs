@@ -46,7 +46,7 @@ impl Replica {
         (self.promised | self.accepted).checked_ilog2().unwrap_or(0) as usize
     }
 
-    /// The ballot whose value its promise for that one reported; 0 for none.
+    /// The accepted ballot reported in its promise for `ballot`; 0 for none.
     fn reported(self, ballot: usize) -> usize {
         (self.accepted & ((1 << ballot) - 1)).checked_ilog2().unwrap_or(0) as usize
     }
@@ -101,8 +101,8 @@ impl SimplifiedPaxos {
     /// The members of each quorum.
     fn quorums(&self, state: &State) -> impl Iterator<Item = impl Iterator<Item = Replica> + Clone> {
         let members = |quorum: &u32| {
-            let (quorum, places) = (*quorum, (0..).zip(state.replicas));
-            places.filter(move |(place, _)| quorum >> place & 1 == 1).map(|(_, replica)| replica)
+            let (quorum, indexed) = (*quorum, (0..).zip(state.replicas));
+            indexed.filter(move |(index, _)| quorum >> index & 1 == 1).map(|(_, replica)| replica)
         };
         self.quorums.iter().map(members)
     }
@@ -189,7 +189,7 @@ impl Model for SimplifiedPaxos {
 }
 
 impl Symmetric for SimplifiedPaxos {
-    /// Replicas in order, and values numbered as they first occur.
+    /// Sorts the replicas, and renumbers values by first occurrence.
     fn representative(&self, state: &State) -> State {
         let mut next = *state;
         next.replicas[..self.replicas].sort_unstable();

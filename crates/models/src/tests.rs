@@ -9,23 +9,23 @@ fn search(name: &str, values: &[u32]) -> Report<()> {
     (model.search)(values, Options::default(), &mut |_| None).unwrap()
 }
 
-/// Complete, with these counts: distinct, generated, depth; and these properties broken.
+/// Asserts that the search completes with these counts (distinct, generated, depth) and these violations.
 #[track_caller]
-fn counts(name: &str, values: &[u32], expected: (u64, u64, u32), broken: &[&str]) {
+fn assert_counts(name: &str, values: &[u32], expected: (u64, u64, u32), violated: &[&str]) {
     let report = search(name, values);
     assert_eq!(report.end, End::Complete);
     assert_eq!((report.distinct, report.generated, report.depth), expected);
     let found: Vec<_> = report.findings.iter().filter(|one| one.outcome.is_broken()).map(|one| one.id).collect();
-    assert_eq!(found, broken);
+    assert_eq!(found, violated);
 }
 
 #[test]
 fn transaction_commit_counts_as_published() {
     // tlaplus/Examples, transaction_commit: manifest.json for TCommit.cfg and TwoPhase.cfg.
-    counts("TCommit", &[3], (34, 94, 7), &[]);
-    counts("TwoPhase", &[3], (288, 1_146, 11), &[]);
+    assert_counts("TCommit", &[3], (34, 94, 7), &[]);
+    assert_counts("TwoPhase", &[3], (288, 1_146, 11), &[]);
     // Stateright, examples/2pc.rs.
-    counts("two-phase", &[5], (8_832, 58_146, 17), &[]);
+    assert_counts("two-phase", &[5], (8_832, 58_146, 17), &[]);
     // TwoPhase.tla: "a configuration with 50816 reachable states".
     assert_eq!(search("two-phase", &[6]).distinct, 50_816);
 }
@@ -33,12 +33,12 @@ fn transaction_commit_counts_as_published() {
 #[test]
 fn atomic_commitment_counts_as_published() {
     // tlaplus/Examples, acp: manifest.json for ACP_SB_TLC.cfg and ACP_NB_TLC.cfg.
-    counts("ACP_SB", &[3], (54_944, 218_352, 21), &["ac5"]);
-    counts("ACP_NB", &[2], (4_284, 23_988, 19), &[]);
+    assert_counts("ACP_SB", &[3], (54_944, 218_352, 21), &["ac5"]);
+    assert_counts("ACP_NB", &[2], (4_284, 23_988, 19), &[]);
 }
 
 #[test]
-fn deciding_before_forwarding_breaks_agreement() {
+fn deciding_before_forwarding_violates_agreement() {
     let report = search("acp-nb-wrong", &[2]);
     let agreement = &report.findings[0];
     let Outcome::Violated { path, .. } = &agreement.outcome else { panic!("{:?}", agreement.outcome) };
@@ -51,7 +51,7 @@ fn deciding_before_forwarding_breaks_agreement() {
 #[test]
 fn paxos_counts_as_published() {
     // tlaplus/Examples, PaxosHowToWinATuringAward: manifest.json for MCPaxosTiny.cfg.
-    counts("paxos-tiny", &[3, 2, 2], (3_921, 23_563, 17), &[]);
+    assert_counts("paxos-tiny", &[3, 2, 2], (3_921, 23_563, 17), &[]);
 }
 
 #[test]
@@ -75,13 +75,13 @@ fn simplified_paxos_counts_as_published() {
 #[test]
 fn the_replicated_log_counts_as_published() {
     // tlaplus/Examples, FiniteMonotonic: manifest.json for MCReplicatedLog.cfg.
-    counts("MCReplicatedLog", &[3, 2, 4], (1_363, 17_425, 13), &[]);
+    assert_counts("MCReplicatedLog", &[3, 2, 4], (1_363, 17_425, 13), &[]);
 }
 
 #[test]
 fn sailfish_counts_as_published() {
     // tlaplus/Examples, dag-consensus: manifest.json for TLCSailfish1.cfg.
-    counts("TLCSailfish1", &[5], (109_604, 314_144, 16), &[]);
+    assert_counts("TLCSailfish1", &[5], (109_604, 314_144, 16), &[]);
 }
 
 #[test]
@@ -123,30 +123,33 @@ fn unreplicated_registers_are_not_linearizable() {
     assert!(names[3].contains("GetOk(") && names[3].contains("'\\0'"), "{names:?}");
 }
 
-/// Numbers of node states and messages depend on which thread came first; nothing that is reported does.
+/// Interned IDs of node states and messages depend on thread scheduling, but reported results do not.
 #[test]
 fn results_do_not_depend_on_thread_count() {
     for (name, values) in [("stateright-paxos", &[3, 2][..]), ("stateright-single-copy", &[2, 3]), ("ACP_NB", &[2])] {
         let model = ReferenceModel::of(name).unwrap();
-        let alone = search(name, values);
-        let together = Options { threads: 3, ..Options::default() };
-        let together = (model.search)(values, together, &mut |_| None).unwrap();
-        assert_eq!((together.end, together.distinct, together.generated), (alone.end, alone.distinct, alone.generated));
-        assert_eq!(together.findings, alone.findings);
+        let sequential = search(name, values);
+        let parallel = Options { threads: 3, ..Options::default() };
+        let parallel = (model.search)(values, parallel, &mut |_| None).unwrap();
+        assert_eq!(
+            (parallel.end, parallel.distinct, parallel.generated),
+            (sequential.end, sequential.distinct, sequential.generated)
+        );
+        assert_eq!(parallel.findings, sequential.findings);
     }
 }
 
 #[test]
-fn exact_identity_finds_the_same() {
+fn exact_state_comparison_gives_the_same_results() {
     for (name, values) in
         [("ACP_NB", &[2][..]), ("paxos", &[3, 2, 2]), ("two-phase", &[4]), ("stateright-abd", &[2, 2])]
     {
         let model = ReferenceModel::of(name).unwrap();
         let exact = Options { exact: true, ..Options::default() };
         let exact = (model.search)(values, exact, &mut |_| None).unwrap();
-        let usual = search(name, values);
-        assert_eq!((exact.distinct, exact.generated), (usual.distinct, usual.generated));
-        assert_eq!(exact.findings, usual.findings);
+        let hashed = search(name, values);
+        assert_eq!((exact.distinct, exact.generated), (hashed.distinct, hashed.generated));
+        assert_eq!(exact.findings, hashed.findings);
     }
 }
 
@@ -179,17 +182,16 @@ fn a_watcher_can_end_a_search() {
     assert!(report.findings.iter().any(|finding| finding.outcome == Outcome::NotJudged));
 }
 
-/// How many states there are that do not become each other when resource managers change places, counted by going
-/// through all and putting each in order.
+/// The number of states up to permutation of resource managers, by canonicalising every reachable state.
 fn orbits<M: Symmetric<State = u64>>(model: &M) -> u64 {
     let (mut seen, mut representatives) = (BTreeSet::new(), BTreeSet::new());
-    let (mut left, mut actions) = (model.initial_states(), Vec::new());
-    while let Some(state) = left.pop() {
+    let (mut stack, mut actions) = (model.initial_states(), Vec::new());
+    while let Some(state) = stack.pop() {
         if seen.insert(state) {
             representatives.insert(model.representative(&state));
             actions.clear();
             model.actions(&state, &mut actions);
-            left.extend(actions.iter().filter_map(|action| model.next_state(&state, action)));
+            stack.extend(actions.iter().filter_map(|action| model.next_state(&state, action)));
         }
     }
     representatives.len() as u64
@@ -203,7 +205,7 @@ fn symmetry_changes_no_verdict() {
             let model = ReferenceModel::of(name).unwrap();
             let options = Options { exact: true, ..Options::default() };
             let reduced = model.by_symmetry.unwrap()(&[rms], options, &mut |_| None).unwrap();
-            let whole = search(name, &[rms]);
+            let unreduced = search(name, &[rms]);
             assert_eq!((reduced.end, reduced.distinct), (End::Complete, expected), "{name} {rms}");
             let verdicts = |report: &Report<()>| -> Vec<_> {
                 report
@@ -212,8 +214,8 @@ fn symmetry_changes_no_verdict() {
                     .map(|one| (one.id, one.outcome.word(), one.outcome.path().map(|path| path.steps.len())))
                     .collect()
             };
-            assert_eq!(verdicts(&reduced), verdicts(&whole), "{name} {rms}");
-            assert!(rms == 1 || reduced.distinct < whole.distinct);
+            assert_eq!(verdicts(&reduced), verdicts(&unreduced), "{name} {rms}");
+            assert!(rms == 1 || reduced.distinct < unreduced.distinct);
         }
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! Gray and Lamport, "Consensus on Transaction Commit" (2004); tlaplus/Examples, transaction_commit/TCommit.tla.
 
-use super::resource_managers::{Belief, consistent, count, is, set};
+use super::resource_managers::{RmState, consistent, count, is, set};
 use super::{Constant, ReferenceModel, searched, searched_by_symmetry};
 use faultline_check::model::{Model, StateProperty};
 use faultline_check::symmetry::Symmetric;
@@ -28,7 +28,7 @@ pub(super) struct TransactionCommit {
 /// A resource manager's action.
 pub(super) struct Decide {
     rm: u32,
-    to: Belief,
+    to: RmState,
 }
 
 impl Model for TransactionCommit {
@@ -40,18 +40,18 @@ impl Model for TransactionCommit {
     }
 
     fn actions(&self, state: &u64, actions: &mut Vec<Decide>) {
-        let committed = count(*state, Belief::Committed);
-        let can_commit = count(*state, Belief::Prepared) + committed == self.rms;
+        let committed = count(*state, RmState::Committed);
+        let can_commit = count(*state, RmState::Prepared) + committed == self.rms;
         for rm in 0..self.rms {
-            let (working, prepared) = (is(*state, rm, Belief::Working), is(*state, rm, Belief::Prepared));
+            let (working, prepared) = (is(*state, rm, RmState::Working), is(*state, rm, RmState::Prepared));
             if working {
-                actions.push(Decide { rm, to: Belief::Prepared });
+                actions.push(Decide { rm, to: RmState::Prepared });
             }
             if prepared && can_commit {
-                actions.push(Decide { rm, to: Belief::Committed });
+                actions.push(Decide { rm, to: RmState::Committed });
             }
             if (working || prepared) && committed == 0 {
-                actions.push(Decide { rm, to: Belief::Aborted });
+                actions.push(Decide { rm, to: RmState::Aborted });
             }
         }
     }
@@ -66,10 +66,10 @@ impl Model for TransactionCommit {
                 consistent(*state)
             }),
             StateProperty::sometimes("all-commit", "All commit", |model: &TransactionCommit, state| {
-                count(*state, Belief::Committed) == model.rms
+                count(*state, RmState::Committed) == model.rms
             }),
             StateProperty::sometimes("all-abort", "All abort", |model: &TransactionCommit, state| {
-                count(*state, Belief::Aborted) == model.rms
+                count(*state, RmState::Aborted) == model.rms
             }),
         ]
     }
@@ -85,7 +85,7 @@ impl Model for TransactionCommit {
     fn action_name(&self, _state: &Self::State, action: &Decide) -> String {
         let rm = action.rm + 1;
         match action.to {
-            Belief::Prepared => format!("Prepare(r{rm})"),
+            RmState::Prepared => format!("Prepare(r{rm})"),
             other => format!("Decide(r{rm}): {}", format!("{other:?}").to_lowercase()),
         }
     }
@@ -95,8 +95,9 @@ impl Model for TransactionCommit {
 impl Symmetric for TransactionCommit {
     /// The resource managers' states, sorted.
     fn representative(&self, state: &u64) -> u64 {
-        let with =
-            |sorted: u64, belief| (0..count(*state, belief)).fold(sorted, |sorted, _| sorted << 2 | belief as u64);
-        [Belief::Prepared, Belief::Committed, Belief::Aborted].into_iter().fold(0, with)
+        let with = |sorted: u64, rm_state| {
+            (0..count(*state, rm_state)).fold(sorted, |sorted, _| sorted << 2 | rm_state as u64)
+        };
+        [RmState::Prepared, RmState::Committed, RmState::Aborted].into_iter().fold(0, with)
     }
 }

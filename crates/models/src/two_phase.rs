@@ -5,13 +5,13 @@
 //! Gray and Lamport, "Consensus on Transaction Commit" (2004); tlaplus/Examples, transaction_commit/TwoPhase.tla. A state
 //! is one number of 4n + 4 bits for n resource managers.
 
-use super::resource_managers::{Belief, consistent, count, is, set};
+use super::resource_managers::{RmState, consistent, count, is, set};
 use super::{Constant, ReferenceModel, searched, searched_by_symmetry};
 use faultline_check::model::{Model, StateProperty};
 use faultline_check::symmetry::Symmetric;
 use faultline_sim::fingerprint::mix_within;
 
-/// The most resource managers whose states fit into 64 bits; the states would fit into no memory long before.
+/// The maximum that fits into 64 bits. The state space exhausts memory long before that.
 const RMS_MAX: u32 = 15;
 
 pub static MODEL: ReferenceModel = ReferenceModel {
@@ -49,18 +49,18 @@ pub struct Action {
 }
 
 impl TwoPhase {
-    // The parts of a state, from the low end: `rmState`; the messages `Prepared`; `tmPrepared`; the message `Commit`; the
-    // message `Abort`. `tmState` is what the transaction manager has said: it says what it decides as it decides.
+    // The bit layout, from the low end: `rmState`, `Prepared` messages, `tmPrepared`, `Commit`, `Abort`. `tmState` is
+    // implied by the last two, because the transaction manager decides and sends in one step.
 
-    fn said_prepared(&self, rm: u8) -> u64 {
+    fn sent_prepared(&self, rm: u8) -> u64 {
         1 << (2 * self.rms + u32::from(rm))
     }
 
-    fn heard_prepared(&self, rm: u8) -> u64 {
+    fn received_prepared(&self, rm: u8) -> u64 {
         1 << (3 * self.rms + u32::from(rm))
     }
 
-    fn heard_all(&self) -> u64 {
+    fn received_all(&self) -> u64 {
         ((1 << self.rms) - 1) << (3 * self.rms)
     }
 
@@ -89,27 +89,27 @@ impl Model for TwoPhase {
         let state = *state;
         let has = |bits: u64| state & bits == bits;
         let undecided = state & (self.commit() | self.abort()) == 0;
-        let mut can = |name: Name, after: u64| actions.push(Action { name, after });
-        if undecided && has(self.heard_all()) {
-            can(Name::TMCommit, state | self.commit());
+        let mut enable = |name: Name, after: u64| actions.push(Action { name, after });
+        if undecided && has(self.received_all()) {
+            enable(Name::TMCommit, state | self.commit());
         }
         if undecided {
-            can(Name::TMAbort, state | self.abort());
+            enable(Name::TMAbort, state | self.abort());
         }
         for rm in 0..self.rms as u8 {
-            let believing = |belief| set(state, u32::from(rm), belief);
-            if undecided && has(self.said_prepared(rm)) {
-                can(Name::TMRcvPrepared(rm), state | self.heard_prepared(rm));
+            let with_state = |rm_state| set(state, u32::from(rm), rm_state);
+            if undecided && has(self.sent_prepared(rm)) {
+                enable(Name::TMRcvPrepared(rm), state | self.received_prepared(rm));
             }
-            if is(state, u32::from(rm), Belief::Working) {
-                can(Name::RMPrepare(rm), believing(Belief::Prepared) | self.said_prepared(rm));
-                can(Name::RMChooseToAbort(rm), believing(Belief::Aborted));
+            if is(state, u32::from(rm), RmState::Working) {
+                enable(Name::RMPrepare(rm), with_state(RmState::Prepared) | self.sent_prepared(rm));
+                enable(Name::RMChooseToAbort(rm), with_state(RmState::Aborted));
             }
             if has(self.commit()) {
-                can(Name::RMRcvCommitMsg(rm), believing(Belief::Committed));
+                enable(Name::RMRcvCommitMsg(rm), with_state(RmState::Committed));
             }
             if has(self.abort()) {
-                can(Name::RMRcvAbortMsg(rm), believing(Belief::Aborted));
+                enable(Name::RMRcvAbortMsg(rm), with_state(RmState::Aborted));
             }
         }
     }
@@ -126,10 +126,10 @@ impl Model for TwoPhase {
                 |model: &TwoPhase, state| consistent(model.rm_states(*state)),
             ),
             StateProperty::sometimes("all-commit", "All commit", |model: &TwoPhase, state| {
-                count(model.rm_states(*state), Belief::Committed) == model.rms
+                count(model.rm_states(*state), RmState::Committed) == model.rms
             }),
             StateProperty::sometimes("all-abort", "All abort", |model: &TwoPhase, state| {
-                count(model.rm_states(*state), Belief::Aborted) == model.rms
+                count(model.rm_states(*state), RmState::Aborted) == model.rms
             }),
         ]
     }
@@ -166,21 +166,21 @@ impl Model for TwoPhase {
 
 /// Resource managers are symmetric.
 impl Symmetric for TwoPhase {
-    /// Each resource manager's share of the state, sorted.
+    /// Sorts the per-resource-manager parts of the state.
     fn representative(&self, state: &u64) -> u64 {
-        let mut known = [0u64; RMS_MAX as usize];
-        let known = &mut known[..self.rms as usize];
+        let mut parts = [0u64; RMS_MAX as usize];
+        let parts = &mut parts[..self.rms as usize];
         let bit = |mask: u64| u64::from(state & mask != 0);
-        for (rm, known) in (0..).zip(&mut *known) {
-            let belief = state >> (2 * u32::from(rm)) & 3;
-            *known = belief << 2 | bit(self.said_prepared(rm)) << 1 | bit(self.heard_prepared(rm));
+        for (rm, part) in (0..).zip(&mut *parts) {
+            let rm_state = state >> (2 * u32::from(rm)) & 3;
+            *part = rm_state << 2 | bit(self.sent_prepared(rm)) << 1 | bit(self.received_prepared(rm));
         }
-        known.sort_unstable();
+        parts.sort_unstable();
         let decisions = state & (self.commit() | self.abort());
-        (0..).zip(&*known).fold(decisions, |state, (rm, known)| {
-            let said = if known & 2 == 0 { 0 } else { self.said_prepared(rm) };
-            let heard = if known & 1 == 0 { 0 } else { self.heard_prepared(rm) };
-            state | known >> 2 << (2 * u32::from(rm)) | said | heard
+        (0..).zip(&*parts).fold(decisions, |state, (rm, part)| {
+            let sent = if part & 2 == 0 { 0 } else { self.sent_prepared(rm) };
+            let received = if part & 1 == 0 { 0 } else { self.received_prepared(rm) };
+            state | part >> 2 << (2 * u32::from(rm)) | sent | received
         })
     }
 }

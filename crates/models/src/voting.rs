@@ -30,8 +30,7 @@ struct Voting {
     quorums: Vec<u32>,
 }
 
-/// `votes` and `maxBal` of an acceptor: for each ballot one more than the value, 0 where it has not voted; and one more than
-/// the ballot, 0 for none.
+/// An acceptor's `votes` (the value in each ballot) and `maxBal`. Both are stored plus 1, with 0 for none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Acceptor {
     votes: [u8; 4],
@@ -46,7 +45,7 @@ enum Action {
         acceptor: usize,
         ballot: u32,
     },
-    /// Once for each quorum, and for each ballot below, that show that it is safe.
+    /// Generated once for each witness of `ShowsSafeAt`.
     VoteFor {
         acceptor: usize,
         ballot: u32,
@@ -62,22 +61,22 @@ impl Voting {
     }
 
     fn members<'a>(&self, state: &'a State, quorum: u32) -> impl Iterator<Item = &'a Acceptor> + Clone + use<'a> {
-        state.iter().enumerate().filter(move |(place, _)| quorum >> place & 1 == 1).map(|(_, acceptor)| acceptor)
+        state.iter().enumerate().filter(move |(index, _)| quorum >> index & 1 == 1).map(|(_, acceptor)| acceptor)
     }
 
     /// The number of witnesses of `ShowsSafeAt`: a quorum, and its highest vote in a lower ballot, if any.
-    fn ways(&self, state: &State, ballot: u32, value: u32) -> usize {
+    fn witnesses(&self, state: &State, ballot: u32, value: u32) -> usize {
         let shows = |quorum: u32| {
             let members = self.members(state, quorum);
             let have_promised = members.clone().all(|acceptor| u32::from(acceptor.highest) > ballot);
-            let silent = |from: u32| {
+            let no_votes_since = |from: u32| {
                 members.clone().all(|acceptor| (from..ballot).all(|other| acceptor.votes[other as usize] == 0))
             };
             let voters = |below: u32| {
                 let voted = |acceptor: &&Acceptor| acceptor.votes[below as usize] == value as u8 + 1;
-                if silent(below + 1) { members.clone().filter(voted).count() } else { 0 }
+                if no_votes_since(below + 1) { members.clone().filter(voted).count() } else { 0 }
             };
-            if have_promised { usize::from(silent(0)) + (0..ballot).map(voters).sum::<usize>() } else { 0 }
+            if have_promised { usize::from(no_votes_since(0)) + (0..ballot).map(voters).sum::<usize>() } else { 0 }
         };
         self.quorums.iter().map(|quorum| shows(*quorum)).sum()
     }
@@ -112,8 +111,8 @@ impl Model for Voting {
                 }
                 for value in 0..self.values {
                     let agrees = |other: &Acceptor| [0, value as u8 + 1].contains(&other.votes[ballot as usize]);
-                    let ways = if state.iter().all(agrees) { self.ways(state, ballot, value) } else { 0 };
-                    actions.extend(std::iter::repeat_n(Action::VoteFor { acceptor, ballot, value }, ways));
+                    let witnesses = if state.iter().all(agrees) { self.witnesses(state, ballot, value) } else { 0 };
+                    actions.extend(std::iter::repeat_n(Action::VoteFor { acceptor, ballot, value }, witnesses));
                 }
             }
         }

@@ -2,7 +2,7 @@
 
 use faultline_protocol::prelude::*;
 
-/// The update that `replica` made as its `counter`th, counted from 1.
+/// The ID of the `counter`th update of `replica`, starting at 1.
 ///
 /// The ordering only makes lists canonical. It is not the causal order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

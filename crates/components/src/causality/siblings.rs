@@ -3,8 +3,8 @@
 use super::{Dot, VersionVector};
 use faultline_protocol::prelude::*;
 
-/// A dotted version vector set, as Riak keeps one for each key: one vector for all that was seen, and with each value the dot
-/// of the write that made it. A dot that was seen and has no value was replaced, so no tombstone is needed.
+/// A dotted version vector set, as in Riak: one vector for the causal history, and a dot for each value. A dot in the
+/// history without a value was overwritten, so no tombstone is needed.
 ///
 /// Replicas exchange whole sets, because the vector covers every earlier write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -21,7 +21,7 @@ impl<V> Default for Siblings<V> {
 }
 
 impl<V: Clone> Siblings<V> {
-    /// Writes at `replica`, whose set this must be. The value replaces exactly those that the client's `context` has seen.
+    /// Writes at `replica`, which must own this set. The value overwrites exactly those in the client's `context`.
     pub fn write(&mut self, replica: NodeId, context: &VersionVector, value: V) -> Dot {
         self.versions.retain(|(dot, _)| !context.contains(*dot));
         self.seen.merge(context);
@@ -32,7 +32,7 @@ impl<V: Clone> Siblings<V> {
         dot
     }
 
-    /// Drops the values that `unwanted` picks. Their dots stay seen, so no merge brings them back.
+    /// Drops the values that match `unwanted`. Their dots stay in the history, so no merge resurrects them.
     pub fn discard(&mut self, unwanted: impl Fn(&V) -> bool) {
         self.versions.retain(|(_, value)| !unwanted(value));
     }
@@ -50,7 +50,7 @@ impl<V: Clone> Siblings<V> {
         self.versions.iter().map(|(_, value)| value)
     }
 
-    /// The same values, each with the dot of its write.
+    /// The concurrent values with their dots.
     pub fn versions(&self) -> &[(Dot, V)] {
         &self.versions
     }
@@ -60,7 +60,7 @@ impl<V: Clone> Siblings<V> {
         &self.seen
     }
 
-    /// Whether the value of this write is still there.
+    /// Whether this write is still one of the siblings.
     pub fn holds(&self, dot: Dot) -> bool {
         self.versions.iter().any(|(held, _)| *held == dot)
     }

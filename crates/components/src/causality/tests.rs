@@ -9,8 +9,8 @@ const Z: NodeId = NodeId(2);
 
 fn parsed(clock: &str) -> VersionVector {
     let dot = |(name, counter): (&str, &str)| {
-        let place = ["Sx", "Sy", "Sz", "A", "B", "C"].iter().position(|known| *known == name).unwrap();
-        Dot { replica: NodeId(place as u8), counter: counter.parse().unwrap() }
+        let index = ["Sx", "Sy", "Sz", "A", "B", "C"].iter().position(|known| *known == name).unwrap();
+        Dot { replica: NodeId(index as u8), counter: counter.parse().unwrap() }
     };
     clock.split(' ').filter_map(|entry| entry.split_once(':')).map(dot).collect()
 }
@@ -34,7 +34,7 @@ fn vectors_compare_as_published() {
 }
 
 #[test]
-fn the_versions_of_dynamos_figure_3_branch_and_join() {
+fn versions_branch_and_merge_as_in_dynamo_figure_3() {
     let write = |before: &Siblings<&'static str>, replica, value| {
         let mut after = before.clone();
         after.write(replica, before.context(), value);
@@ -50,7 +50,7 @@ fn the_versions_of_dynamos_figure_3_branch_and_join() {
 }
 
 #[test]
-fn two_clients_that_take_turns_at_one_replica_leave_two_siblings() {
+fn interleaved_clients_cause_no_sibling_explosion() {
     let mut siblings = Siblings::default();
     let mut contexts = [VersionVector::default(), VersionVector::default()];
     for value in 0..10 {
@@ -60,19 +60,19 @@ fn two_clients_that_take_turns_at_one_replica_leave_two_siblings() {
     assert_eq!(values(&siblings), [8, 9]);
 }
 
-/// A set, beside what it stands for: all writes in its past, and those of them that a writer had seen.
+/// A sibling set with its reference model: all writes in its causal history, and those that were overwritten.
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct Modelled {
     siblings: Siblings<usize>,
     past: BTreeSet<usize>,
     replaced: BTreeSet<usize>,
 }
 
-/// Every state that three replicas pass through. Each step takes an earlier state, and merges it or writes as its reader.
-fn reachable() -> impl Strategy<Value = Vec<Known>> {
+/// The states of three replicas. Each step merges an earlier state, or writes with that state's context.
+fn reachable() -> impl Strategy<Value = Vec<Modelled>> {
     prop::collection::vec((0u8..3, any::<bool>(), any::<prop::sample::Index>()), 1..24).prop_map(|steps| {
-        let mut replicas: [Known; 3] = Default::default();
-        let mut states = vec![Known::default()];
+        let mut replicas: [Modelled; 3] = Default::default();
+        let mut states = vec![Modelled::default()];
         for (value, (replica, writes, earlier)) in steps.into_iter().enumerate() {
             let (own, earlier) = (&mut replicas[usize::from(replica)], earlier.get(&states));
             own.past.extend(&earlier.past);
@@ -97,12 +97,12 @@ fn vector() -> impl Strategy<Value = VersionVector> {
 
 proptest! {
     #[test]
-    fn merging_vectors_gives_the_least_that_includes_both(a in vector(), b in vector(), c in vector()) {
+    fn vector_merge_is_the_least_upper_bound(a in vector(), b in vector(), c in vector()) {
         let mut both = a.clone();
         both.merge(&b);
         prop_assert!(both.includes(&a) && both.includes(&b));
         prop_assert_eq!(c.includes(&both), c.includes(&a) && c.includes(&b));
-        // With one form for each vector, the three laws of merging follow.
+        // Vectors are canonical, so the three merge laws follow.
         prop_assert_eq!(a.compare(&b) == Order::Equal, a == b);
         prop_assert_eq!(both, b.entries().chain(a.entries()).collect());
     }
@@ -119,7 +119,7 @@ proptest! {
     }
 
     #[test]
-    fn siblings_are_the_writes_that_no_writer_had_seen(states in reachable()) {
+    fn siblings_are_the_writes_not_causally_overwritten(states in reachable()) {
         for state in states {
             let held: BTreeSet<usize> = state.siblings.values().copied().collect();
             prop_assert_eq!(held, &state.past - &state.replaced);

@@ -8,16 +8,16 @@ use std::fmt;
 /// The causal order of two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// The other has seen all that this one has, and more.
+    /// This version happened before the other.
     Before,
-    /// This one has seen all that the other has, and more.
+    /// This version happened after the other.
     After,
     Equal,
-    /// Each has seen something that the other has not.
+    /// Neither happened before the other.
     Concurrent,
 }
 
-/// For each replica the last of its updates that was seen, and with it all its earlier ones.
+/// A causal history, summarised by each replica's latest update.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct VersionVector {
     /// Sorted by replica and without zeros, so that equal vectors have equal bytes.
@@ -25,17 +25,17 @@ pub struct VersionVector {
 }
 
 impl VersionVector {
-    /// How many updates of this replica were seen.
+    /// The number of this replica's updates in the history.
     pub fn counter(&self, replica: NodeId) -> u32 {
         self.latest.iter().find(|dot| dot.replica == replica).map_or(0, |dot| dot.counter)
     }
 
-    /// Whether this update was seen.
+    /// Whether the history contains this update.
     pub fn contains(&self, dot: Dot) -> bool {
         dot.counter <= self.counter(dot.replica)
     }
 
-    /// Whether everything was seen that `other` has seen.
+    /// Whether this vector dominates or equals `other`.
     pub fn includes(&self, other: &VersionVector) -> bool {
         other.entries().all(|dot| self.contains(dot))
     }
@@ -55,14 +55,14 @@ impl VersionVector {
         Dot { replica, counter: self.counter(replica).saturating_add(1) }
     }
 
-    /// Counts this update as seen, and all earlier ones of its replica.
+    /// Adds this update, and all earlier ones of its replica.
     pub fn insert(&mut self, dot: Dot) {
         if self.contains(dot) {
             return;
         }
         match self.latest.binary_search_by_key(&dot.replica, |entry| entry.replica) {
-            Ok(place) => self.latest[place] = dot,
-            Err(place) => self.latest.insert(place, dot),
+            Ok(index) => self.latest[index] = dot,
+            Err(index) => self.latest.insert(index, dot),
         }
     }
 
@@ -71,12 +71,12 @@ impl VersionVector {
         other.entries().for_each(|dot| self.insert(dot));
     }
 
-    /// The last update seen of each replica, in the order of the replicas.
+    /// Each replica's latest dot, in replica order.
     pub fn entries(&self) -> impl ExactSizeIterator<Item = Dot> + '_ {
         self.latest.iter().copied()
     }
 
-    /// Whether nothing was seen.
+    /// Whether the history is empty.
     pub fn is_empty(&self) -> bool {
         self.latest.is_empty()
     }
@@ -96,7 +96,7 @@ impl FromIterator<Dot> for VersionVector {
     }
 }
 
-/// `[0:2 2:1]`, with replicas by their numbers. For readers there is [`VersionVector::written`].
+/// `[0:2 2:1]`, with node indexes. Use [`VersionVector::written`] for names.
 impl fmt::Display for VersionVector {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.written(|replica| replica.0))
@@ -105,7 +105,7 @@ impl fmt::Display for VersionVector {
 
 /// A client's causal context: the merge of all its responses.
 impl Session for VersionVector {
-    fn learn(&mut self, told: &VersionVector) {
-        self.merge(told);
+    fn learn(&mut self, received: &VersionVector) {
+        self.merge(received);
     }
 }

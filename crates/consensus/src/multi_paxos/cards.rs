@@ -81,7 +81,7 @@ fn with_band(card: Card, server: &Server, servers: &[&Server], lease: Option<Lea
     }
 }
 
-/// Whether another server has chosen or computed something else. Only the slots that a card shows are compared.
+/// Flags divergence from another server. Only the slots that a card shows are compared.
 fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
     let chosen = |server: &Server, slot| {
         server.written.accepted.get(&slot).filter(|_| server.knows(slot)).map(|proposal| proposal.command)
@@ -126,7 +126,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             MessageLabel::new(say!("missing #{first}{more}", "缺少 #{first}{more}"), Text::new("missing", "缺槽位"))
         }),
         Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#{}", snapshot.slots)),
-        // The logs show a command by its name, so its request introduces that.
+        // The logs show a command by its label, so the request introduces it.
         Message::Add { number } => {
             let command = settings.called(Command::Add(Request { client: moment.step().node, number: *number }));
             MessageLabel { long: say!("add 1 ({command})", "加 1（{command}）"), ..request_label(false) }

@@ -138,8 +138,8 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
 
 fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, after: &Server) -> Option<Text> {
     let me = moment.display_name(moment.step().node);
-    let answer = moment.sent::<Message>().map(|(_, answer)| answer).next();
-    match (message, answer) {
+    let response = moment.sent::<Message>().map(|(_, response)| response).next();
+    match (message, response) {
         (Message::Prepare { number, .. }, None) if after.number() < Some(*number) => Some(say!(
             "{me} ignores Prepare {number}: the lease it granted has not expired",
             "{me:#}授予的租约还没到期，忽略 Prepare {number}"
@@ -208,10 +208,10 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             ))
         }
         (Message::Add { .. } | Message::Read { .. }, _) if after.waits_for_slots() > before.waits_for_slots() => {
-            let most = after.settings.window;
+            let window = after.settings.window;
             Some(say!(
-                "{me} queues the command: the window of in-flight slots is limited to {most}",
-                "{me:#}让命令排队：未定槽位最多 {most} 个"
+                "{me} queues the command: the window of in-flight slots is limited to {window}",
+                "{me:#}让命令排队：未定槽位最多 {window} 个"
             ))
         }
         (Message::Prepare { number, .. }, _) => {
@@ -244,8 +244,8 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
 /// Narrates a completed fsync, which releases the messages that waited for it.
 fn durable(moment: &Moment, after: &Server) -> Option<Text> {
     let me = moment.display_name(moment.step().node);
-    let told = moment.sent::<Message>().map(|(_, message)| message).next();
-    Some(match (moment.durable::<Record>()?, told) {
+    let sent = moment.sent::<Message>().map(|(_, message)| message).next();
+    Some(match (moment.durable::<Record>()?, sent) {
         (_, Some(Message::Prepare { number, .. })) => say!(
             "{me} has persisted its own promise and now sends Prepare {number}",
             "{me:#}自己的承诺已落盘，随后发出 Prepare {number}"

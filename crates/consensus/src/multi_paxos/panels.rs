@@ -38,7 +38,7 @@ impl Replica<'_> {
 struct Members {
     groups: Groups,
     /// The next slot's voters.
-    decide: NodeSet,
+    voters: NodeSet,
     /// All servers that receive the log.
     all: NodeSet,
 }
@@ -48,7 +48,7 @@ impl Members {
         let first = replicas.iter().filter_map(|replica| replica.server).max_by_key(|server| server.applied);
         let groups = first.map_or_else(|| Groups::of(settings.group()), |server| server.groups.clone());
         let next = first.map_or(1, |server| server.applied + 1);
-        Members { decide: groups.at(next), all: groups.all(), groups }
+        Members { voters: groups.at(next), all: groups.all(), groups }
     }
 }
 
@@ -67,8 +67,8 @@ pub fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
             Some(Replica { node: NodeId(index), server, disk })
         })
         .collect();
-    let leads = |replica: &&Replica| replica.server.is_some_and(|server| server.leadership().is_some());
-    let leader = replicas.iter().filter(leads).max_by_key(|replica| replica.written().promised);
+    let is_leader = |replica: &&Replica| replica.server.is_some_and(|server| server.leadership().is_some());
+    let leader = replicas.iter().filter(is_leader).max_by_key(|replica| replica.written().promised);
     let members = Members::of(&replicas, settings);
     Logs {
         title: Text::new("Server logs", "各服务器的日志"),
@@ -78,7 +78,7 @@ pub fn logs(moment: &Moment, world: &World, settings: &Settings) -> Logs {
             .into_iter()
             .chain(chosen(&replicas, &members, settings))
             .collect(),
-        broken: broken(&replicas),
+        broken: first_conflict(&replicas),
     }
 }
 
@@ -111,7 +111,7 @@ fn server_log(
         place: match replica.server.map(|server| &server.standing) {
             None => Place::Down,
             _ if members.all & set(replica.node) == 0 => Place::Left,
-            _ if members.decide & set(replica.node) == 0 => Place::Learns,
+            _ if members.voters & set(replica.node) == 0 => Place::Learns,
             Some(ServerState::Follower) => Place::Follows,
             Some(ServerState::Candidate(_)) => Place::Asks,
             Some(ServerState::Leader(_)) => Place::Leads,
@@ -136,16 +136,16 @@ fn lease(replica: &Replica, settings: &Settings, moment: &Moment) -> Option<Leas
 
 /// The servers that promised the leader's number or, without a leader, the highest candidate's.
 fn promised(replicas: &[Replica], leader: Option<&Replica>, members: &Members) -> Option<Quorum> {
-    let asks = |replica: &Replica| match &replica.server?.standing {
+    let own_number = |replica: &Replica| match &replica.server?.standing {
         ServerState::Follower => None,
         ServerState::Candidate(candidacy) => Some(candidacy.number),
         ServerState::Leader(leadership) => Some(leadership.number),
     };
-    let number = leader.and_then(asks).or_else(|| replicas.iter().filter_map(asks).max())?;
+    let number = leader.and_then(own_number).or_else(|| replicas.iter().filter_map(own_number).max())?;
     let has_promised =
-        |replica: &&Replica| replica.disk.promised == Some(number) && members.decide & set(replica.node) != 0;
+        |replica: &&Replica| replica.disk.promised == Some(number) && members.voters & set(replica.node) != 0;
     let servers: Vec<NodeId> = replicas.iter().filter(has_promised).map(|replica| replica.node).collect();
-    let (count, all) = (servers.len(), count(members.decide));
+    let (count, all) = (servers.len(), count(members.voters));
     let says = say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}");
     let decides = count >= majority(all);
     (count > 0).then_some(Quorum { on: QuorumOn::Epoch, servers, decides, says })
@@ -154,13 +154,13 @@ fn promised(replicas: &[Replica], leader: Option<&Replica>, members: &Members) -
 /// The last slot in which a majority has accepted a command under one number.
 fn chosen(replicas: &[Replica], members: &Members, settings: &Settings) -> Option<Quorum> {
     let last = replicas.iter().map(Replica::last).max()?;
-    let having = |slot: u32, proposal: Proposal| {
+    let acceptors_of = |slot: u32, proposal: Proposal| {
         let has = |replica: &&Replica| replica.disk.accepted.get(&slot) == Some(&proposal);
         replicas.iter().filter(has).fold(0, |all: NodeSet, replica| all | set(replica.node)) & members.groups.at(slot)
     };
     (1..=last).rev().find_map(|slot| {
         let proposals = replicas.iter().filter_map(|replica| replica.disk.accepted.get(&slot).copied());
-        let mut quorums = proposals.map(|proposal| (having(slot, proposal), proposal));
+        let mut quorums = proposals.map(|proposal| (acceptors_of(slot, proposal), proposal));
         let all = count(members.groups.at(slot));
         let (by, Proposal { command, .. }) = quorums.find(|(by, _)| count(*by) >= majority(all))?;
         let (count, command) = (count(by), settings.called(command));
@@ -170,7 +170,7 @@ fn chosen(replicas: &[Replica], members: &Members, settings: &Settings) -> Optio
 }
 
 /// The first slot for which two servers learned different commands.
-fn broken(replicas: &[Replica]) -> Option<u32> {
+fn first_conflict(replicas: &[Replica]) -> Option<u32> {
     let last = replicas.iter().map(Replica::last).max()?;
     (1..=last).find(|slot| {
         let mut chosen = replicas.iter().filter_map(|replica| replica.chosen(*slot));

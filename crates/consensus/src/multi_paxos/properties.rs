@@ -56,20 +56,20 @@ struct Acceptances {
 
 impl Acceptances {
     /// The proposals that became durable in this step. They count even if never acknowledged.
-    fn read(&mut self, view: &View) -> Vec<(u32, Proposal)> {
+    fn newly_durable(&mut self, view: &View) -> Vec<(u32, Proposal)> {
         let written = self.written.entry(view.step.node).or_default();
         if let Some(Record::Proposal { slot, proposal }) = view.wrote().and_then(|record| record.get()) {
             written.push((*slot, *proposal));
         }
         let Some((_, disk)) = view.node::<Server>(view.step.node) else { return Vec::new() };
-        let is_there = |(slot, proposal): &(u32, Proposal)| disk.accepted.get(slot) == Some(proposal);
+        let is_durable = |(slot, proposal): &(u32, Proposal)| disk.accepted.get(slot) == Some(proposal);
         match view.step.kind {
             // A crash may persist some unsynced writes, and loses the rest.
-            StepKind::Start => std::mem::take(written).into_iter().filter(is_there).collect(),
+            StepKind::Start => std::mem::take(written).into_iter().filter(is_durable).collect(),
             StepKind::Durable(_) => {
-                let (there, later) = written.iter().partition(|written| is_there(written));
-                *written = later;
-                there
+                let (durable, pending) = written.iter().partition(|written| is_durable(written));
+                *written = pending;
+                durable
             }
             _ => Vec::new(),
         }
@@ -78,7 +78,7 @@ impl Acceptances {
 
 fn one_command(acceptances: &mut Acceptances, view: &View) -> Judgement {
     let Some((server, _)) = view.node::<Server>(view.step.node) else { return Judgement::Unchanged };
-    let accepted = acceptances.read(view);
+    let accepted = acceptances.newly_durable(view);
     let Some(settings) = server.map(|server| &server.settings) else { return Judgement::Unchanged };
     if acceptances.groups.all() == 0 {
         acceptances.groups = Groups::of(settings.group());
@@ -149,9 +149,9 @@ fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> Judgement {
     }
     let servers = || view.all::<Server>().filter_map(|(node, server)| Some((node, server?)));
     let Some((_, first)) = servers().max_by_key(|(_, server)| server.applied) else { return Judgement::Unchanged };
-    let belongs = |node| first.groups.all() & set(node) != 0;
+    let is_member = |node| first.groups.all() & set(node) != 0;
     let behind =
-        servers().find(|(node, server)| server.applied < first.applied && belongs(*node)).map(|(node, _)| node);
+        servers().find(|(node, server)| server.applied < first.applied && is_member(*node)).map(|(node, _)| node);
     seen.judge(behind, |server| {
         let server = server.0;
         say!("Server {server} lags behind", "服务器 {server} 落后")

@@ -187,8 +187,8 @@ impl Settings {
             Command::Members(members) => return range(members),
         };
         // All clients but the first follow the servers in node order.
-        let place = client.0.saturating_sub(self.servers);
-        let writer = super::WRITERS.get(usize::from(place)).filter(|_| place < self.clients);
+        let index = client.0.saturating_sub(self.servers);
+        let writer = super::WRITERS.get(usize::from(index)).filter(|_| index < self.clients);
         format!("{}:{number}", writer.unwrap_or(&super::READER))
     }
 

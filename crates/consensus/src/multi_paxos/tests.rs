@@ -33,15 +33,15 @@ fn a_new_leader_recovers_reported_commands() {
         let first = number(row[0]);
         let mut reports = Reports::default();
         for report in row[1].split([' ', '|']).filter_map(|report| report.split_once('=')) {
-            let (slot, (round, what)) = (number(report.0), report.1.split_once(':').expect("a number and a command"));
+            let (slot, (round, name)) = (number(report.0), report.1.split_once(':').expect("a number and a command"));
             let number = Number { round: number(round), proposer: 1 };
-            reports.add(slot, Proposal { number, command: command(what) });
+            reports.add(slot, Proposal { number, command: command(name) });
         }
-        let taken_over: Vec<Command> = (first..).map_while(|slot| reports.command(slot)).collect();
-        let again = row[2].split(' ').filter_map(|slot| slot.split_once('='));
-        let again: Vec<(u32, Command)> = again.map(|(slot, what)| (number(slot), command(what))).collect();
-        assert_eq!((first..).zip(taken_over.iter().copied()).collect::<Vec<_>>(), again, "{row:?}");
-        assert_eq!(first + taken_over.len() as u32, number(row[3]), "{row:?}");
+        let recovered: Vec<Command> = (first..).map_while(|slot| reports.command(slot)).collect();
+        let expected = row[2].split(' ').filter_map(|slot| slot.split_once('='));
+        let expected: Vec<(u32, Command)> = expected.map(|(slot, name)| (number(slot), command(name))).collect();
+        assert_eq!((first..).zip(recovered.iter().copied()).collect::<Vec<_>>(), expected, "{row:?}");
+        assert_eq!(first + recovered.len() as u32, number(row[3]), "{row:?}");
         count += 1;
     }
     assert_eq!(count, 5);
@@ -49,7 +49,7 @@ fn a_new_leader_recovers_reported_commands() {
 
 /// Each mistake violates the property that a search over two rounds found.
 #[test]
-fn mistakes_break_what_a_search_found() {
+fn each_mistake_violates_the_tabulated_property() {
     let known = [
         ("notice names a slot", Mistake::NoticeWithoutNumber),
         ("new leader looks only at what it accepted itself", Mistake::OwnReportOnly),
@@ -74,14 +74,15 @@ fn any_fault() -> impl Strategy<Value = String> {
     let kind = prop::sample::select(vec!["accept.1", "accept.2", "accepted.1", "promise", "prepare", "heartbeat"]);
     let pair = prop::sample::select(vec![("s1", "s2"), ("s1", "s3"), ("s2", "s1"), ("s2", "s3"), ("s3", "s1")]);
     let message = (kind, pair).prop_map(|(kind, (from, to))| format!("{from}:{kind}:{to}"));
-    let cut = prop::sample::select(vec!["cut=s1/s2,s3", "cut=c1,s1/s2,s3", "oneway=s2,s3/s1", "cut=s2/s3"]);
+    let partition = prop::sample::select(vec!["cut=s1/s2,s3", "cut=c1,s1/s2,s3", "oneway=s2,s3/s1", "cut=s2/s3"]);
     let millis = || prop_oneof![200u32..450, 200u32..2_000];
     prop_oneof![
         (server(), millis()).prop_map(|(server, at)| format!("crash={server}@{at}ms")),
         (server(), millis(), 0u32..3).prop_map(|(server, at, kept)| format!("power={server}@{at}ms~{kept}")),
         (server(), millis()).prop_map(|(server, at)| format!("restart={server}@{at}ms")),
         (server(), millis()).prop_map(|(server, at)| format!("do={server}@{at}ms:stand")),
-        (cut, millis(), millis()).prop_map(|(cut, at, long)| format!("{cut}@{at}ms+{long}ms")),
+        (partition, millis(), millis())
+            .prop_map(|(partition, at, duration)| format!("{partition}@{at}ms+{duration}ms")),
         message.clone().prop_map(|message| format!("drop={message}")),
         (message, millis()).prop_map(|(message, by)| format!("delay={message}+{by}ms")),
         (server(), millis(), 1u32..=3, 3u32..=5)
@@ -107,11 +108,11 @@ proptest! {
         let faults = [&faults[..], &restarts].concat().join("&");
         let group = format!("servers=5&members=3&open-slots={window}");
         let load = format!("clients={clients}&queries=4&snapshot={snapshot}&reads={reads}");
-        let says = format!("{group}&{load}&seed={seed}&until=9s&{faults}");
-        let link = Link::read(&format!("1/multi-paxos?{says}"), Catalogue(ONLY));
-        let run = Run::of(link.unwrap_or_else(|bad| panic!("{says}: {}", bad.sentence())).scenario);
-        for judged in &run.verdicts {
-            prop_assert!(judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
+        let query = format!("{group}&{load}&seed={seed}&until=9s&{faults}");
+        let link = Link::read(&format!("1/multi-paxos?{query}"), Catalogue(ONLY));
+        let run = Run::of(link.unwrap_or_else(|bad| panic!("{query}: {}", bad.sentence())).scenario);
+        for checked in &run.verdicts {
+            prop_assert!(checked.verdict == Verdict::Holds, "{}: {:?}", checked.property.id, checked.verdict);
         }
     }
 }

@@ -62,8 +62,8 @@ impl Acceptor {
             Ok(kept) => {
                 // Only `Mistake::PrepareWithValue` sends a value.
                 let kept = Kept { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..kept };
-                self.keep(kept, Record::Promised { number, kept }, turn);
-                self.answer(from, Message::Promise { number, accepted }, turn);
+                self.persist(kept, Record::Promised { number, kept }, turn);
+                self.respond(from, Message::Promise { number, accepted }, turn);
             }
             Err(promised) => turn.send(from, Message::Refuse { number, promised }),
         }
@@ -78,14 +78,14 @@ impl Acceptor {
         };
         match kept {
             Ok(kept) => {
-                self.keep(kept, Record::Proposal { number, kept }, turn);
-                self.answer(from, Message::Accepted { number, value }, turn);
+                self.persist(kept, Record::Proposal { number, kept }, turn);
+                self.respond(from, Message::Accepted { number, value }, turn);
             }
             Err(promised) => turn.send(from, Message::Refuse { number, promised }),
         }
     }
 
-    fn keep(&mut self, kept: Kept, record: Record, turn: &mut Turn<Self>) {
+    fn persist(&mut self, kept: Kept, record: Record, turn: &mut Turn<Self>) {
         if kept != self.kept {
             self.kept = kept;
             turn.write(record);
@@ -93,7 +93,7 @@ impl Acceptor {
     }
 
     /// Responds once all promises and acceptances are durable.
-    fn answer(&self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
+    fn respond(&self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
         let is_on_disk = *turn.disk() == self.kept;
         if !is_on_disk && !self.settings.answers_early {
             turn.fsync();

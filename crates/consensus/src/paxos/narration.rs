@@ -2,7 +2,7 @@
 
 use super::acceptor::{Acceptor, Record};
 use super::message::{Message, Timer};
-use super::panels::book;
+use super::panels::acceptances;
 use super::proposer::{Proposer, Record as Round, Stage};
 use super::rules::{Number, Proposal, Value};
 use super::settings::{Mistake, Retry};
@@ -85,7 +85,7 @@ impl Event<'_> {
             Message::Accept { number, value } => self.accept(from, Proposal { number, value }),
             Message::Promise { number, accepted } => self.promise(from, number, accepted),
             Message::Accepted { number, value } => self.accepted(from, Proposal { number, value }),
-            Message::Refuse { number, promised } => self.refuse(from, number, promised),
+            Message::Refuse { number, promised } => self.rejection(from, number, promised),
             Message::Chosen { value, .. } => Some(self.chosen(value)),
         }
     }
@@ -105,10 +105,10 @@ impl Event<'_> {
                 "{here:#}已承诺过 {number}，向{from:#}重发 Promise"
             ),
             (_, Some(accepted)) => {
-                let Proposal { number: under, value } = accepted;
+                let Proposal { number: accepted_in, value } = accepted;
                 say!(
-                    "{here} will promise {number} and report its accepted proposal, {value} ({under})",
-                    "{here:#}将承诺 {number}，并返回已接受的提案 {value}（{under}）"
+                    "{here} will promise {number} and report its accepted proposal, {value} ({accepted_in})",
+                    "{here:#}将承诺 {number}，并返回已接受的提案 {value}（{accepted_in}）"
                 )
             }
             _ => say!(
@@ -160,11 +160,11 @@ impl Event<'_> {
         };
         let (acceptor, _) = self.moment.runs::<Acceptor>()?;
         let (needed, all) = (acceptor.settings().acceptances(), acceptor.settings().acceptors);
-        let book = book(self.moment);
-        let have = book.accepted().find(|(proposal, _)| *proposal == Proposal { number, value });
+        let acceptances = acceptances(self.moment);
+        let have = acceptances.accepted().find(|(proposal, _)| *proposal == Proposal { number, value });
         let count = have.map_or(0, |(_, acceptors)| acceptors.len());
-        let other = book.chosen(needed).find(|proposal| proposal.value != value).map(|proposal| proposal.value);
-        let before = book.chosen(needed).any(|proposal| proposal.value == value && proposal.number != number);
+        let other = acceptances.chosen(needed).find(|proposal| proposal.value != value).map(|proposal| proposal.value);
+        let before = acceptances.chosen(needed).any(|proposal| proposal.value == value && proposal.number != number);
         Some(match (count.cmp(&needed), other) {
             (std::cmp::Ordering::Equal, Some(other)) => say!(
                 "{value} is chosen although {other} already was: safety is violated",
@@ -196,7 +196,7 @@ impl Event<'_> {
         let settings =
             acceptors.or_else(|| view.all::<Proposer>().find_map(|(_, proposer)| Some(proposer?.settings())));
         settings.is_some_and(|settings| {
-            book(self.moment).chosen(settings.acceptances()).any(|chosen| chosen.value == value)
+            acceptances(self.moment).chosen(settings.acceptances()).any(|chosen| chosen.value == value)
         })
     }
 
@@ -260,7 +260,7 @@ impl Event<'_> {
     fn promise(&self, from: &Text, number: Number, accepted: Option<Proposal>) -> Option<Text> {
         let here = &self.here;
         let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
-        let asked = match before.stage() {
+        let current = match before.stage() {
             Stage::Prepares { number, .. } => number,
             Stage::Proposes { proposal, .. } if proposal.number == number => {
                 return Some(say!(
@@ -281,14 +281,14 @@ impl Event<'_> {
             _ => return None,
         };
         let needed = after.settings().promises();
-        Some(match number == *asked {
+        Some(match number == *current {
             true => say!(
                 "{here} has {counted} of the {needed} promises it needs",
                 "{here:#}需要 {needed} 个承诺，现在有 {counted} 个"
             ),
             false => say!(
-                "{here} ignores a stale Promise for {number}: it is now preparing {asked}",
-                "{here:#}忽略对 {number} 的过期承诺：当前编号是 {asked}"
+                "{here} ignores a stale Promise for {number}: it is now preparing {current}",
+                "{here:#}忽略对 {number} 的过期承诺：当前编号是 {current}"
             ),
         })
     }
@@ -305,10 +305,10 @@ impl Event<'_> {
                 "{all} 个接受者中已有 {count} 个承诺，而且都没有接受过提案：{here:#}可以提议自己的 {own}"
             ),
             Some(highest) if highest.value != value => {
-                let Proposal { number, value: right } = highest;
+                let Proposal { number, value: required } = highest;
                 say!(
-                    "{here} proposes {value}, although the highest-numbered reported proposal is {right} ({number})",
-                    "{here:#}提议 {value}，而返回的提案中编号最大的是 {right}（{number}）"
+                    "{here} proposes {value}, although the highest-numbered reported proposal is {required} ({number})",
+                    "{here:#}提议 {value}，而返回的提案中编号最大的是 {required}（{number}）"
                 )
             }
             Some(highest) if value == own => {
@@ -328,8 +328,8 @@ impl Event<'_> {
         }
     }
 
-    fn accepted(&self, from: &Text, answered: Proposal) -> Option<Text> {
-        let (here, value) = (&self.here, answered.value);
+    fn accepted(&self, from: &Text, acknowledged: Proposal) -> Option<Text> {
+        let (here, value) = (&self.here, acknowledged.value);
         let after = self.moment.runs::<Proposer>()?.0;
         let was = self.moment.ran::<Proposer>()?.0.stage();
         Some(match (was, after.stage()) {
@@ -363,7 +363,7 @@ impl Event<'_> {
         })
     }
 
-    fn refuse(&self, from: &Text, number: Number, promised: Number) -> Option<Text> {
+    fn rejection(&self, from: &Text, number: Number, promised: Number) -> Option<Text> {
         let here = &self.here;
         let (before, after) = (self.moment.ran::<Proposer>()?.0, self.moment.runs::<Proposer>()?.0);
         if before.number() != Some(number) {

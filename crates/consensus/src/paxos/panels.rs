@@ -17,19 +17,19 @@ pub fn acceptors(nodes: &[Arc<dyn Node>]) -> impl Iterator<Item = (NodeId, Optio
 }
 
 /// All acceptances up to and including this moment.
-pub fn book(moment: &Moment) -> Book {
-    let mut book = Book::default();
+pub fn acceptances(moment: &Moment) -> Book {
+    let mut acceptances = Book::default();
     for step in (0..=moment.event).flat_map(|event| moment.trace.steps_of(event)) {
         if let Some(proposal) = accepted_in(*step, moment.trace) {
-            book.note(step.node, proposal);
+            acceptances.note(step.node, proposal);
         }
     }
     for (node, acceptor, disk) in acceptors(moment.after) {
         if let Some(proposal) = recovered((acceptor, disk)) {
-            book.note(node, proposal);
+            acceptances.note(node, proposal);
         }
     }
-    book
+    acceptances
 }
 
 fn epoch(number: Option<Number>) -> Epoch {
@@ -81,19 +81,19 @@ fn promised(moment: &Moment, settings: &Settings) -> Option<Quorum> {
 }
 
 /// The quorum of each chosen value or, if there is none, the acceptors of the highest-numbered proposal.
-fn accepted(book: &Book, settings: &Settings) -> Vec<Quorum> {
-    let is_enough = |servers: &[NodeId]| servers.len() >= settings.acceptances();
+fn accepted(acceptances: &Book, settings: &Settings) -> Vec<Quorum> {
+    let is_quorum = |servers: &[NodeId]| servers.len() >= settings.acceptances();
     let mut shown: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
-    for (proposal, acceptors) in book.accepted() {
+    for (proposal, acceptors) in acceptances.accepted() {
         let servers: Vec<NodeId> = acceptors.iter().copied().collect();
         // A value is shown once, with the highest number under which it is chosen.
-        shown.retain(|(other, others)| is_enough(others) && !(is_enough(&servers) && other.value == proposal.value));
-        if is_enough(&servers) || shown.is_empty() {
+        shown.retain(|(other, others)| is_quorum(others) && !(is_quorum(&servers) && other.value == proposal.value));
+        if is_quorum(&servers) || shown.is_empty() {
             shown.push((proposal, servers));
         }
     }
     let quorum = |(Proposal { value, .. }, servers): (Proposal, Vec<NodeId>)| {
-        let (decides, count, all) = (is_enough(&servers), servers.len(), settings.acceptors);
+        let (decides, count, all) = (is_quorum(&servers), servers.len(), settings.acceptors);
         let says = match decides {
             true => say!("{value} chosen by {count} of {all}", "{value} 已选定：{all} 台中 {count} 台接受过"),
             false => say!("{value} on {count} of {all}: not chosen", "{value} 只在 {all} 台中的 {count} 台上：未选定"),
@@ -104,14 +104,14 @@ fn accepted(book: &Book, settings: &Settings) -> Vec<Quorum> {
 }
 
 pub fn logs(moment: &Moment, settings: &Settings) -> Logs {
-    let book = book(moment);
-    let accepted = accepted(&book, settings);
-    let are_two = accepted.iter().filter(|quorum| quorum.decides).count() > 1;
+    let acceptances = acceptances(moment);
+    let accepted = accepted(&acceptances, settings);
+    let two_chosen = accepted.iter().filter(|quorum| quorum.decides).count() > 1;
     Logs {
         title: Text::new("Accepted proposals", "各接受者接受的提案"),
         epochs: Text::new("number", "编号"),
         servers: acceptors(moment.after).map(|(node, acceptor, disk)| server(moment, node, acceptor, disk)).collect(),
         quorums: promised(moment, settings).into_iter().chain(accepted).collect(),
-        broken: are_two.then_some(1),
+        broken: two_chosen.then_some(1),
     }
 }

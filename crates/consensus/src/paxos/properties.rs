@@ -101,13 +101,13 @@ pub fn accepted_in(step: Step, trace: &Trace) -> Option<Proposal> {
 /// The proposal recovered from disk. A crash between a write and its fsync can leave one that no step records. A
 /// corrupted value, or one that came with a Prepare, was never accepted.
 pub fn recovered((acceptor, disk): (Option<&Acceptor>, &Kept)) -> Option<Proposal> {
-    let can_tell = acceptor?.settings().mistake != Mistake::PrepareWithValue;
-    disk.accepted.filter(|proposal| can_tell && proposal.value != Value::Garbled)
+    let was_accepted = acceptor?.settings().mistake != Mistake::PrepareWithValue;
+    disk.accepted.filter(|proposal| was_accepted && proposal.value != Value::Garbled)
 }
 
 impl Book {
     /// Records this step's acceptance, and returns the settings if it is new.
-    fn read<'a>(&mut self, view: &View<'a>) -> Option<&'a Settings> {
+    fn record<'a>(&mut self, view: &View<'a>) -> Option<&'a Settings> {
         let node = view.step.node;
         let accepted = match view.step.kind {
             StepKind::Start => recovered(view.node::<Acceptor>(node)?),
@@ -120,9 +120,9 @@ impl Book {
     }
 }
 
-fn one_value(book: &mut Book, view: &View) -> Judgement {
-    let Some(settings) = book.read(view) else { return Judgement::Unchanged };
-    let mut chosen = book.chosen(settings.acceptances());
+fn one_value(acceptances: &mut Book, view: &View) -> Judgement {
+    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
+    let mut chosen = acceptances.chosen(settings.acceptances());
     let Some(first) = chosen.next() else { return Judgement::Unchanged };
     match chosen.find(|proposal| proposal.value != first.value) {
         Some(Proposal { number: later, value: other }) => {
@@ -136,8 +136,9 @@ fn one_value(book: &mut Book, view: &View) -> Judgement {
     }
 }
 
-fn is_chosen((book, outstanding): &mut (Book, Outstanding<()>), view: &View) -> Judgement {
-    let chosen = book.read(view).is_some_and(|settings| book.chosen(settings.acceptances()).next().is_some());
+fn is_chosen((acceptances, outstanding): &mut (Book, Outstanding<()>), view: &View) -> Judgement {
+    let chosen =
+        acceptances.record(view).is_some_and(|settings| acceptances.chosen(settings.acceptances()).next().is_some());
     if outstanding.has_begun() && !chosen {
         return Judgement::Unchanged;
     }
@@ -146,10 +147,10 @@ fn is_chosen((book, outstanding): &mut (Book, Outstanding<()>), view: &View) -> 
     })
 }
 
-fn only_proposed(book: &mut Book, view: &View) -> Judgement {
-    let Some(settings) = book.read(view) else { return Judgement::Unchanged };
-    let is_wanted = |value| settings.proposers().any(|(proposer, _)| Value::wanted_of(proposer) == value);
-    match book.chosen(settings.acceptances()).find(|proposal| !is_wanted(proposal.value)) {
+fn only_proposed(acceptances: &mut Book, view: &View) -> Judgement {
+    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
+    let is_proposed = |value| settings.proposers().any(|(proposer, _)| Value::wanted_of(proposer) == value);
+    match acceptances.chosen(settings.acceptances()).find(|proposal| !is_proposed(proposal.value)) {
         Some(Proposal { value, .. }) => Judgement::Broken(say!(
             "{value} is chosen, but no client proposed it",
             "选定了 {value}，但没有客户端提议过它"
@@ -163,19 +164,19 @@ type Accepted = (Book, SortedMap<NodeId, Number>);
 
 /// P2c: for each accepted proposal, a quorum has promised its number, and the highest lower-numbered proposal that the
 /// quorum accepted, if any, has the same value.
-fn higher_numbers_agree((book, promised): &mut Accepted, view: &View) -> Judgement {
+fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> Judgement {
     let node = view.step.node;
     let Some((Some(_), kept)) = view.node::<Acceptor>(node) else { return Judgement::Unchanged };
-    let told = promised_in(view).max(kept.promised);
-    if let Some(number) = told.max(promised.get(&node).copied()) {
+    let latest = promised_in(view).max(kept.promised);
+    if let Some(number) = latest.max(promised.get(&node).copied()) {
         promised.insert(node, number);
     }
-    let Some(settings) = book.read(view) else { return Judgement::Unchanged };
+    let Some(settings) = acceptances.record(view) else { return Judgement::Unchanged };
     let Some(Proposal { number, value }) = accepted_in(view.step, view.trace) else { return Judgement::Unchanged };
     let bound = promised.iter().filter(|(_, promised)| **promised >= number).map(|(acceptor, _)| *acceptor);
-    let highest: Vec<Option<Proposal>> = bound.map(|acceptor| book.highest_below(number, acceptor)).collect();
-    let vouches = |last: &Option<Proposal>| last.is_none_or(|last| last.value == value);
-    let is_safe = highest.iter().filter(|last| vouches(last)).any(|last| {
+    let highest: Vec<Option<Proposal>> = bound.map(|acceptor| acceptances.highest_below(number, acceptor)).collect();
+    let agrees = |last: &Option<Proposal>| last.is_none_or(|last| last.value == value);
+    let is_safe = highest.iter().filter(|last| agrees(last)).any(|last| {
         let no_higher = highest.iter().filter(|other| *other <= last).count();
         no_higher >= settings.promises()
     });
@@ -196,10 +197,10 @@ fn promised_in(view: &View) -> Option<Number> {
     }
 }
 
-fn promises_are_kept(told: &mut SortedMap<NodeId, Number>, view: &View) -> Judgement {
+fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> Judgement {
     let node = view.step.node;
     let Some(number) = promised_in(view) else { return Judgement::Unchanged };
-    match told.insert(node, number) {
+    match promises.insert(node, number) {
         Some(promised) if promised > number => Judgement::Broken(say!(
             "An acceptor promised {promised}, then agreed to the lower number {number}",
             "接受者已承诺 {promised}，却又同意了 {number}"
@@ -221,13 +222,13 @@ fn one_value_per_number(values: &mut SortedMap<Number, Value>, view: &View) -> J
     }
 }
 
-fn announced_is_chosen(book: &mut Book, view: &View) -> Judgement {
-    book.read(view);
+fn announced_is_chosen(acceptances: &mut Book, view: &View) -> Judgement {
+    acceptances.record(view);
     let Some(Message::Chosen { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
         return Judgement::Unchanged;
     };
     let Some((Some(proposer), _)) = view.node::<Proposer>(view.step.node) else { return Judgement::Unchanged };
-    if book.chosen(proposer.settings().acceptances()).any(|proposal| proposal.value == *value) {
+    if acceptances.chosen(proposer.settings().acceptances()).any(|proposal| proposal.value == *value) {
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
@@ -280,7 +281,7 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
     if let Some(delivered) = view.delivered()
         && let Some(Message::Promise { number, accepted }) = delivered.payload.get()
     {
-        round.reach(*number);
+        round.advance_to(*number);
         if round.number == Some(*number) {
             round.promises.insert(delivered.name.from, *accepted);
         }
@@ -288,7 +289,7 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
     let Some(Message::Accept { number, value }) = view.sent().and_then(|sent| sent.payload.get()) else {
         return Judgement::Unchanged;
     };
-    round.reach(*number);
+    round.advance_to(*number);
     if std::mem::replace(&mut round.has_proposed, true) {
         return Judgement::Unchanged;
     }
@@ -299,19 +300,19 @@ fn highest_number_decides(rounds: &mut SortedMap<NodeId, Round>, view: &View) ->
             "以编号 {number} 提议 {value} 时只有 {count} 个承诺，需要 {needed} 个"
         ));
     }
-    let right = value_to_propose(round.promises.values().copied(), proposer.own());
-    if right == *value {
+    let required = value_to_propose(round.promises.values().copied(), proposer.own());
+    if required == *value {
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "{value} is proposed under {number}, but the promises require {right}",
-        "以编号 {number} 提议了 {value}，而按收到的承诺应提议 {right}"
+        "{value} is proposed under {number}, but the promises require {required}",
+        "以编号 {number} 提议了 {value}，而按收到的承诺应提议 {required}"
     ))
 }
 
 impl Round {
     /// A higher number begins a new round.
-    fn reach(&mut self, number: Number) {
+    fn advance_to(&mut self, number: Number) {
         if self.number < Some(number) {
             *self = Round { number: Some(number), ..Round::default() };
         }

@@ -47,7 +47,7 @@ pub struct Proposer {
     settings: Settings,
     /// Starts at 1, and makes its proposal numbers unique.
     id: u8,
-    /// The highest round that it has used or heard of.
+    /// The highest round that it has used or seen.
     round: u32,
     stage: Stage,
 }
@@ -76,27 +76,27 @@ impl Proposer {
     }
 
     /// Whether this many responses are a quorum.
-    fn is_quorum(&self, answers: usize, needed: usize) -> bool {
+    fn is_quorum(&self, responses: usize, needed: usize) -> bool {
         match self.settings.mistake {
-            Mistake::Half => answers >= usize::from(self.settings.acceptors / 2),
-            _ => answers >= needed,
+            Mistake::Half => responses >= usize::from(self.settings.acceptors / 2),
+            _ => responses >= needed,
         }
     }
 
     /// Starts phase 1 with an unused proposal number.
-    fn begin(&mut self, turn: &mut Turn<Self>) {
+    fn start_round(&mut self, turn: &mut Turn<Self>) {
         self.round += 1;
         let number = Number { round: self.round, proposer: self.id };
         self.stage = Stage::Prepares { number, promises: SortedMap::new() };
         turn.write(Record::Round { number });
         turn.fsync();
-        self.ask(turn);
+        self.send_requests(turn);
         self.retry_after(self.settings.timeout, turn);
     }
 
     /// Sends the current request to acceptors that have not responded, and schedules a retransmission. Requests are
     /// idempotent.
-    fn ask(&self, turn: &mut Turn<Self>) {
+    fn send_requests(&self, turn: &mut Turn<Self>) {
         for acceptor in self.settings.acceptors() {
             match &self.stage {
                 Stage::Prepares { number, promises } if !promises.contains_key(&acceptor) => {
@@ -113,10 +113,10 @@ impl Proposer {
     }
 
     /// Handles a Promise. A quorum of them fixes the value and starts phase 2.
-    fn promised(&mut self, from: NodeId, answered: Number, last: Option<Proposal>, turn: &mut Turn<Self>) {
+    fn on_promise(&mut self, from: NodeId, acknowledged: Number, last: Option<Proposal>, turn: &mut Turn<Self>) {
         let Stage::Prepares { number, promises } = &mut self.stage else { return };
         let number = *number;
-        if answered != number && self.settings.mistake != Mistake::AnyAnswer {
+        if acknowledged != number && self.settings.mistake != Mistake::AnyAnswer {
             return;
         }
         promises.insert(from, last);
@@ -138,19 +138,19 @@ impl Proposer {
         };
         // Accept goes to all acceptors, including those that have not promised.
         self.stage = Stage::Proposes { proposal: Proposal { number, value }, accepted };
-        self.ask(turn);
+        self.send_requests(turn);
         self.retry_after(self.settings.timeout, turn);
     }
 
     /// Handles Accepted. With a quorum under one number, the proposer learns that the value is chosen.
-    fn accepted(&mut self, from: NodeId, answered: Proposal, turn: &mut Turn<Self>) {
+    fn on_accepted(&mut self, from: NodeId, acknowledged: Proposal, turn: &mut Turn<Self>) {
         let Stage::Proposes { proposal, accepted } = &mut self.stage else { return };
-        if answered != *proposal {
+        if acknowledged != *proposal {
             return;
         }
         accepted.insert(from);
-        let (Proposal { number, value }, answers) = (*proposal, accepted.len());
-        if self.is_quorum(answers, self.settings.acceptances()) {
+        let (Proposal { number, value }, responses) = (*proposal, accepted.len());
+        if self.is_quorum(responses, self.settings.acceptances()) {
             self.stage = Stage::Knows { value };
             turn.cancel(Timer::AskAgain);
             turn.cancel(Timer::NewRound);
@@ -161,9 +161,9 @@ impl Proposer {
     }
 
     /// Handles a rejection. The next round must exceed the promised number.
-    fn refused(&mut self, answered: Number, promised: Number, turn: &mut Turn<Self>) {
+    fn on_reject(&mut self, rejected: Number, promised: Number, turn: &mut Turn<Self>) {
         self.round = self.round.max(promised.round);
-        if self.number() == Some(answered) {
+        if self.number() == Some(rejected) {
             self.stage = Stage::Waits;
             turn.cancel(Timer::AskAgain);
             self.retry_after(Span::ZERO, turn);
@@ -181,8 +181,8 @@ impl Proposer {
 
     /// Randomized exponential backoff, which breaks livelock.
     fn backoff(&self, turn: &Turn<Self>) -> Span {
-        let doubled = self.round.saturating_sub(1).min(4);
-        let longest = self.settings.back_off.times(1 << doubled).as_micros();
+        let exponent = self.round.saturating_sub(1).min(4);
+        let longest = self.settings.back_off.times(1 << exponent).as_micros();
         Span::micros(turn.draw("back-off", &[self.id.into(), self.round.into()]) % (longest + 1))
     }
 }
@@ -206,17 +206,17 @@ impl Role for Proposer {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Promise { number, accepted } => self.promised(from, number, accepted, turn),
-            Message::Accepted { number, value } => self.accepted(from, Proposal { number, value }, turn),
-            Message::Refuse { number, promised } => self.refused(number, promised, turn),
+            Message::Promise { number, accepted } => self.on_promise(from, number, accepted, turn),
+            Message::Accepted { number, value } => self.on_accepted(from, Proposal { number, value }, turn),
+            Message::Refuse { number, promised } => self.on_reject(number, promised, turn),
             Message::Prepare { .. } | Message::Accept { .. } | Message::Chosen { .. } => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer {
-            Timer::NewRound => self.begin(turn),
-            Timer::AskAgain => self.ask(turn),
+            Timer::NewRound => self.start_round(turn),
+            Timer::AskAgain => self.send_requests(turn),
         }
     }
 

@@ -181,9 +181,13 @@ impl Settings {
             let acceptors = self.acceptors;
             return Some(say!("There are only {acceptors} acceptors.", "只有 {acceptors} 个接受者。"));
         }
-        let answer = self.latency + self.latency + self.fsync;
-        (self.timeout <= answer)
-            .then(|| say!("A response takes {answer}: set a longer timeout", "一次响应需要 {answer}：请调大超时时间"))
+        let response_time = self.latency + self.latency + self.fsync;
+        (self.timeout <= response_time).then(|| {
+            say!(
+                "A response takes {response_time}: set a longer timeout",
+                "一次响应需要 {response_time}：请调大超时时间"
+            )
+        })
     }
 
     /// Whether the parameter can affect a run, given the others.

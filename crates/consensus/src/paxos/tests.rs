@@ -32,15 +32,15 @@ fn value(text: &str) -> Value {
 
 /// `2:x`, or nothing.
 fn proposal(text: &str) -> Option<Proposal> {
-    let (under, what) = text.split_once(':')?;
-    Some(Proposal { number: number(under), value: value(what) })
+    let (round, letter) = text.split_once(':')?;
+    Some(Proposal { number: number(round), value: value(letter) })
 }
 
 #[test]
 fn an_acceptor_responds_as_published() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_acceptor.csv")) {
-        let [promised, accepted, message, answer, promised_after, accepted_after, ..] = line[..] else {
+        let [promised, accepted, message, response, promised_after, accepted_after, ..] = line[..] else {
             panic!("{line:?}");
         };
         let kept = |promised: &str, accepted| Kept {
@@ -49,14 +49,14 @@ fn an_acceptor_responds_as_published() {
         };
         let before = kept(promised, accepted);
         let words: Vec<&str> = message.split(' ').collect();
-        let (after, said) = match words[..] {
-            ["prepare", under] => (before.promise(number(under)), "promise"),
-            ["accept", under, what] => {
-                (before.accept(Proposal { number: number(under), value: value(what) }), "accepted")
+        let (after, on_success) = match words[..] {
+            ["prepare", round] => (before.promise(number(round)), "promise"),
+            ["accept", round, letter] => {
+                (before.accept(Proposal { number: number(round), value: value(letter) }), "accepted")
             }
             _ => panic!("{message}"),
         };
-        assert_eq!(if after.is_ok() { said } else { "refuse" }, answer.split(' ').next().unwrap(), "{line:?}");
+        assert_eq!(if after.is_ok() { on_success } else { "refuse" }, response.split(' ').next().unwrap(), "{line:?}");
         assert_eq!(after.unwrap_or(before), kept(promised_after, accepted_after), "{line:?}");
         count += 1;
     }
@@ -67,8 +67,8 @@ fn an_acceptor_responds_as_published() {
 fn a_proposer_takes_the_published_value() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_value.csv")) {
-        let [_, own, promises, right] = line[..] else { panic!("{line:?}") };
-        assert_eq!(value_to_propose(promises.split(' ').map(proposal), value(own)), value(right), "{line:?}");
+        let [_, own, promises, expected] = line[..] else { panic!("{line:?}") };
+        assert_eq!(value_to_propose(promises.split(' ').map(proposal), value(own)), value(expected), "{line:?}");
         count += 1;
     }
     assert_eq!(count, 6);
@@ -78,16 +78,16 @@ fn a_proposer_takes_the_published_value() {
 fn a_value_is_chosen_under_one_number() {
     let mut count = 0;
     for line in rows(include_str!("../../../../tests/vectors/consensus/paxos_chosen.csv")) {
-        let (accepted, right) = (line[0], line[1]);
-        let mut book = Book::default();
+        let (accepted, expected) = (line[0], line[1]);
+        let mut acceptances = Book::default();
         for (acceptor, all) in (0..).zip(accepted.split(" | ")) {
             for proposal in all.split(' ').filter_map(proposal) {
-                assert!(book.note(NodeId(acceptor), proposal), "{line:?}");
+                assert!(acceptances.note(NodeId(acceptor), proposal), "{line:?}");
             }
         }
         let acceptors = accepted.split(" | ").count();
-        let chosen: Vec<Value> = book.chosen(majority(acceptors)).map(|proposal| proposal.value).collect();
-        assert_eq!(chosen, (!right.is_empty()).then(|| value(right)).into_iter().collect::<Vec<_>>(), "{line:?}");
+        let chosen: Vec<Value> = acceptances.chosen(majority(acceptors)).map(|proposal| proposal.value).collect();
+        assert_eq!(chosen, (!expected.is_empty()).then(|| value(expected)).into_iter().collect::<Vec<_>>(), "{line:?}");
         count += 1;
     }
     assert_eq!(count, 5);
@@ -102,16 +102,16 @@ fn without_faults_agreement_takes_two_round_trips() {
             assert_eq!(count, acceptors, "{kind}");
         }
         let known = run.trace.sent("chosen", Subject(11)).expect("it is chosen");
-        assert_eq!(known, Instant::from_micros(43_000), "four delays and three disks");
+        assert_eq!(known, Instant::from_micros(43_000), "four message delays and three fsyncs");
     }
 }
 
 #[test]
 fn a_value_is_chosen_before_any_node_learns_it() {
     let run = run("crash=p1@after:accept.11:a2&proposers=1");
-    let said: Vec<String> = (0..run.len()).map(|event| run.scene(event).narration.en.to_string()).collect();
-    let chosen = said.iter().filter(|said| said.contains("X is chosen at this moment")).count();
-    assert_eq!(chosen, 1, "{said:?}");
+    let narration: Vec<String> = (0..run.len()).map(|event| run.scene(event).narration.en.to_string()).collect();
+    let chosen = narration.iter().filter(|narration| narration.contains("X is chosen at this moment")).count();
+    assert_eq!(chosen, 1, "{narration:?}");
     assert_eq!(run.trace.sent("chosen", Subject(11)), None);
     let logs = run.scene(run.len() - 1).panels.into_iter().find_map(|panel| match panel {
         Panel::Logs(logs) => Some(logs),
@@ -158,12 +158,12 @@ fn a_wrong_response_is_explained_by_the_conflicting_operation() {
 
 /// The history panel and the verdict agree.
 #[test]
-fn the_history_breaks_where_the_property_does() {
+fn the_history_panel_shows_the_violation_at_the_same_event() {
     for entry in ENTRIES {
         let run = Run::of(scenario(&format!("1/{}", entry.id)));
         let breaks = |event| matches!(history(&run, event).explained, Explained::Not(_));
-        let judged = run.verdicts.iter().find(|judged| judged.property.id == LINEARIZABLE.id).expect("a verdict");
-        match judged.verdict {
+        let checked = run.verdicts.iter().find(|checked| checked.property.id == LINEARIZABLE.id).expect("a verdict");
+        match checked.verdict {
             Verdict::Violated { at, .. } => assert!(breaks(at) && !breaks(at - 1), "{}", entry.id),
             _ => assert!(!breaks(run.len() - 1), "{}", entry.id),
         }
@@ -185,14 +185,15 @@ fn any_fault() -> impl Strategy<Value = String> {
             "p3:prepare.13:a2",
         ])
     };
-    let cut = prop::sample::select(vec!["cut=p1,a1/p2,a2,a3", "cut=p1/a2,a3", "oneway=p2/a1", "cut=p3/a1"]);
+    let partition = prop::sample::select(vec!["cut=p1,a1/p2,a2,a3", "cut=p1/a2,a3", "oneway=p2/a1", "cut=p3/a1"]);
     let micros = || prop_oneof![0u32..150_000, 0u32..3_000_000];
     prop_oneof![
         (node(), micros()).prop_map(|(node, at)| format!("crash={node}@{at}us")),
         (node(), micros(), 0u32..3).prop_map(|(node, at, kept)| format!("power={node}@{at}us~{kept}")),
         (node(), micros()).prop_map(|(node, at)| format!("restart={node}@{at}us")),
-        (node(), micros(), micros()).prop_map(|(node, at, long)| format!("pause={node}@{at}us+{long}us")),
-        (cut, micros(), micros()).prop_map(|(cut, at, long)| format!("{cut}@{at}us+{long}us")),
+        (node(), micros(), micros()).prop_map(|(node, at, duration)| format!("pause={node}@{at}us+{duration}us")),
+        (partition, micros(), micros())
+            .prop_map(|(partition, at, duration)| format!("{partition}@{at}us+{duration}us")),
         message().prop_map(|message| format!("drop={message}")),
         (message(), micros()).prop_map(|(message, by)| format!("twice={message}+{by}us")),
         (message(), micros()).prop_map(|(message, by)| format!("delay={message}+{by}us")),
@@ -201,8 +202,8 @@ fn any_fault() -> impl Strategy<Value = String> {
 
 /// Checks that every property of this kind holds.
 fn holds(run: &Run, kind: PropertyKind) -> Result<(), TestCaseError> {
-    for judged in run.verdicts.iter().filter(|judged| judged.property.kind == kind) {
-        prop_assert!(judged.verdict == Verdict::Holds, "{}: {:?}", judged.property.id, judged.verdict);
+    for checked in run.verdicts.iter().filter(|checked| checked.property.kind == kind) {
+        prop_assert!(checked.verdict == Verdict::Holds, "{}: {:?}", checked.property.id, checked.verdict);
     }
     Ok(())
 }
@@ -212,7 +213,7 @@ proptest! {
 
     /// Safety holds under any message, process, power and network faults.
     #[test]
-    fn no_fault_breaks_a_safety_property(
+    fn random_faults_violate_no_safety_property(
         faults in prop::collection::vec(any_fault(), 0..8),
         seed in 0u64..1_000,
         second in 0u32..60,

@@ -61,7 +61,7 @@ struct Commitment {
     broadcast: Broadcast,
 }
 
-/// The actions, by the names of the specifications; two participants only where the second makes a difference.
+/// The specifications' actions. A second participant appears only where it affects the result.
 #[derive(Clone, Copy, Debug)]
 enum Action {
     ParDie(u32),
@@ -78,7 +78,7 @@ enum Action {
     CoordDie,
     /// All voted yes.
     DecideToCommit,
-    /// With the no of this participant: one witness each.
+    /// One witness for each participant that voted no.
     DecideToAbort(u32),
     Request(u32),
     GetVote(u32),
@@ -95,7 +95,7 @@ impl Commitment {
         0..self.participants
     }
 
-    /// What a participant can do, before or after; the specifications say it once for each other participant.
+    /// A participant's actions. The specifications quantify them over every other participant `j`.
     fn participant_actions(&self, i: u32, j: u32, actions: &mut Vec<Action>) {
         use Action::{AbortOnTimeout, DecideNB, DecideOnForward, Forward, PreDecide, PreDecideOnForward};
         actions.extend([Action::ParDie(i), Action::SendVote(i), Action::AbortOnVote(i)]);
@@ -116,7 +116,7 @@ impl Commitment {
         self.all().all(|j| self.request(j).is(state))
     }
 
-    /// Whether the coordinator waits for this vote, having asked for all.
+    /// Whether the coordinator has requested all votes and still waits for this one.
     fn waits_for(&self, state: u128, i: u32) -> bool {
         self.coordinator_undecided(state) && self.requested_all(state) && self.vote(i).get(state) == NOTHING
     }
@@ -130,10 +130,10 @@ impl Commitment {
     }
 
     /// No live participant can still learn a decision from the crashed coordinator or crashed participants.
-    fn nobody_told(&self, state: u128) -> bool {
+    fn no_decision_pending(&self, state: u128) -> bool {
         let alive = |i: u32| self.alive(i).is(state);
-        let dead_told = |k: u32| self.all().any(|j| !alive(j) && self.forward(j, k).is(state));
-        self.all().all(|k| !alive(k) || (!self.sent(k).is(state) && !dead_told(k)))
+        let forwarded_by_crashed = |k: u32| self.all().any(|j| !alive(j) && self.forward(j, k).is(state));
+        self.all().all(|k| !alive(k) || (!self.sent(k).is(state) && !forwarded_by_crashed(k)))
     }
 
     fn decided(&self, state: u128, decision: u128) -> bool {
@@ -144,7 +144,7 @@ impl Commitment {
         !self.coordinator_alive().is(state) || self.all().any(|i| !self.alive(i).is(state))
     }
 
-    fn participant_does(&self, state: u128, i: u32, action: Action) -> Option<u128> {
+    fn participant_step(&self, state: u128, i: u32, action: Action) -> Option<u128> {
         if !self.alive(i).is(state) {
             return None;
         }
@@ -158,35 +158,35 @@ impl Commitment {
                 (undecided && no).then(|| self.decision(i).set(state, ABORT))
             }
             Action::AbortOnTimeoutRequest(_) => {
-                let never_asked = !self.coordinator_alive().is(state) && !self.request(i).is(state);
-                (undecided && never_asked).then(|| self.decision(i).set(state, ABORT))
+                let never_requested = !self.coordinator_alive().is(state) && !self.request(i).is(state);
+                (undecided && never_requested).then(|| self.decision(i).set(state, ABORT))
             }
             Action::Decide(_) => {
                 let sent = self.sent(i).get(state);
                 (undecided && sent != NOTHING).then(|| self.decision(i).set(state, sent))
             }
             Action::Forward(_, j) if self.broadcast == Broadcast::Wrong => {
-                // The specification asks for a decision other than `notsent`, which every decision is.
-                let word = if undecided { UNDECIDED } else { self.decision(i).get(state) };
-                (i != j && own(j) == NOTHING).then(|| self.forward(i, j).set(state, word))
+                // The specification requires a decision other than `notsent`, which always holds.
+                let decision = if undecided { UNDECIDED } else { self.decision(i).get(state) };
+                (i != j && own(j) == NOTHING).then(|| self.forward(i, j).set(state, decision))
             }
             Action::Forward(_, j) => {
-                let can = i != j && own(i) != NOTHING && own(j) == NOTHING;
-                can.then(|| self.forward(i, j).set(state, own(i)))
+                let enabled = i != j && own(i) != NOTHING && own(j) == NOTHING;
+                enabled.then(|| self.forward(i, j).set(state, own(i)))
             }
             Action::PreDecideOnForward(_, j) => {
-                let told = self.forward(j, i).get(state);
-                let can = i != j && own(i) == NOTHING && told != NOTHING;
-                can.then(|| self.forward(i, i).set(state, told))
+                let forwarded = self.forward(j, i).get(state);
+                let enabled = i != j && own(i) == NOTHING && forwarded != NOTHING;
+                enabled.then(|| self.forward(i, i).set(state, forwarded))
             }
             Action::DecideOnForward(_, j) => {
-                let told = self.forward(j, i).get(state);
-                let word = if told == UNDECIDED { NOTHING } else { told };
-                (i != j && undecided && told != NOTHING).then(|| self.decision(i).set(state, word))
+                let forwarded = self.forward(j, i).get(state);
+                let decision = if forwarded == UNDECIDED { NOTHING } else { forwarded };
+                (i != j && undecided && forwarded != NOTHING).then(|| self.decision(i).set(state, decision))
             }
             Action::AbortOnTimeout(_) => {
-                let can = undecided && !self.coordinator_alive().is(state) && self.nobody_told(state);
-                can.then(|| self.decision(i).set(state, ABORT))
+                let enabled = undecided && !self.coordinator_alive().is(state) && self.no_decision_pending(state);
+                enabled.then(|| self.decision(i).set(state, ABORT))
             }
             Action::PreDecide(_) => {
                 let sent = self.sent(i).get(state);
@@ -197,7 +197,7 @@ impl Commitment {
         }
     }
 
-    fn coordinator_does(&self, state: u128, action: Action) -> Option<u128> {
+    fn coordinator_step(&self, state: u128, action: Action) -> Option<u128> {
         if !self.coordinator_alive().is(state) {
             return None;
         }
@@ -209,22 +209,22 @@ impl Commitment {
                 (undecided && self.all().all(voted(YES))).then(|| self.coordinator_decision().set(state, COMMIT))
             }
             Action::DecideToAbort(i) => {
-                let can = undecided && voted(NO)(i) && !self.all().any(voted(NOTHING));
-                can.then(|| self.coordinator_decision().set(state, ABORT))
+                let enabled = undecided && voted(NO)(i) && !self.all().any(voted(NOTHING));
+                enabled.then(|| self.coordinator_decision().set(state, ABORT))
             }
             Action::Request(i) => (!self.request(i).is(state)).then(|| self.request(i).set(state, 1)),
             Action::GetVote(i) => {
                 let vote = if self.votes_yes(i).is(state) { YES } else { NO };
-                let can = self.waits_for(state, i) && self.vote_sent(i).is(state);
-                can.then(|| self.vote(i).set(state, vote))
+                let enabled = self.waits_for(state, i) && self.vote_sent(i).is(state);
+                enabled.then(|| self.vote(i).set(state, vote))
             }
             Action::DetectFault(i) => {
                 let dead = !self.alive(i).is(state) && !self.vote_sent(i).is(state);
                 (self.waits_for(state, i) && dead).then(|| self.coordinator_decision().set(state, ABORT))
             }
             Action::CoordBroadcast(i) => {
-                let can = !undecided && self.sent(i).get(state) == NOTHING;
-                can.then(|| self.sent(i).set(state, self.coordinator_decision().get(state)))
+                let enabled = !undecided && self.sent(i).get(state) == NOTHING;
+                enabled.then(|| self.sent(i).set(state, self.coordinator_decision().get(state)))
             }
             _ => None,
         }
@@ -235,7 +235,7 @@ impl Model for Commitment {
     type State = u128;
     type Action = Action;
 
-    /// One for each way in which the participants may mean to vote.
+    /// One state for each combination of votes.
     fn initial_states(&self) -> Vec<u128> {
         let alive = self.all().fold(self.coordinator_alive().set(0, 1), |state, i| self.alive(i).set(state, 1));
         let votes = 0..1u32 << self.participants;
@@ -246,7 +246,7 @@ impl Model for Commitment {
 
     fn actions(&self, _state: &u128, actions: &mut Vec<Action>) {
         for i in self.all() {
-            // `\E i, j`: everything that a participant can do is there once for each j.
+            // `\E i, j`: each participant action occurs once for each j.
             let others = if self.broadcast == Broadcast::Simple { 0..1 } else { self.all() };
             others.for_each(|j| self.participant_actions(i, j, actions));
         }
@@ -269,8 +269,8 @@ impl Model for Commitment {
             | Action::DecideOnForward(i, _)
             | Action::AbortOnTimeout(i)
             | Action::PreDecide(i)
-            | Action::DecideNB(i) => self.participant_does(*state, i, *action),
-            _ => self.coordinator_does(*state, *action),
+            | Action::DecideNB(i) => self.participant_step(*state, i, *action),
+            _ => self.coordinator_step(*state, *action),
         }
     }
 
@@ -321,7 +321,7 @@ impl Model for Commitment {
 
     fn fingerprint(&self, state: &u128) -> u64 {
         let high = (*state >> 64) as u64;
-        // With nothing in the high half this is one mixing of the low half, which tells all states apart.
+        // If the high half is zero, this is a bijection of the low half, so no states collide.
         let salt = if high == 0 { 0 } else { mix(high) };
         mix(*state as u64 ^ salt)
     }

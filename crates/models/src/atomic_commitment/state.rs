@@ -1,9 +1,9 @@
-//! A state of these specifications as one number: 10n + 3 bits for n participants, 2n² more where they forward decisions.
-//! `faulty` is not kept: it is the opposite of `alive`.
+//! The bit-packed state: 10n + 3 bits for n participants, plus 2n² if they forward decisions. `faulty` is omitted
+//! because it is the negation of `alive`.
 
 use super::{Broadcast, Commitment};
 
-// What a field of two bits holds: a decision, one that was sent or forwarded, or a vote at the coordinator.
+// Values of the two-bit fields: decisions (own, sent or forwarded) and votes at the coordinator.
 /// `undecided`, `notsent` or `waiting`.
 pub(super) const NOTHING: u128 = 0;
 pub(super) const COMMIT: u128 = 1;
@@ -43,7 +43,7 @@ fn pair(at: u32) -> Field {
 }
 
 impl Commitment {
-    // participant[i], five bits and what it forwards to each.
+    // participant[i]: five bits, then the decision forwarded to each participant.
     pub(super) fn participant(&self, i: u32) -> u32 {
         let forwards = if self.broadcast == Broadcast::Simple { 0 } else { 2 * self.participants };
         i * (5 + forwards)

@@ -1,7 +1,7 @@
 //! The ABD register (Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995). Reads and
 //! writes both query a majority for the latest value, then write to a majority.
 
-use super::{Message, NOTHING, NoTimer, Registers, Servers, constants, face};
+use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
@@ -23,13 +23,13 @@ pub static MODEL: ReferenceModel = ReferenceModel {
 };
 
 /// A logical timestamp and its writer, which order values.
-type Stamp = (u32, u8);
+type Timestamp = (u32, u8);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 enum Internal {
     Query(u32),
-    AckQuery(u32, Stamp, char),
-    Record(u32, Stamp, char),
+    AckQuery(u32, Timestamp, char),
+    Record(u32, Timestamp, char),
     AckRecord(u32),
 }
 
@@ -48,25 +48,25 @@ impl Named for Internal {
     }
 }
 
-/// A client's request under way; a server works on one at a time.
+/// The request in progress. A server handles one at a time.
 #[derive(Clone, Serialize)]
 enum Phase {
     /// The query phase. `write` is `None` for a read.
-    Asking { request: u32, client: u8, write: Option<char>, answers: BTreeMap<u8, (Stamp, char)> },
+    Asking { request: u32, client: u8, write: Option<char>, answers: BTreeMap<u8, (Timestamp, char)> },
     /// The write phase. `read` is the value that a read will return.
     Telling { request: u32, client: u8, read: Option<char>, told: BTreeSet<u8> },
 }
 
 #[derive(Clone, Serialize)]
 struct Replica {
-    stamp: Stamp,
+    stamp: Timestamp,
     value: char,
     phase: Option<Phase>,
     servers: u8,
 }
 
 impl Replica {
-    fn tell_others(&self, message: Internal, turn: &mut Turn<Self>) {
+    fn broadcast(&self, message: Internal, turn: &mut Turn<Self>) {
         let me = turn.me().0;
         for peer in (0..self.servers).filter(|peer| *peer != me) {
             turn.send(NodeId(peer), Message::Internal(message.clone()));
@@ -75,22 +75,22 @@ impl Replica {
 
     fn begin(&mut self, from: NodeId, request: u32, write: Option<char>, turn: &mut Turn<Self>) {
         if self.phase.is_none() {
-            self.tell_others(Internal::Query(request), turn);
+            self.broadcast(Internal::Query(request), turn);
             let answers = BTreeMap::from([(turn.me().0, (self.stamp, self.value))]);
             self.phase = Some(Phase::Asking { request, client: from.0, write, answers });
         }
     }
 
-    fn keep_if_later(&mut self, stamp: Stamp, value: char) {
+    fn store_if_newer(&mut self, stamp: Timestamp, value: char) {
         if stamp > self.stamp {
             (self.stamp, self.value) = (stamp, value);
         }
     }
 
-    fn answered(&mut self, from: NodeId, of: u32, stamp: Stamp, value: char, turn: &mut Turn<Self>) {
+    fn on_query_ack(&mut self, from: NodeId, request_id: u32, stamp: Timestamp, value: char, turn: &mut Turn<Self>) {
         let majority = Servers { count: self.servers }.majority();
         let Some(Phase::Asking { request, client, write, answers }) = &mut self.phase else { return };
-        if *request != of {
+        if *request != request_id {
             return;
         }
         answers.insert(from.0, (stamp, value));
@@ -101,18 +101,18 @@ impl Replica {
         let me = turn.me().0;
         let (request, client, write) = (*request, *client, *write);
         let (stamp, value) = write.map_or((latest, held), |value| ((latest.0 + 1, me), value));
-        self.tell_others(Internal::Record(request, stamp, value), turn);
-        self.keep_if_later(stamp, value);
+        self.broadcast(Internal::Record(request, stamp, value), turn);
+        self.store_if_newer(stamp, value);
         let read = if write.is_none() { Some(held) } else { None };
         self.phase = Some(Phase::Telling { request, client, read, told: BTreeSet::from([me]) });
     }
 
-    fn recorded(&mut self, from: NodeId, of: u32, turn: &mut Turn<Self>) {
+    fn on_record_ack(&mut self, from: NodeId, request_id: u32, turn: &mut Turn<Self>) {
         let majority = Servers { count: self.servers }.majority();
         let Some(Phase::Telling { request, client, read, told }) = &mut self.phase else { return };
-        if *request == of && told.insert(from.0) && told.len() == majority {
-            let answer = read.map_or(Message::PutOk(of), |value| Message::GetOk(of, value));
-            turn.send(NodeId(*client), answer);
+        if *request == request_id && told.insert(from.0) && told.len() == majority {
+            let response = read.map_or(Message::PutOk(request_id), |value| Message::GetOk(request_id, value));
+            turn.send(NodeId(*client), response);
             self.phase = None;
         }
     }
@@ -125,7 +125,7 @@ impl Role for Replica {
     type Setup = Servers;
 
     fn start(setup: &Servers, turn: &mut Turn<Self>) -> Self {
-        Replica { stamp: (0, turn.me().0), value: NOTHING, phase: None, servers: setup.count }
+        Replica { stamp: (0, turn.me().0), value: INITIAL, phase: None, servers: setup.count }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message<Internal>, turn: &mut Turn<Self>) {
@@ -136,13 +136,13 @@ impl Role for Replica {
                 turn.send(from, Message::Internal(Internal::AckQuery(request, self.stamp, self.value)));
             }
             Message::Internal(Internal::AckQuery(request, stamp, value)) => {
-                self.answered(from, request, stamp, value, turn);
+                self.on_query_ack(from, request, stamp, value, turn);
             }
             Message::Internal(Internal::Record(request, stamp, value)) => {
                 turn.send(from, Message::Internal(Internal::AckRecord(request)));
-                self.keep_if_later(stamp, value);
+                self.store_if_newer(stamp, value);
             }
-            Message::Internal(Internal::AckRecord(request)) => self.recorded(from, request, turn),
+            Message::Internal(Internal::AckRecord(request)) => self.on_record_ack(from, request, turn),
             Message::PutOk(_) | Message::GetOk(..) => {}
         }
     }

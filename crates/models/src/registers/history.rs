@@ -1,13 +1,13 @@
 //! The client history: each client's operations, each with the number of operations that every other client had
 //! completed when it was invoked.
 
-use super::{CHOSEN, Message, NOTHING, OBSERVED, Observer, Payload};
+use super::{CHOSEN, INITIAL, Message, OBSERVED, Observer, Payload};
 use faultline_check::linearizable::{History, Linearizability, Register, RegisterAnswer, RegisterCall, judge};
 use faultline_sim::payload::Named;
 use faultline_sim::trace::NodeId;
 use serde::Serialize;
 
-/// More ways than a handful of operations has.
+/// The linearizability checker's budget, ample for a few operations.
 const CONFIGURATIONS_MAX: u64 = 10_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -19,7 +19,7 @@ enum Operation {
 #[derive(Clone, Debug, Serialize)]
 struct Called {
     operation: Operation,
-    /// For each client, how many of its operations had been answered.
+    /// For each client, the number of operations completed at invocation.
     before: Vec<u8>,
     /// A read's result; a write has none.
     answer: Option<char>,
@@ -27,9 +27,9 @@ struct Called {
 
 /// An envelope's client-visible message.
 #[derive(Clone, Copy)]
-enum Said {
+enum ClientEvent {
     Call(Operation),
-    Answer(char),
+    Response(char),
 }
 
 /// The operations of all clients, with their real-time order.
@@ -38,36 +38,36 @@ pub(super) struct Clients {
     /// The clients' nodes come after those of the servers.
     servers: u8,
     operations: Vec<Vec<Called>>,
-    /// Of each client, how many of its operations are answered: all, or all but the last.
+    /// For each client, the number of completed operations: all, or all but the last.
     answered: Vec<u8>,
     #[serde(skip)]
-    read: fn(&dyn Payload) -> Option<Said>,
+    read: fn(&dyn Payload) -> Option<ClientEvent>,
 }
 
-fn said<I: Named>(payload: &dyn Payload) -> Option<Said> {
+fn client_event<I: Named>(payload: &dyn Payload) -> Option<ClientEvent> {
     match payload.get::<Message<I>>()? {
-        Message::Put(_, value) => Some(Said::Call(Operation::Write(*value))),
-        Message::Get(_) => Some(Said::Call(Operation::Read)),
-        Message::PutOk(_) => Some(Said::Answer(NOTHING)),
-        Message::GetOk(_, value) => Some(Said::Answer(*value)),
+        Message::Put(_, value) => Some(ClientEvent::Call(Operation::Write(*value))),
+        Message::Get(_) => Some(ClientEvent::Call(Operation::Read)),
+        Message::PutOk(_) => Some(ClientEvent::Response(INITIAL)),
+        Message::GetOk(_, value) => Some(ClientEvent::Response(*value)),
         Message::Internal(_) => None,
     }
 }
 
 impl Clients {
     pub fn new<I: Named>(servers: u8, clients: usize) -> Clients {
-        Clients { servers, operations: vec![Vec::new(); clients], answered: vec![0; clients], read: said::<I> }
+        Clients { servers, operations: vec![Vec::new(); clients], answered: vec![0; clients], read: client_event::<I> }
     }
 
-    /// The operations as a history in time: calls and answers in an order in which they can have happened.
+    /// A total order of invocations and responses that respects real-time order.
     fn history(&self) -> History<Register<char>> {
         let mut history = History::default();
         let clients = self.operations.len();
         let (mut called, mut answered) = (vec![0; clients], vec![0u8; clients]);
         let total: usize = self.operations.iter().map(Vec::len).sum();
-        let answers: usize = self.answered.iter().map(|count| usize::from(*count)).sum();
-        for _ in 0..total + answers {
-            // Calls first: a client may call once it has its answer and the others have those that it knows of.
+        let responses: usize = self.answered.iter().map(|count| usize::from(*count)).sum();
+        for _ in 0..total + responses {
+            // Invocations first: one is ready once every operation that preceded it has completed.
             let can_call = |client: &usize| {
                 let next = self.operations[*client].get(called[*client]);
                 called[*client] == usize::from(answered[*client])
@@ -79,12 +79,12 @@ impl Clients {
                     Operation::Read => RegisterCall::Read,
                 };
                 called[client] += 1;
-                // A client calls when it has its last answer: nothing is outstanding.
+                // Cannot fail: the client has no pending operation.
                 let _ = history.call(client as u64, call);
                 continue;
             }
-            // Then an answer that no call still to come was made before.
-            let can_be_answered = |client: &usize| {
+            // Otherwise, a response that precedes every remaining invocation.
+            let can_respond = |client: &usize| {
                 let mut others = (0..clients).filter(|other| other != client);
                 answered[*client] < self.answered[*client]
                     && called[*client] > usize::from(answered[*client])
@@ -93,7 +93,7 @@ impl Clients {
                         next.is_none_or(|next| next.before[*client] > answered[*client])
                     })
             };
-            if let Some(client) = (0..clients).find(can_be_answered) {
+            if let Some(client) = (0..clients).find(can_respond) {
                 let Called { operation, answer, .. } = &self.operations[client][usize::from(answered[client])];
                 let answer = match operation {
                     Operation::Write(_) => RegisterAnswer::Done,
@@ -110,16 +110,16 @@ impl Clients {
 impl Observer for Clients {
     fn marks(&self, payload: &dyn Payload) -> u8 {
         match (self.read)(payload) {
-            Some(Said::Answer(value)) if value != NOTHING => OBSERVED | CHOSEN,
+            Some(ClientEvent::Response(value)) if value != INITIAL => OBSERVED | CHOSEN,
             Some(_) => OBSERVED,
             None => 0,
         }
     }
 
-    /// An answer counts only for a call that waits for it.
+    /// A response counts only if its operation is pending.
     fn delivered(&mut self, _from: NodeId, to: NodeId, payload: &dyn Payload) {
         let Some(client) = to.0.checked_sub(self.servers).map(usize::from) else { return };
-        if let Some(Said::Answer(value)) = (self.read)(payload)
+        if let Some(ClientEvent::Response(value)) = (self.read)(payload)
             && self.operations[client].len() > usize::from(self.answered[client])
             && let Some(last) = self.operations[client].last_mut()
         {
@@ -130,16 +130,16 @@ impl Observer for Clients {
 
     fn sent(&mut self, from: NodeId, _to: NodeId, payload: &dyn Payload) {
         let Some(client) = from.0.checked_sub(self.servers).map(usize::from) else { return };
-        if let Some(Said::Call(operation)) = (self.read)(payload) {
+        if let Some(ClientEvent::Call(operation)) = (self.read)(payload) {
             let mut before = self.answered.clone();
-            // Its own are in order anyway.
+            // A client's own operations are already ordered.
             before[client] = 0;
             self.operations[client].push(Called { operation, before, answer: None });
         }
     }
 
     fn is_well(&self) -> bool {
-        let register = Register { initial: Some(NOTHING) };
+        let register = Register { initial: Some(INITIAL) };
         let verdict = judge(&register, &self.history(), CONFIGURATIONS_MAX).verdict;
         matches!(verdict, Linearizability::Linearizable(_))
     }

@@ -1,7 +1,7 @@
 //! Stateright's register examples. Each client writes once and then reads, and the history must be linearizable.
 //!
-//! Stateright 0.31, src/actor/register.rs. The network is a multiset without loss; a delivery that changes nothing and
-//! sends nothing is no transition. The nodes are roles, as a protocol's are.
+//! Stateright 0.31, src/actor/register.rs. The network is a lossless multiset; a delivery with no effect is not a
+//! transition. The nodes implement `Role`, like those of a protocol.
 
 mod abd;
 mod client;
@@ -26,7 +26,7 @@ use history::Clients;
 use serde::Serialize;
 
 /// The register's initial value.
-const NOTHING: char = '\0';
+const INITIAL: char = '\0';
 
 const fn constants(servers: u32, servers_max: u32) -> [Constant; 2] {
     [
@@ -92,7 +92,7 @@ fn face() -> Face {
     Face { word: Text::new("running", "运行中"), mood: Mood::Idle }
 }
 
-/// Servers of one role, clients, and what the clients saw.
+/// The servers, the clients and their history.
 struct Registers {
     nodes: Nodes<Clients>,
     servers: u32,

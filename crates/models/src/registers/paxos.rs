@@ -22,7 +22,7 @@ pub static MODEL: ReferenceModel = ReferenceModel {
     },
 };
 
-/// A round, and who leads it.
+/// A round and its leader.
 type Ballot = (u32, u8);
 /// A client's request: its number, the client, the value.
 type Proposal = (u32, u8, char);
@@ -67,7 +67,7 @@ struct Server {
 }
 
 impl Server {
-    fn tell_others(&self, message: Internal, turn: &mut Turn<Self>) {
+    fn broadcast(&self, message: Internal, turn: &mut Turn<Self>) {
         let me = turn.me().0;
         for peer in (0..self.servers).filter(|peer| *peer != me) {
             turn.send(NodeId(peer), Message::Internal(message.clone()));
@@ -78,17 +78,17 @@ impl Server {
         Servers { count: self.servers }.majority()
     }
 
-    /// Leads a new ballot for a client's value, unless it has led one already. Its own promise is as good as sent.
+    /// Starts a ballot for a client's value. Its own promise counts immediately.
     fn lead(&mut self, proposal: Proposal, turn: &mut Turn<Self>) {
         let me = turn.me().0;
         self.proposal = Some(proposal);
         self.accepts.clear();
         self.ballot = (self.ballot.0 + 1, me);
         self.prepares = BTreeMap::from([(me, self.accepted)]);
-        self.tell_others(Internal::Prepare(self.ballot), turn);
+        self.broadcast(Internal::Prepare(self.ballot), turn);
     }
 
-    /// With a majority of promises it drives the value of the highest ballot among them, or else its client's.
+    /// With a majority of promises, proposes the highest-ballot reported value, or else its client's.
     fn prepared(&mut self, from: NodeId, accepted: Accepted, turn: &mut Turn<Self>) {
         self.prepares.insert(from.0, accepted);
         if self.prepares.len() != self.majority() {
@@ -99,7 +99,7 @@ impl Server {
         self.proposal = Some(proposal);
         self.accepted = Some((self.ballot, proposal));
         self.accepts.insert(turn.me().0);
-        self.tell_others(Internal::Accept(self.ballot, proposal), turn);
+        self.broadcast(Internal::Accept(self.ballot, proposal), turn);
     }
 
     fn accepted(&mut self, from: NodeId, turn: &mut Turn<Self>) {
@@ -109,7 +109,7 @@ impl Server {
         }
         let Some(proposal) = self.proposal else { return };
         self.is_decided = true;
-        self.tell_others(Internal::Decided(self.ballot, proposal), turn);
+        self.broadcast(Internal::Decided(self.ballot, proposal), turn);
         let (request, client, _) = proposal;
         turn.send(NodeId(client), Message::PutOk(request));
     }

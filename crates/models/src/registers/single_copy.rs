@@ -1,6 +1,6 @@
 //! An unreplicated register on each server: linearizable only with one server.
 
-use super::{Message, NOTHING, NoTimer, Registers, Servers, constants, face};
+use super::{INITIAL, Message, NoTimer, Registers, Servers, constants, face};
 use crate::{ReferenceModel, searched};
 use faultline_sim::payload::{Named, Subject};
 use faultline_sim::role::{Diskless, Role, Turn};
@@ -46,7 +46,7 @@ impl Role for SingleCopy {
     type Setup = Servers;
 
     fn start(_setup: &Servers, _turn: &mut Turn<Self>) -> Self {
-        SingleCopy { value: NOTHING }
+        SingleCopy { value: INITIAL }
     }
 
     fn receive(&mut self, from: NodeId, message: &Message<Internal>, turn: &mut Turn<Self>) {

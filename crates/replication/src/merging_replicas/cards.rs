@@ -27,7 +27,7 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
     replicas().map(|(node, (replica, disk))| card(node, replica, disk, group, settings)).collect()
 }
 
-/// What only all replicas together show.
+/// Facts about all replicas together.
 #[derive(Clone, Copy)]
 struct Group {
     is_oversold: bool,
@@ -89,7 +89,7 @@ fn bare(value: &Value) -> Text {
 
 /// Local updates have no arrow, so the band says what led to the value.
 fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Band {
-    // The list alone does not show what left it.
+    // The list alone does not show which item was removed.
     let short = match cause {
         Cause::Update(Update::Remove(item)) if !has_converged => {
             let item = item.text();
@@ -107,7 +107,7 @@ fn band(cause: Cause, value: &Value, has_converged: bool, is_wrong: bool) -> Ban
     Band::new(kind, say!("{cause} → {value}", "{} → {}", cause.zh, value.zh), short)
 }
 
-/// Adds what the state keeps in order to merge.
+/// Adds the merge metadata.
 fn with_metadata(card: Card, state: &State) -> Card {
     let joined = |parts: Vec<String>, separator| (!parts.is_empty()).then(|| literal(parts.join(separator)));
     let tag = |dot: &Dot| format!("{}:{}", identity_name(dot.replica), dot.counter);

@@ -16,7 +16,7 @@ pub struct Made {
     is_overruled: bool,
 }
 
-/// The updates in one replica's past.
+/// One replica's causal history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct History {
     seen: VersionVector,
@@ -25,7 +25,7 @@ pub struct History {
 }
 
 impl History {
-    /// Notes an update whose author has seen all that is here.
+    /// Records an update that causally follows this whole history.
     pub fn record(&mut self, author: NodeId, update: Update) -> Made {
         for earlier in &mut self.updates {
             earlier.is_overruled |= update.overrules(earlier.update);
@@ -35,7 +35,7 @@ impl History {
         made
     }
 
-    /// That of a replica which has lost everything. The loss is its first event, so no earlier message seems to cover it.
+    /// The history after data loss. The loss is its first event, so no earlier message appears to cover it.
     pub fn after_loss(author: NodeId) -> History {
         History { seen: [Dot { replica: author, counter: 1 }].into_iter().collect(), updates: Vec::new() }
     }
@@ -43,9 +43,9 @@ impl History {
     /// Adds one update.
     pub fn insert(&mut self, made: Made) {
         self.seen.insert(made.dot);
-        match self.place(made.dot) {
-            Ok(place) => self.updates[place].is_overruled |= made.is_overruled,
-            Err(place) => self.updates.insert(place, made),
+        match self.search(made.dot) {
+            Ok(index) => self.updates[index].is_overruled |= made.is_overruled,
+            Err(index) => self.updates.insert(index, made),
         }
     }
 
@@ -55,7 +55,7 @@ impl History {
         other.updates.iter().for_each(|made| self.insert(*made));
     }
 
-    /// The last event heard of from each replica. Where whole states travel, the earlier ones came with it.
+    /// The history's version vector. With state-based replication, it implies all earlier events.
     pub fn seen(&self) -> &VersionVector {
         &self.seen
     }
@@ -65,26 +65,26 @@ impl History {
     }
 
     pub fn contains(&self, dot: Dot) -> bool {
-        self.place(dot).is_ok()
+        self.search(dot).is_ok()
     }
 
     /// Lost updates: adds and renames that are not superseded, yet missing from the value.
     pub fn lost(&self, value: &Value) -> impl Iterator<Item = Made> {
-        self.standing().filter(move |made| match (made.update, value) {
+        self.live_updates().filter(move |made| match (made.update, value) {
             (Update::Add(item), _) => !value.has(item),
             (Update::Rename(name), Value::Names(names)) => !names.contains(&name),
             _ => false,
         })
     }
 
-    /// An item that the value shows, although every add of it was removed.
+    /// A resurrected item: present although every add of it was removed.
     pub fn revived(&self, value: &Value) -> Option<Item> {
-        Item::ALL.into_iter().find(|item| value.has(*item) && !self.stands(Update::Add(*item)))
+        Item::ALL.into_iter().find(|item| value.has(*item) && !self.is_live(Update::Add(*item)))
     }
 
     /// The items with a concurrent add and remove, neither superseded.
     pub fn contested(&self) -> impl Iterator<Item = Item> {
-        Item::ALL.into_iter().filter(|item| self.stands(Update::Add(*item)) && self.stands(Update::Remove(*item)))
+        Item::ALL.into_iter().filter(|item| self.is_live(Update::Add(*item)) && self.is_live(Update::Remove(*item)))
     }
 
     /// The counter's value if each update counts exactly once.
@@ -92,15 +92,15 @@ impl History {
         self.updates.iter().fold(Value::initial(object), |value, made| value.after(made.update))
     }
 
-    fn standing(&self) -> impl Iterator<Item = Made> {
+    fn live_updates(&self) -> impl Iterator<Item = Made> {
         self.updates.iter().copied().filter(|made| !made.is_overruled)
     }
 
-    fn stands(&self, update: Update) -> bool {
-        self.standing().any(|made| made.update == update)
+    fn is_live(&self, update: Update) -> bool {
+        self.live_updates().any(|made| made.update == update)
     }
 
-    fn place(&self, dot: Dot) -> Result<usize, usize> {
+    fn search(&self, dot: Dot) -> Result<usize, usize> {
         self.updates.binary_search_by_key(&dot, |made| made.dot)
     }
 }

@@ -20,7 +20,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
     let sent = trace.messages.iter().filter_map(|message| message.payload.get()).map(entries).sum();
     let name = Text::new("Time to converge after the last update or recovery", "最后一次更新或恢复后的收敛耗时");
     vec![
-        Measure::of("time-until-equal", name, Unit::Micros, time_until_equal(trace, topology), ending),
+        Measure::of("time-until-equal", name, Unit::Micros, convergence_time(trace, topology), ending),
         count("updates", "Updates", "更新次数", updates),
         count("largest-state", "Entries in the largest state", "最大状态条目数", largest),
         count("messages", "Messages sent", "发送的消息数", trace.messages.len()),
@@ -28,11 +28,11 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
     ]
 }
 
-/// From the last update, start or healing to the last change of a state, if all are equal then.
-fn time_until_equal(trace: &Trace, topology: &Topology) -> Total {
+/// The time from the last update, start or heal to the last state change, if the replicas then agree.
+fn convergence_time(trace: &Trace, topology: &Topology) -> Total {
     let mut states: Vec<Option<&State>> = vec![None; topology.nodes.len()];
     let mut newest = vec![0; topology.nodes.len()];
-    let (mut disturbed, mut taken) = (Instant::START, Span::ZERO);
+    let (mut disturbed, mut elapsed) = (Instant::START, Span::ZERO);
     for step in &trace.steps {
         let is_own =
             |record| trace.local(record).payload.get().is_some_and(|it: &Record| !matches!(it.cause, Cause::Merge));
@@ -41,24 +41,24 @@ fn time_until_equal(trace: &Trace, topology: &Topology) -> Total {
             StepKind::Durable(record) if is_own(record) => disturbed = step.at,
             _ => {}
         }
-        let Some(Snapshot { state, history }) = shown_durable(trace, step, &mut newest[step.node.index()]) else {
+        let Some(Snapshot { state, history }) = durable_snapshot(trace, step, &mut newest[step.node.index()]) else {
             continue;
         };
         let state = (!history.updates().is_empty()).then_some(state);
         if std::mem::replace(&mut states[step.node.index()], state) != state {
-            taken = step.at.since(disturbed);
+            elapsed = step.at.since(disturbed);
         }
     }
     if states.windows(2).all(|pair| pair[0] == pair[1]) {
-        Total::of(taken.as_micros())
+        Total::of(elapsed.as_micros())
     } else {
         Total { value: Some(trace.end().since(disturbed).as_micros()), goes_on: true }
     }
 }
 
-/// What the step shows to be on its replica's disk, whose `newest` record it notes.
-/// A write that a crash has spared shows only when it is sent.
-fn shown_durable<'a>(trace: &'a Trace, step: &Step, newest: &mut u32) -> Option<&'a Snapshot> {
+/// The durable state that this step reveals; `newest` tracks the latest record. An unsynced write that survives a crash
+/// is only revealed when it is sent.
+fn durable_snapshot<'a>(trace: &'a Trace, step: &Step, newest: &mut u32) -> Option<&'a Snapshot> {
     match step.kind {
         StepKind::Durable(record) => {
             let record: &Record = trace.local(record).payload.get()?;

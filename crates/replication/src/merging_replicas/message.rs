@@ -7,7 +7,7 @@ use super::value::Update;
 use faultline_components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
-/// A state, with the history that led to it.
+/// A state with its causal history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Snapshot {
     pub state: State,
@@ -15,7 +15,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Before any update.
+    /// The initial snapshot.
     pub fn initial(settings: &Settings) -> Snapshot {
         Snapshot { state: State::initial(settings), history: History::default() }
     }
@@ -44,7 +44,7 @@ pub enum Message {
 #[about]
 pub struct Record {
     pub cause: Cause,
-    /// Counts the replica's writes, so that the newest prevails in whatever order they reach the disk.
+    /// A sequence number, so that the newest record wins even if writes are reordered.
     pub number: u32,
     pub identity: NodeId,
     pub snapshot: Snapshot,

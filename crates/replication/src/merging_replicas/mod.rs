@@ -41,7 +41,7 @@ use faultline_sim::trace::{self, Ending, Trace};
 use replica::Replica;
 use settings::{NAMES, Settings};
 
-/// The protocol of this folder.
+/// Replicas that converge by merging CRDTs.
 pub struct MergingReplicas;
 
 faultline_protocol::scenarios!(MergingReplicas, "merging_replicas");

@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let step = moment.step();
     let here = &moment.display_name(step.node);
-    // A crash between two effects leaves nothing to read, and the common sentence stands.
+    // After a crash between two effects there is no state to read, so the generic narration applies.
     let (replica, disk) = moment.runs::<Replica>()?;
     let after = replica.snapshot();
     if step.kind == StepKind::Start {
@@ -50,7 +50,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     }
 }
 
-/// Why the replica writes this snapshot in this event, if it does.
+/// The cause of this snapshot's write, if it happens in this event.
 fn cause(moment: &Moment, snapshot: &Snapshot) -> Option<Cause> {
     moment.effects().iter().find_map(|effect| match effect.kind {
         StepKind::Write(record) => {
@@ -177,7 +177,7 @@ fn merged(here: &Text, from: &Text, before: &Snapshot, theirs: &Snapshot, after:
     }
 }
 
-/// What there is to say of a merge besides its result: first what it has got wrong, then what it has decided.
+/// A remark on a merge: an anomaly if there is one, otherwise the conflict that it resolved.
 fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text> {
     let (was, value, history) = (before.state.value(), after.state.value(), &after.history);
     let is_tie = match (&before.state, &theirs.state) {
@@ -196,7 +196,7 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
             }
             State::LastWrite(_) => say!("The later timestamp wins, and {en} is lost", "时间戳大的胜出，{zh}被丢弃"),
             State::TwoPhase { .. } => say!("The tombstone is permanent, so {en} is lost", "墓碑永久有效，{zh}被丢弃"),
-            // With dots, only one that was given twice loses an update.
+            // With dots, an update is lost only if its dot is reused.
             _ => say!("The tag of {en} is reused, so the update is lost", "{zh}的标签以前用过，因此被丢弃"),
         });
     }

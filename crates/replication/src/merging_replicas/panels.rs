@@ -12,13 +12,13 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     let mailbox = |node| {
         let (replica, disk) = view.node::<Replica>(node)?;
         let state = replica.map(Replica::snapshot).or(disk.snapshot()).map_or(&initial, |snapshot| &snapshot.state);
-        Some(Mailbox { node, name: state.value().text(), letters: letters(state, settings.object()) })
+        Some(Mailbox { node, name: state.value().text(), letters: entries(state, settings.object()) })
     };
     let boxes = view.nodes().filter_map(mailbox).collect();
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Replica states", "各副本的状态"), boxes })]
 }
 
-fn letters(state: &State, object: Object) -> Vec<Letter> {
+fn entries(state: &State, object: Object) -> Vec<Letter> {
     let marked = |items: &[Item], mark: &str, mood| -> Vec<Letter> {
         items.iter().map(|item| Letter { name: mark.to_owned(), state: item.text(), mood }).collect()
     };
@@ -38,15 +38,15 @@ fn letters(state: &State, object: Object) -> Vec<Letter> {
     }
 }
 
-/// Each value under its dots, and then all that was seen.
+/// Each value with its dots, then the causal context.
 fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<Letter> {
-    let letter = |value| Letter { name: dots(set, &value), state: text(value), mood: Mood::Holding };
+    let entry = |value| Letter { name: dots(set, &value), state: text(value), mood: Mood::Holding };
     let seen = (!set.context().is_empty()).then(|| Letter {
         name: set.context().written(identity_name),
         state: Text::new("tags seen", "见过的标签"),
         mood: Mood::Idle,
     });
-    set_of(set.values()).into_iter().map(letter).chain(seen).collect()
+    set_of(set.values()).into_iter().map(entry).chain(seen).collect()
 }
 
 fn counts(counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = Letter> {
@@ -63,7 +63,7 @@ pub(super) fn dots<V: Clone + PartialEq>(set: &Siblings<V>, value: &V) -> String
     own.map(|(dot, _)| format!("{}:{}", identity_name(dot.replica), dot.counter)).collect::<Vec<_>>().join(" ")
 }
 
-/// The time of a write, as its writer's clock had it.
+/// A write's timestamp, by its writer's clock.
 pub(super) fn stamp(held: &Stamped) -> String {
     let micros = held.time.map_or(0, WallTime::as_micros);
     format!("{}{}", if micros < 0 { "−" } else { "" }, Span::micros(micros.unsigned_abs()))

@@ -5,7 +5,7 @@ use faultline_protocol::prelude::*;
 
 const WEEKS: u8 = 52;
 
-/// The users' script. It also says what they share.
+/// The workload, which also determines the replicated object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Plan {
     /// two add milk, one removes it
@@ -44,7 +44,7 @@ impl Plan {
         }
     }
 
-    /// The first update of this replica's user that is planned for later than `after`, by the replica's monotonic clock.
+    /// This replica's first scripted update later than `after`, by its monotonic clock.
     pub fn next(self, me: NodeId, replicas: u8, after: LocalTime) -> Option<(LocalTime, Update)> {
         let own = self.script(replicas).into_iter().filter(|(_, replica, _)| *replica == me.0);
         own.map(|(millis, _, update)| (LocalTime::from_micros(millis * 1_000), update)).find(|(at, _)| *at > after)

@@ -67,17 +67,17 @@ pub mod claim {
 
 /// The properties, in the order in which the page lists them.
 pub const PROPERTIES: &[Property] = &[
-    claim::NOTHING_LOST.watched(|| watching((), |(), view| at_each(view, nothing_lost))),
-    claim::ADD_WINS.watched(|| watching((), |(), view| at_each(view, add_wins))),
-    claim::STAYS_REMOVED.watched(|| watching((), |(), view| at_each(view, stays_removed))),
-    claim::EXACT.watched(|| watching((), |(), view| at_each(view, exact))),
+    claim::NOTHING_LOST.watched(|| watching((), |(), view| check_replica(view, nothing_lost))),
+    claim::ADD_WINS.watched(|| watching((), |(), view| check_replica(view, add_wins))),
+    claim::STAYS_REMOVED.watched(|| watching((), |(), view| check_replica(view, stays_removed))),
+    claim::EXACT.watched(|| watching((), |(), view| check_replica(view, exact))),
     claim::NOT_OVERSOLD.watched(|| watching(History::default(), not_oversold)),
     claim::IDEMPOTENT.watched(|| watching(Vec::new(), idempotent)),
     claim::CONVERGES.watched(|| watching(Outstanding::default(), converges)),
     claim::ARRIVES.watched(|| watching(Default::default(), arrives)),
 ];
 
-/// Whether the property says anything of such an object.
+/// Whether the property applies to this object.
 pub fn concerns(property: &Property, object: Object) -> bool {
     match property.id {
         id if id == claim::NOTHING_LOST.id => matches!(object, Object::List | Object::Name),
@@ -98,20 +98,20 @@ fn name(view: &View, identity: NodeId) -> Text {
     display_name(snapshot.map_or(Object::List, |it| it.state.value().object()), identity)
 }
 
-/// Whether a disk may have changed in this step: by an fsync, or by a crash that spares what was written.
+/// Whether a disk may have changed in this step: by an fsync, or by a crash that unsynced writes survive.
 fn touches_disk(view: &View) -> bool {
     matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_))
 }
 
-/// What this step's replica has on its disk, if that may have changed.
+/// The durable state of this step's replica, if it may have changed.
 fn just_saved<'a>(view: &View<'a>) -> Option<&'a Snapshot> {
     saved(view, view.step.node).filter(|_| touches_disk(view))
 }
 
 /// Checks a replica's value against its history. `check` takes the replica's name and describes the violation.
-fn at_each(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> Judgement {
-    let why = just_saved(view).and_then(|it| check(&name(view, view.step.node), &it.state.value(), &it.history));
-    why.map_or(Judgement::Unchanged, Judgement::Broken)
+fn check_replica(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> Judgement {
+    let violation = just_saved(view).and_then(|it| check(&name(view, view.step.node), &it.state.value(), &it.history));
+    violation.map_or(Judgement::Unchanged, Judgement::Broken)
 }
 
 fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
@@ -140,21 +140,21 @@ fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> 
 }
 
 fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
-    let right = match value {
+    let expected = match value {
         Value::Likes(_) => history.counted(Object::Likes),
         Value::Stock(_) => history.counted(Object::Stock),
         Value::List(_) | Value::Names(_) => return None,
     };
-    (right != *value).then(|| {
-        let (Text { en, zh }, Text { en: right, zh: right_zh }) = (value.text(), right.text());
+    (expected != *value).then(|| {
+        let (Text { en, zh }, Text { en: expected, zh: expected_zh }) = (value.text(), expected.text());
         say!(
-            "{here} shows {en}, but the updates that it has received add up to {right}",
-            "{here:#}显示 {zh}，按它收到的更新应该是 {right_zh}"
+            "{here} shows {en}, but the updates that it has received add up to {expected}",
+            "{here:#}显示 {zh}，按它收到的更新应该是 {expected_zh}"
         )
     })
 }
 
-/// `all` is what was ever saved anywhere: a sale counts before any other replica hears of it.
+/// `all` is the union of all durable histories: a sale counts before it is replicated.
 fn not_oversold(all: &mut History, view: &View) -> Judgement {
     let Some(snapshot) = just_saved(view) else { return Judgement::Unchanged };
     all.merge(&snapshot.history);
@@ -168,7 +168,7 @@ fn not_oversold(all: &mut History, view: &View) -> Judgement {
     }
 }
 
-/// `last` is what each replica had saved before.
+/// `last` is each replica's previous durable state.
 fn idempotent(last: &mut Vec<Option<Snapshot>>, view: &View) -> Judgement {
     let Some(now) = just_saved(view) else { return Judgement::Unchanged };
     last.resize(view.nodes().count(), None);
@@ -188,14 +188,14 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
     if outstanding.has_begun() && !touches_disk(view) {
         return Judgement::Unchanged;
     }
-    // Without any update a state is the initial one, saved or not.
+    // A state without updates is the initial state, whether or not it is durable.
     let state = |node| saved(view, node).filter(|it| !it.history.updates().is_empty()).map(|it| &it.state);
     let first = state(NodeId(0));
     let differing = view.nodes().find(|node| state(*node) != first);
-    let looks_alike = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
-    outstanding.judge(differing.map(|node| (node, looks_alike(node))), |(node, looks_alike)| {
+    let same_value = |node| state(node).zip(first).is_some_and(|(one, other)| one.value() == other.value());
+    outstanding.judge(differing.map(|node| (node, same_value(node))), |(node, same_value)| {
         let (one, other) = (name(view, NodeId(0)), name(view, node));
-        if looks_alike {
+        if same_value {
             say!(
                 "{one} and {other} show the same value, but their states differ",
                 "{one:#}和{other:#}显示相同，内部状态却不同"
@@ -206,19 +206,19 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
     })
 }
 
-/// `all` is what was ever saved anywhere, also by a replica that has lost it since.
+/// `all` is the union of all durable histories, including those since lost.
 fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, Made)>), view: &View) -> Judgement {
     match just_saved(view) {
         Some(snapshot) => all.merge(&snapshot.history),
         None if outstanding.has_begun() => return Judgement::Unchanged,
         None => {}
     }
-    let lacking = view.nodes().find_map(|node| {
+    let missing = view.nodes().find_map(|node| {
         let history = saved(view, node).map(|snapshot| &snapshot.history);
         let made = all.updates().iter().find(|made| !history.is_some_and(|history| history.contains(made.dot)))?;
         Some((node, *made))
     });
-    outstanding.judge(lacking, |(node, made)| {
+    outstanding.judge(missing, |(node, made)| {
         let (here, author, Text { en, zh }) = (name(view, node), name(view, made.dot.replica), made.update.text());
         say!("{here} lacks {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
     })

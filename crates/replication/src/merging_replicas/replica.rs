@@ -1,6 +1,6 @@
 //! The replica role: applies updates locally, and resends its state until every peer acknowledges it.
 //!
-//! Nothing leaves before it is durable. Otherwise a power loss could make the replica give one dot to two updates.
+//! Nothing is sent before it is durable. Otherwise a power loss could make the replica reuse a dot.
 
 use super::history::History;
 use super::message::{Cause, Message, Record, Snapshot, Timer};
@@ -14,12 +14,12 @@ use faultline_protocol::prelude::*;
 pub struct Disk(Option<Record>);
 
 impl Disk {
-    /// What is saved, if anything ever was.
+    /// The durable snapshot, if any.
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.0.as_ref().map(|record| &record.snapshot)
     }
 
-    /// Why that was saved.
+    /// The cause of the last write.
     pub(super) fn cause(&self) -> Option<Cause> {
         self.0.as_ref().map(|record| record.cause)
     }
@@ -45,11 +45,11 @@ pub struct Replica {
     snapshot: Snapshot,
     /// The number of its latest record.
     written: u32,
-    /// The peers that have not shown that they have all its updates. While there are any, rounds go on.
+    /// The peers that have not acknowledged all its updates. Sync rounds continue until there are none.
     unconfirmed: Vec<NodeId>,
-    /// When the user's latest planned update is, or was, due.
+    /// The due time of the latest scheduled update.
     planned: LocalTime,
-    /// Only for its card: since its last write it has refused a sale, for lack of a share.
+    /// Display only: it has refused a sale for lack of quota since its last write.
     #[serde(skip)]
     pub(super) has_refused: bool,
 }
@@ -74,7 +74,7 @@ impl Role for Replica {
             (replica.written, replica.identity, replica.snapshot) = (number, identity, snapshot);
             replica.await_peers(settings.peers(turn.me()), turn);
         }
-        replica.plan(turn);
+        replica.schedule_update(turn);
         replica
     }
 
@@ -82,7 +82,7 @@ impl Role for Replica {
         match message {
             Message::State(theirs) => {
                 self.merge(from, theirs, turn);
-                self.answer(from, theirs, turn);
+                self.respond(from, theirs, turn);
             }
             Message::StateBack(theirs) => self.merge(from, theirs, turn),
             Message::Ack(seen) => self.confirm(from, seen, self.unconfirmed.clone(), turn),
@@ -97,10 +97,10 @@ impl Role for Replica {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match *timer {
             Timer::User(update) => {
-                self.plan(turn);
+                self.schedule_update(turn);
                 self.update(update, turn);
             }
-            Timer::Round => self.round(turn),
+            Timer::Round => self.sync_round(turn),
         }
     }
 
@@ -129,23 +129,23 @@ impl Role for Replica {
 }
 
 impl Replica {
-    /// What it has now, durable or not.
+    /// Its current state, including writes that await fsync.
     pub fn snapshot(&self) -> &Snapshot {
         &self.snapshot
     }
 
-    /// The identity that its updates have in its state.
+    /// The replica ID in its updates' dots.
     pub fn author(&self, me: NodeId) -> NodeId {
         if self.settings.mistake == Mistake::SameIdentity { me } else { self.identity }
     }
 
-    /// The user makes an update, if it is possible here, and hears "saved" when it is durable.
+    /// Applies a local update if it is allowed. The user sees "saved" once it is durable.
     fn update(&mut self, update: Update, turn: &mut Turn<Self>) -> bool {
         let (author, peers) = (self.author(turn.me()), self.settings.peers(turn.me()));
         let Snapshot { state, history } = &mut self.snapshot;
-        let lacks_share = self.settings.merge == Merge::Shares && update == Update::Sell && state.share(author) <= 0;
-        self.has_refused |= lacks_share;
-        if lacks_share || !state.value().allows(update) {
+        let lacks_quota = self.settings.merge == Merge::Shares && update == Update::Sell && state.share(author) <= 0;
+        self.has_refused |= lacks_quota;
+        if lacks_quota || !state.value().allows(update) {
             return false;
         }
         state.update(author, update, turn.wall());
@@ -158,38 +158,38 @@ impl Replica {
         true
     }
 
-    /// Sends what is durable to those who have not confirmed it, or to one of them.
-    fn round(&self, turn: &mut Turn<Self>) {
+    /// Sends the durable state to every unconfirmed peer or, with gossip, to a random one.
+    fn sync_round(&self, turn: &mut Turn<Self>) {
         if self.unconfirmed.is_empty() {
             return;
         }
         turn.set(Timer::Round, self.settings.interval);
         let Some(saved) = turn.disk().snapshot().cloned() else { return };
-        let drawn = turn.draw("peer", &[turn.me().0.into(), turn.now().as_micros()]);
+        let random = turn.draw("peer", &[turn.me().0.into(), turn.now().as_micros()]);
         let count = self.unconfirmed.len() as u64;
-        for (place, peer) in (0..).zip(&self.unconfirmed) {
-            if self.settings.spread != Spread::Gossip || place == drawn % count {
+        for (index, peer) in (0..).zip(&self.unconfirmed) {
+            if self.settings.spread != Spread::Gossip || index == random % count {
                 turn.send(*peer, Message::State(saved.clone()));
             }
         }
     }
 
-    /// Merges a peer's state, however old it is. What is new to this replica may be new to the others too.
+    /// Merges a peer's state, however stale. New updates are propagated to the other peers.
     fn merge(&mut self, from: NodeId, theirs: &Snapshot, turn: &mut Turn<Self>) {
-        let heard = self.snapshot.history.clone();
+        let before = self.snapshot.history.clone();
         self.snapshot.state.merge(&theirs.state, self.settings.mistake);
         self.snapshot.history.merge(&theirs.history);
-        let has_news = self.snapshot.history != heard;
-        let unconfirmed = if has_news { self.settings.peers(turn.me()) } else { self.unconfirmed.clone() };
+        let has_new_updates = self.snapshot.history != before;
+        let unconfirmed = if has_new_updates { self.settings.peers(turn.me()) } else { self.unconfirmed.clone() };
         self.confirm(from, theirs.history.seen(), unconfirmed, turn);
-        // Also when only an earlier write is still on its way to the disk: the answer vouches for that too.
+        // Also covers an earlier write that awaits fsync, because the response acknowledges it too.
         if turn.disk().snapshot() != Some(&self.snapshot) {
             self.save(Cause::Merge, turn);
         }
     }
 
     /// Acknowledges a state, or replies with the merged state if the sender lacks updates.
-    fn answer(&self, to: NodeId, theirs: &Snapshot, turn: &mut Turn<Self>) {
+    fn respond(&self, to: NodeId, theirs: &Snapshot, turn: &mut Turn<Self>) {
         let seen = self.snapshot.history.seen();
         if theirs.history.seen().includes(seen) {
             turn.send(to, Message::Ack(seen.clone()));
@@ -198,7 +198,7 @@ impl Replica {
         }
     }
 
-    /// Awaits these peers, but for one that has seen all that this replica has.
+    /// Waits for these peers, except `peer` if `seen` covers this replica's history.
     fn confirm(&mut self, peer: NodeId, seen: &VersionVector, mut unconfirmed: Vec<NodeId>, turn: &mut Turn<Self>) {
         if seen.includes(self.snapshot.history.seen()) {
             unconfirmed.retain(|other| *other != peer);
@@ -206,7 +206,7 @@ impl Replica {
         self.await_peers(unconfirmed, turn);
     }
 
-    /// Begins rounds, or ends them.
+    /// Starts or stops the sync rounds.
     fn await_peers(&mut self, unconfirmed: Vec<NodeId>, turn: &mut Turn<Self>) {
         if self.settings.spread == Spread::Operations {
             return;
@@ -219,7 +219,7 @@ impl Replica {
         self.unconfirmed = unconfirmed;
     }
 
-    /// All data is gone, and with it the count of its own updates.
+    /// Wipes all data, including its own update counter.
     fn reinstall(&mut self, turn: &mut Turn<Self>) -> bool {
         let Some(identity) = next_identity(self.identity) else { return false };
         self.identity = identity;
@@ -236,8 +236,8 @@ impl Replica {
         turn.fsync();
     }
 
-    /// Waits for the user's next update. What was planned for a time when the replica was down never happens.
-    fn plan(&mut self, turn: &mut Turn<Self>) {
+    /// Schedules the user's next update. Updates that fall due while the replica is down are skipped.
+    fn schedule_update(&mut self, turn: &mut Turn<Self>) {
         if let Some((due, update)) = self.settings.plan.next(turn.me(), self.settings.replicas, self.planned) {
             self.planned = due;
             turn.set(Timer::User(update), due.since(turn.now()));

@@ -7,7 +7,7 @@ use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
 const REPLICAS_MAX: u8 = 8;
-/// The replicas' names, in the order of their nodes.
+/// Node IDs, in node order.
 pub const NAMES: [&str; REPLICAS_MAX as usize] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8"];
 
 settings! {
@@ -90,7 +90,7 @@ pub enum Mistake {
 }
 
 impl Settings {
-    /// What the users share.
+    /// The replicated object.
     pub fn object(&self) -> Object {
         self.plan.object()
     }
@@ -100,7 +100,7 @@ impl Settings {
         (0..self.replicas).map(NodeId).filter(|replica| *replica != me).collect()
     }
 
-    /// Why these values do not go together, if they do not.
+    /// Why these settings are incompatible, if they are.
     pub fn conflict(&self) -> Option<Text> {
         let object = self.object();
         let counts = matches!(object, Object::Likes | Object::Stock) && self.merge != Merge::LastWrite;
@@ -137,7 +137,7 @@ pub fn next_identity(identity: NodeId) -> Option<NodeId> {
     identity.0.checked_add(REPLICAS_MAX).map(NodeId)
 }
 
-/// `s1`, and `s1′` for what it is after losing its data.
+/// A replica ID: `s1`, or `s1′` after data loss.
 pub fn identity_name(identity: NodeId) -> String {
     NAMES[identity.index() % NAMES.len()].to_owned() + &"′".repeat(identity.index() / NAMES.len())
 }

@@ -1,4 +1,4 @@
-//! The replicated types: for each its state, its updates, its merge and its value.
+//! The CRDTs: state, update, merge and query.
 
 use super::settings::{Merge, Mistake, Settings};
 use super::value::{Item, Name, Object, STOCK, Update, Value, set_of};
@@ -14,7 +14,7 @@ impl Counter {
         self.0.insert(self.0.next_dot(author));
     }
 
-    /// Of two counts of one replica the greater is the later, and includes the other.
+    /// Takes the element-wise maximum.
     fn merge(&mut self, other: &Counter, mistake: Mistake) {
         if mistake != Mistake::SumOnMerge {
             return self.0.merge(&other.0);
@@ -49,7 +49,7 @@ impl Stamped {
     }
 }
 
-/// What a replica keeps and sends. All replicas of a run have the same variant.
+/// A replica's CRDT state. All replicas in a run have the same variant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
     /// An OR-Set: each add has a dot, and a remove drops the dots it has observed. The version vector tells a removed
@@ -60,7 +60,7 @@ pub enum State {
         added: Vec<Item>,
         removed: Vec<Item>,
     },
-    /// The mistake of keeping the items and nothing else.
+    /// A mistake: a plain set, with no metadata.
     Union(Vec<Item>),
     Likes(Counter),
     /// A PN-Counter: two G-Counters.
@@ -70,12 +70,12 @@ pub enum State {
     },
     /// A multi-value register.
     Names(Siblings<Name>),
-    /// Any value as a whole: read, change, write back.
+    /// An LWW register over the whole value, updated by read-modify-write.
     LastWrite(Stamped),
 }
 
 impl State {
-    /// Before any update.
+    /// The initial state.
     pub fn initial(settings: &Settings) -> State {
         match (settings.merge, settings.object()) {
             (Merge::LastWrite, object) => State::LastWrite(Stamped { time: None, value: Value::initial(object) }),
@@ -92,13 +92,13 @@ impl State {
     pub fn update(&mut self, author: NodeId, update: Update, time: WallTime) {
         match (self, update) {
             (State::AddWins(set), Update::Add(item)) => {
-                // The new dot stands for the older ones of this item, and replaces no other item's.
+                // The new dot supersedes this item's older dots, and no other item's.
                 set.discard(|held| *held == item);
                 set.write(author, &VersionVector::default(), item);
             }
             (State::AddWins(set), Update::Remove(item)) => set.discard(|held| *held == item),
             (State::TwoPhase { added: items, .. } | State::Union(items), Update::Add(item))
-            | (State::TwoPhase { removed: items, .. }, Update::Remove(item)) => unite(items, &[item]),
+            | (State::TwoPhase { removed: items, .. }, Update::Remove(item)) => union_with(items, &[item]),
             (State::Union(items), Update::Remove(item)) => items.retain(|held| *held != item),
             (State::Likes(counter), Update::Like)
             | (State::Stock { restocked: counter, .. }, Update::Restock)
@@ -117,10 +117,10 @@ impl State {
         match (self, other) {
             (State::AddWins(set), State::AddWins(other)) => set.merge(other),
             (State::TwoPhase { added, removed }, State::TwoPhase { added: also_added, removed: also_removed }) => {
-                unite(added, also_added);
-                unite(removed, also_removed);
+                union_with(added, also_added);
+                union_with(removed, also_removed);
             }
-            (State::Union(items), State::Union(other)) => unite(items, other),
+            (State::Union(items), State::Union(other)) => union_with(items, other),
             (State::Likes(likes), State::Likes(other)) => likes.merge(other, mistake),
             (State::Stock { restocked, sold }, State::Stock { restocked: also_restocked, sold: also_sold }) => {
                 restocked.merge(also_restocked, mistake);
@@ -132,7 +132,7 @@ impl State {
         }
     }
 
-    /// What the user sees.
+    /// The user-visible value.
     pub fn value(&self) -> Value {
         match self {
             State::AddWins(set) => Value::List(set_of(set.values())),
@@ -149,11 +149,11 @@ impl State {
     /// changes these entries, so no coordination is needed.
     pub fn share(&self, author: NodeId) -> i64 {
         let State::Stock { restocked, sold } = self else { return 0 };
-        let at_first = if author == NodeId(0) { STOCK } else { 0 };
-        at_first + restocked.of(author) - sold.of(author)
+        let initial = if author == NodeId(0) { STOCK } else { 0 };
+        initial + restocked.of(author) - sold.of(author)
     }
 
-    /// Its size: values, and entries of vectors.
+    /// Its size, in values and vector entries.
     pub fn entries(&self) -> usize {
         match self {
             State::AddWins(set) => set.values().len() + set.context().entries().len(),
@@ -167,6 +167,6 @@ impl State {
     }
 }
 
-fn unite(items: &mut Vec<Item>, more: &[Item]) {
+fn union_with(items: &mut Vec<Item>, more: &[Item]) {
     *items = set_of(items.iter().chain(more));
 }

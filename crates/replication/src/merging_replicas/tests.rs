@@ -35,8 +35,8 @@ fn merged(one: &State, other: &State) -> State {
     both
 }
 
-/// The place of a name among those met so far.
-fn place<'a>(names: &mut Vec<&'a str>, name: &'a str) -> usize {
+/// Interns a name, and returns its index.
+fn intern<'a>(names: &mut Vec<&'a str>, name: &'a str) -> usize {
     names.iter().position(|known| *known == name).unwrap_or_else(|| {
         names.push(name);
         names.len() - 1
@@ -66,18 +66,20 @@ fn set_case(steps: &[serde_json::Value], at: &str, value: &[serde_json::Value]) 
     let initial = State::initial(&settings(""));
     let (mut states, mut items) = (BTreeMap::new(), Vec::new());
     for step in steps {
-        let [who, verb, what] = step.as_str().unwrap().split(' ').collect::<Vec<_>>()[..] else { panic!("{step}") };
-        let mut state = states.get(who).unwrap_or(&initial).clone();
-        let (author, time) = (NodeId(who.as_bytes()[0] - b'A'), WallTime::default());
+        let [replica, verb, argument] = step.as_str().unwrap().split(' ').collect::<Vec<_>>()[..] else {
+            panic!("{step}")
+        };
+        let mut state = states.get(replica).unwrap_or(&initial).clone();
+        let (author, time) = (NodeId(replica.as_bytes()[0] - b'A'), WallTime::default());
         match verb {
-            "add" => state.update(author, Update::Add(Item::ALL[place(&mut items, what)]), time),
-            "remove" => state.update(author, Update::Remove(Item::ALL[place(&mut items, what)]), time),
-            "merge" => state.merge(&states[what], Mistake::None),
+            "add" => state.update(author, Update::Add(Item::ALL[intern(&mut items, argument)]), time),
+            "remove" => state.update(author, Update::Remove(Item::ALL[intern(&mut items, argument)]), time),
+            "merge" => state.merge(&states[argument], Mistake::None),
             _ => assert_eq!(verb, "keep"),
         }
-        states.insert(if verb == "keep" { what } else { who }, state);
+        states.insert(if verb == "keep" { argument } else { replica }, state);
     }
-    let expected = value.iter().map(|name| &Item::ALL[place(&mut items, name.as_str().unwrap())]);
+    let expected = value.iter().map(|name| &Item::ALL[intern(&mut items, name.as_str().unwrap())]);
     (states[at].value(), Value::List(set_of(expected)))
 }
 
@@ -106,10 +108,10 @@ fn counted(steps: &[serde_json::Value], mistake: Mistake) -> Value {
     all.value()
 }
 
-/// A replica, what it does, what its clock says, and which earlier state it merges if it makes no update.
+/// A replica, its action, its clock reading, and the earlier state to merge if the action is a merge.
 type Step = (u8, usize, i64, prop::sample::Index);
 
-/// Every state that three replicas pass through, each with the one before it at its replica.
+/// The states of three replicas, each with its predecessor at that replica.
 fn reachable(settings: &Settings, steps: &[Step]) -> Vec<(State, Snapshot)> {
     let initial = Snapshot::initial(settings);
     let mut replicas = [initial.clone(), initial.clone(), initial.clone()];
@@ -173,7 +175,7 @@ proptest! {
     }
 }
 
-/// A partition, a power loss, a pause, a clock that jumps and two more updates, all over in the end.
+/// A partition, a power loss, a pause, a clock jump and two extra updates. Every fault eventually ends.
 fn faults(seed: u64, updates: [&str; 2]) -> String {
     let node = |name| 1 + draw(seed, name, &[0]) % 3;
     let at = |name| 1 + draw(seed, name, &[1]) % 400;
@@ -197,34 +199,34 @@ fn lossless_types_satisfy_all_properties_under_faults() {
             let send = ["states", "gossip"][seed as usize % 2];
             let network = format!("seed={seed}&send={send}&latency=20ms&latency-model=long-tailed&fsync=15ms");
             let link = format!("?{parameters}&{network}&{}", faults(seed, updates));
-            for judged in Run::of(scenario(&link)).verdicts {
-                assert_eq!(judged.verdict, Verdict::Holds, "{link}: {}", judged.property.id);
+            for checked in Run::of(scenario(&link)).verdicts {
+                assert_eq!(checked.verdict, Verdict::Holds, "{link}: {}", checked.property.id);
             }
         }
     }
 }
 
 #[test]
-fn a_state_sent_before_a_reinstall_reaches_its_own_sender_in_the_end() {
+fn a_state_sent_before_a_reinstall_eventually_returns_to_its_sender() {
     let run =
         Run::of(scenario("?users=like&replicas=2&delay=s1:state:s2+500ms&do=s1@120ms:reinstall&drop=s2:state-back:s1"));
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|checked| checked.verdict == Verdict::Holds));
 }
 
 #[test]
 fn a_write_that_waits_behind_an_fsync_does_not_undo_a_later_merge() {
     let run = Run::of(scenario("?users=rename&replicas=2&delay=s1:state:s2+39.1ms&do=s2@after:timer:user:rename"));
-    assert!(run.verdicts.iter().all(|judged| judged.verdict == Verdict::Holds));
+    assert!(run.verdicts.iter().all(|checked| checked.verdict == Verdict::Holds));
 }
 
-/// What the last record of a scenario's run holds.
+/// The state in the last record of a scenario's run.
 fn last_state(entry: &str) -> State {
     let trace = Run::of(scenario(entry)).trace;
     trace.locals.iter().rev().find_map(|local| local.payload.get::<Record>()).unwrap().snapshot.state.clone()
 }
 
 #[test]
-fn the_numbers_in_the_answers_are_those_of_the_runs() {
+fn scenario_answers_match_the_runs() {
     assert_eq!(last_state("-sum").value(), Value::Likes(10));
     assert_eq!(last_state("-lost-like").value(), Value::Likes(1));
     assert_eq!(last_state("-oversold").value(), Value::Stock(-1));

@@ -2,10 +2,10 @@
 
 use faultline_protocol::prelude::*;
 
-/// What the shop has to sell at first.
+/// The initial stock.
 pub const STOCK: i64 = 1;
 
-/// What is shared.
+/// The replicated object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Object {
     List,
@@ -15,7 +15,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// What a replica of it is called. Interventions tell objects apart by this.
+    /// The title of its replicas. Interventions use it to identify the object.
     pub fn title(self) -> Text {
         match self {
             Object::List => Text::new("Phone", "手机"),
@@ -26,7 +26,7 @@ impl Object {
     }
 }
 
-/// Something on the shopping list.
+/// An item on the shopping list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Item {
     Milk,
@@ -57,7 +57,7 @@ impl Name {
     }
 }
 
-/// What a user does.
+/// A user's update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Update {
     Add(Item),
@@ -69,7 +69,7 @@ pub enum Update {
 }
 
 impl Update {
-    /// Whether it takes the place of an earlier update that its user had seen. What is counted never does.
+    /// Whether it supersedes a causally earlier update. Counter updates never do.
     pub fn overrules(self, earlier: Update) -> bool {
         use Update::{Add, Remove, Rename};
         match (self, earlier) {
@@ -99,18 +99,18 @@ impl Update {
     }
 }
 
-/// What a user sees. Lists are sorted, and hold nothing twice.
+/// The user-visible value. Lists are sorted and have no duplicates.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Value {
     List(Vec<Item>),
     Likes(i64),
     Stock(i64),
-    /// None yet, one, or several that were given concurrently.
+    /// Empty at first; several after concurrent renames.
     Names(Vec<Name>),
 }
 
 impl Value {
-    /// Before any update.
+    /// The initial value.
     pub fn initial(object: Object) -> Value {
         match object {
             Object::List => Value::List(Vec::new()),
@@ -120,7 +120,7 @@ impl Value {
         }
     }
 
-    /// What the update makes of it where there is only one copy.
+    /// The sequential specification: the value after the update, without replication.
     pub fn after(&self, update: Update) -> Value {
         match (self, update) {
             (Value::List(items), Update::Add(item)) => Value::List(set_of(items.iter().chain([&item]))),
@@ -133,7 +133,7 @@ impl Value {
         }
     }
 
-    /// Whether a user who sees this can make the update: one removes only what is there, and sells only what is left.
+    /// The update's precondition: a remove needs the item, and a sale needs stock.
     pub fn allows(&self, update: Update) -> bool {
         match (self, update) {
             (Value::List(_), Update::Remove(item)) => self.has(item),
@@ -160,7 +160,7 @@ impl Value {
         matches!(self, Value::List(items) if items.contains(&item))
     }
 
-    /// In a word or two.
+    /// A short description.
     pub fn text(&self) -> Text {
         match self {
             Value::List(items) if items.is_empty() => Text::new("no items", "空清单"),
@@ -178,7 +178,7 @@ impl Value {
     }
 }
 
-/// Sorted, and each once.
+/// Sorts and deduplicates.
 pub fn set_of<'a, T: Copy + Ord + 'a>(members: impl IntoIterator<Item = &'a T>) -> Vec<T> {
     let mut set: Vec<T> = members.into_iter().copied().collect();
     set.sort_unstable();

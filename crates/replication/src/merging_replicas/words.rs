@@ -48,7 +48,7 @@ pub const NOT_MODELLED: &[Text] = &[
     Text::new("Maps, sequences and collaborative text editing.", "Map、序列和协同文本编辑。"),
 ];
 
-/// Declares each intervention together with its term: its key, at whose replicas it is offered, its name and its help.
+/// Declares each intervention and its term from a key, the objects it applies to, a name and help text.
 macro_rules! interventions {
     ($($key:literal at $($object:path),+: ($en:literal, $zh:literal), ($help:literal, $help_zh:literal);)*) => {
         pub const INTERVENTIONS: &[Intervention] = &[$(Intervention {

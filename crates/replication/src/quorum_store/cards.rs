@@ -21,7 +21,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
     let stored: Vec<u32> = disks.flat_map(|(_, disk)| disk.values()).collect();
     let is_lost = |value| {
         let is_replaced = match settings.clients {
-            // A cart is read, changed and written back, so a write replaces only what was read.
+            // A cart update is a read-modify-write, so it overwrites only what was read.
             plans::Clients::Cart => clients.was_read(value),
             plans::Clients::Delete => true,
             _ => clients.is_load || stored.iter().any(|other| !clients.precedes(*other, value)),
@@ -30,8 +30,8 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
     };
     let card = |node| {
         let Some((server, disk)) = view.node::<Server>(node) else { return clients.card(node, &is_lost) };
-        let is_back = |server: &Server| server.had_tombstone && !server.state().versions.values().is_empty();
-        let is_resurrected = server.is_some_and(is_back) && !disk.versions.values().is_empty();
+        let is_live_again = |server: &Server| server.had_tombstone && !server.state().versions.values().is_empty();
+        let is_resurrected = server.is_some_and(is_live_again) && !disk.versions.values().is_empty();
         let why_empty = match server
             .is_some_and(|server| server.had_tombstone && server.state().versions == Versions::Nothing)
         {

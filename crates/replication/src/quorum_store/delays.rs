@@ -1,16 +1,14 @@
-//! Delays that were measured in production, and the shares of fresh reads that were published for them (Bailis et al.
-//! 2012).
+//! Production latency distributions, and the published probabilities of a fresh read (Bailis et al. 2012).
 //!
-//! The paper's model has four legs: write, acknowledgement, read, reply. Each takes a time of its own at each replica,
-//! drawn from a mixture. A topology has no mixtures, so the sender holds a message for that time, and the link takes
-//! none.
+//! The paper's WARS model has four legs: write, acknowledgement, read, response. Each is sampled per replica from a
+//! mixture. A topology has no mixtures, so the sender delays the message and the link has zero latency.
 
 use super::plans::Clients;
 use super::settings::Settings;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
-/// Where the delays between servers come from.
+/// The source of latencies between servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Delays {
     /// by the latency model
@@ -30,15 +28,15 @@ pub enum Delays {
 /// A Pareto body and an exponential tail.
 #[derive(Clone, Copy)]
 pub struct Mixture {
-    /// How many of ten thousand delays come from the body.
+    /// The body's weight, in ten-thousandths.
     weight: u64,
     body: Distribution,
     tail: Distribution,
 }
 
-/// As the paper gives it, with the tail's rate per millisecond in ten-thousandths.
-const fn mixture(weight: u64, least_micros: u64, alpha_thousandths: u32, rate: u64) -> Mixture {
-    let body = Distribution::Pareto { minimum: Span::micros(least_micros), alpha_thousandths };
+/// The paper's parameters, with the tail's rate per millisecond in ten-thousandths.
+const fn mixture(weight: u64, minimum_micros: u64, alpha_thousandths: u32, rate: u64) -> Mixture {
+    let body = Distribution::Pareto { minimum: Span::micros(minimum_micros), alpha_thousandths };
     Mixture { weight, body, tail: Distribution::Exponential { mean: Span::micros(10_000_000 / rate) } }
 }
 
@@ -48,14 +46,14 @@ const YAMMER_WRITE: Mixture = mixture(9_390, 3_000, 3_350, 28);
 const YAMMER_OTHER: Mixture = mixture(9_820, 1_500, 3_800, 217);
 
 impl Mixture {
-    /// The delay that two independent draws stand for.
-    pub fn sample(self, which: u64, how_long: u64) -> Span {
-        if one_of(which, 10_000) < self.weight { self.body.sample(how_long) } else { self.tail.sample(how_long) }
+    /// Samples a delay from two independent random values.
+    pub fn sample(self, component: u64, quantile: u64) -> Span {
+        if one_of(component, 10_000) < self.weight { self.body.sample(quantile) } else { self.tail.sample(quantile) }
     }
 }
 
 impl Delays {
-    /// Of a write, or of one of the other legs; none where the links delay.
+    /// The distribution of the write leg, or of the other legs; `None` if link latency applies.
     pub fn of_leg(self, is_write: bool) -> Option<Mixture> {
         match (self, is_write) {
             (Delays::Plain, _) => None,
@@ -67,7 +65,7 @@ impl Delays {
     }
 }
 
-/// With N = 3 and W = 1: delays, R, the time from acknowledgement to read, and fresh reads in a thousand.
+/// For N = 3 and W = 1: delays, R, the time from acknowledgement to read, and fresh reads per thousand.
 const PUBLISHED: [(Delays, u8, Span, u64); 7] = [
     (Delays::LinkedInSsd, 1, Span::ZERO, 974),
     (Delays::LinkedInSsd, 1, Span::micros(1_850), 999),
@@ -78,11 +76,11 @@ const PUBLISHED: [(Delays, u8, Span, u64); 7] = [
     (Delays::Yammer, 2, Span::millis(202), 999),
 ];
 
-/// The paper's fresh reads in a thousand, if these settings are one of its experiments. It has no hints and no repair
-/// job.
+/// The paper's fresh reads per thousand, if these settings match one of its experiments, which use neither hints nor
+/// anti-entropy.
 pub fn published(settings: &Settings) -> Option<u64> {
     let is_bare = [settings.hint_window, settings.repair_every, settings.distance] == [Span::ZERO; 3];
-    let is_alike = is_bare && settings.clients == Clients::Staleness && (settings.n, settings.w) == (3, 1);
+    let is_comparable = is_bare && settings.clients == Clients::Staleness && (settings.n, settings.w) == (3, 1);
     let row = PUBLISHED.iter().find(|row| (row.0, row.1, row.2) == (settings.delays, settings.r, settings.wait));
-    row.filter(|_| is_alike).map(|row| row.3)
+    row.filter(|_| is_comparable).map(|row| row.3)
 }

@@ -4,11 +4,11 @@ use super::versions::Versions;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-/// All that a server keeps.
+/// A server's durable state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub versions: Versions,
-    /// By the replica that each is meant for.
+    /// Keyed by target replica.
     pub hints: SortedMap<NodeId, Hint>,
 }
 
@@ -64,7 +64,7 @@ impl Durable for Disk {
 }
 
 impl Disk {
-    /// Every value on it, those in hints too.
+    /// All stored values, including those in hints.
     pub fn values(&self) -> Vec<u32> {
         let hinted = self.hints.values().map(|hint| &hint.versions);
         hinted.chain([&self.versions]).flat_map(Versions::values).collect()

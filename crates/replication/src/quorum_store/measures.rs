@@ -1,7 +1,7 @@
 //! Measures: hints, repairs, lost writes and the share of fresh reads.
 
+use super::anomalies::{Freshness, Losses, ReadOutcome};
 use super::delays;
-use super::ledger::{Freshness, Losses, Reading};
 use super::message::Message;
 use super::settings::{Mistake, Settings};
 use faultline_check::measure::{Measure, Total, Unit};
@@ -13,16 +13,16 @@ use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Ending, Trace};
 
 pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let line =
+    let measure =
         |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
     let sent = |kind| trace.messages.iter().filter(|message| message.name.kind == kind).count() as u64;
-    // After a delete, a read of nothing may be fresh or very old.
+    // After a delete, an empty read may be either fresh or stale.
     let fresh = fresh_share(trace).filter(|_| sent(Verb::Delete.kind()) == 0);
     let mut all = register::measures::<Message>(trace, faults, ending, &lost(trace));
     all.extend([
-        line("hints", "Hints replayed", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
-        line("repairs", "Repairs sent", "发出的修复数", Unit::Count, Some(sent("repair"))),
-        line("fresh", "Share of fresh reads", "读到最新值的比例", Unit::Thousandths, fresh),
+        measure("hints", "Hints replayed", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
+        measure("repairs", "Repairs sent", "发出的修复数", Unit::Count, Some(sent("repair"))),
+        measure("fresh", "Share of fresh reads", "读到最新值的比例", Unit::Thousandths, fresh),
     ]);
     all
 }
@@ -48,11 +48,11 @@ pub fn lost(trace: &Trace) -> Vec<u32> {
     losses.lost(clients_overwrite)
 }
 
-/// In thousandths of the reads that were answered.
+/// Fresh reads per thousand completed reads.
 fn fresh_share(trace: &Trace) -> Option<u64> {
     let mut freshness = Freshness::default();
-    let readings = trace.steps.iter().filter_map(|step| freshness.see(*step, trace));
+    let outcomes = trace.steps.iter().filter_map(|step| freshness.see(*step, trace));
     let (fresh, all) =
-        readings.fold((0, 0), |(fresh, all), one| (fresh + u64::from(matches!(one, Reading::Fresh)), all + 1));
+        outcomes.fold((0, 0), |(fresh, all), one| (fresh + u64::from(matches!(one, ReadOutcome::Fresh)), all + 1));
     (fresh * 1_000 + all / 2).checked_div(all)
 }

@@ -5,7 +5,7 @@ use faultline_components::causality::VersionVector;
 use faultline_components::{carries, register};
 use faultline_protocol::prelude::*;
 
-/// Between a client and its coordinator.
+/// A message between a client and its coordinator.
 pub type ClientMessage = register::Message<VersionVector>;
 
 #[derive(Clone, Debug, Serialize, Named)]
@@ -54,9 +54,9 @@ impl register::Keeps for Message {
 /// The ID of a read, write or repair at its coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Ticket {
-    /// From 1.
+    /// Starts at 1.
     pub number: u32,
-    /// When the coordinator started: an answer from before a restart fits no ticket after it.
+    /// The coordinator's start time, so that a response from before a restart matches no later ID.
     pub started: LocalTime,
 }
 

@@ -17,10 +17,10 @@
 //! **Sources.** G. DeCandia et al., *Dynamo*, 2007. · The manuals of Apache Cassandra and Riak KV. · P. Bailis et al.,
 //! *Probabilistically Bounded Staleness for Practical Partial Quorums*, 2012.
 
+mod anomalies;
 mod cards;
 pub mod delays;
 pub mod disk;
-mod ledger;
 pub mod measures;
 pub mod message;
 mod narration;
@@ -51,7 +51,7 @@ use settings::Settings;
 
 const SERVER_NAMES: [&str; 9] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8", "s9"];
 
-/// The protocol of this folder.
+/// A Dynamo-style quorum store.
 pub struct QuorumStore;
 
 faultline_protocol::scenarios!(QuorumStore, "quorum_store");
@@ -91,7 +91,7 @@ impl Definition for QuorumStore {
     }
 
     fn topology(settings: &Settings) -> Topology {
-        // Measured delays are drawn by the servers, and have the disk's time in them.
+        // Measured delays are sampled by the servers, and include disk time.
         let (latency, fsync) = match settings.delays {
             Delays::Plain => (settings.latency_model.around(settings.latency), Distribution::Fixed(settings.fsync)),
             _ => (Distribution::Fixed(Span::ZERO), Distribution::Fixed(Span::ZERO)),
@@ -107,11 +107,11 @@ impl Definition for QuorumStore {
                 &setup,
             ));
         }
-        for (place, name) in (0..settings.servers()).zip(SERVER_NAMES) {
-            let title = if place < settings.n { Text::new("Replica", "副本") } else { Text::new("Node", "节点") };
-            nodes.push(node::<Server>(name, title, Position::Service(place + 1), fsync, settings));
+        for (index, name) in (0..settings.servers()).zip(SERVER_NAMES) {
+            let title = if index < settings.n { Text::new("Replica", "副本") } else { Text::new("Node", "节点") };
+            nodes.push(node::<Server>(name, title, Position::Service(index + 1), fsync, settings));
         }
-        Topology { links: distant_links(settings), ..Topology::of(nodes, latency, settings.latency) }
+        Topology { links: cross_dc_links(settings), ..Topology::of(nodes, latency, settings.latency) }
     }
 
     fn narrate(moment: &Moment) -> Option<Text> {
@@ -152,7 +152,7 @@ impl Definition for QuorumStore {
 }
 
 /// The links between two data centres.
-fn distant_links(settings: &Settings) -> Vec<LinkSpec> {
+fn cross_dc_links(settings: &Settings) -> Vec<LinkSpec> {
     if settings.distance == Span::ZERO {
         return Vec::new();
     }

@@ -22,13 +22,13 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let ((before, _), (after, _)) = (moment.ran::<Server>()?, moment.runs::<Server>()?);
     let me = &moment.display_name(moment.step().node);
     let scene = Scene { moment, me, before, after };
-    let what = match moment.step().kind {
-        StepKind::Deliver(index) => scene.arrives(moment.trace.message(index).name.from, moment.delivered()?),
-        StepKind::Fire(_) => scene.fires(moment.fired()?),
-        StepKind::Durable(_) => Some(scene.is_durable(moment.durable()?)),
+    let event = match moment.step().kind {
+        StepKind::Deliver(index) => scene.delivered(moment.trace.message(index).name.from, moment.delivered()?),
+        StepKind::Fire(_) => scene.fired(moment.fired()?),
+        StepKind::Durable(_) => Some(scene.persisted(moment.durable()?)),
         _ => None,
     };
-    sentences([what, scene.response(), scene.repairs()])
+    sentences([event, scene.response(), scene.repairs()])
 }
 
 /// Joins the sentences that are present.
@@ -37,7 +37,7 @@ fn sentences(all: impl IntoIterator<Item = Option<Text>>) -> Option<Text> {
 }
 
 impl Scene<'_> {
-    fn makes(&self, mistake: Mistake) -> bool {
+    fn has_mistake(&self, mistake: Mistake) -> bool {
         self.after.settings().mistake == mistake
     }
 
@@ -47,11 +47,11 @@ impl Scene<'_> {
         (!nodes.is_empty()).then(|| self.moment.names(&nodes))
     }
 
-    fn arrives(&self, sender: NodeId, message: &Message) -> Option<Text> {
+    fn delivered(&self, sender: NodeId, message: &Message) -> Option<Text> {
         let (me, from) = (self.me, &self.moment.display_name(sender));
         Some(match message {
             Message::Client(ClientMessage::Request { verb, .. }) => self.coordinates(*verb),
-            Message::Hint { versions } if self.makes(Mistake::RestampedHint) && versions.stamp().is_some() => {
+            Message::Hint { versions } if self.has_mistake(Mistake::RestampedHint) && versions.stamp().is_some() => {
                 let merges = self.merges(from, versions);
                 say!("{me} gives the hint a new timestamp. {merges}", "{me:#}给 hint 换上新的时间戳。{merges:#}")
             }
@@ -68,20 +68,20 @@ impl Scene<'_> {
             Message::Ack { ticket } => self.acknowledged(from, *ticket),
             Message::Fetch { .. } => {
                 let (_, Message::Copy { versions, .. }) = self.moment.sent().next()? else { return None };
-                let told = versions.told();
-                say!("{me} returns {told} to {from}", "{me:#}向{from:#}返回{told:#}")
+                let contents = versions.told();
+                say!("{me} returns {contents} to {from}", "{me:#}向{from:#}返回{contents:#}")
             }
             Message::Copy { ticket, versions } => match self.before.read(*ticket).map(|read| &read.stage) {
-                Some(Stage::Comparing) if self.overlooks(*ticket, versions) => {
-                    let told = versions.told();
+                Some(Stage::Comparing) if self.misses_difference(*ticket, versions) => {
+                    let contents = versions.told();
                     say!(
-                        "{from} has {told} with the same timestamp, so {me} misses the difference",
-                        "{from:#}上是{told:#}，值不同但时间戳相同，{me:#}误以为副本一致"
+                        "{from} has {contents} with the same timestamp, so {me} misses the difference",
+                        "{from:#}上是{contents:#}，值不同但时间戳相同，{me:#}误以为副本一致"
                     )
                 }
                 Some(Stage::Collecting(_) | Stage::Comparing) => {
-                    let told = versions.told();
-                    say!("{me} reads {told} from {from}", "{me:#}从{from:#}读到{told:#}")
+                    let contents = versions.told();
+                    say!("{me} reads {contents} from {from}", "{me:#}从{from:#}读到{contents:#}")
                 }
                 _ => say!("The response from {from} is too late to count", "{from:#}的响应来晚了，不再计入"),
             },
@@ -96,12 +96,12 @@ impl Scene<'_> {
         })
     }
 
-    /// Whether a comparison by timestamps misses that this copy differs from one that came before.
-    fn overlooks(&self, ticket: Ticket, copy: &Versions) -> bool {
+    /// Whether comparing only timestamps misses a difference from an earlier response.
+    fn misses_difference(&self, ticket: Ticket, versions: &Versions) -> bool {
         let mut earlier = self.before.read(ticket).into_iter().flat_map(|read| &read.copies);
-        self.makes(Mistake::TimestampDigest)
-            && copy.stamp().is_some()
-            && earlier.any(|(_, other)| other != copy && other.stamp() == copy.stamp())
+        self.has_mistake(Mistake::TimestampDigest)
+            && versions.stamp().is_some()
+            && earlier.any(|(_, other)| other != versions && other.stamp() == versions.stamp())
     }
 
     fn coordinates(&self, verb: Verb) -> Text {
@@ -140,7 +140,7 @@ impl Scene<'_> {
         let (new, old, now) = (sent.told(), had.told(), has.told());
         if has == had && had.values() == sent.values() {
             say!("{me} receives {new} from {from} and already has it", "{me:#}从{from:#}收到{new:#}，本地已有")
-        } else if has == had && had.stamp() > sent.stamp() && !self.makes(Mistake::RestampedHint) {
+        } else if has == had && had.stamp() > sent.stamp() && !self.has_mistake(Mistake::RestampedHint) {
             say!(
                 "{me} receives {new} from {from} but keeps {old}, whose timestamp is later",
                 "{me:#}从{from:#}收到{new:#}，但本地的时间戳更晚，仍保留{old:#}"
@@ -169,13 +169,13 @@ impl Scene<'_> {
         }
     }
 
-    fn fires(&self, timer: &Timer) -> Option<Text> {
+    fn fired(&self, timer: &Timer) -> Option<Text> {
         let me = self.me;
         match timer {
             Timer::Silence { ticket } => Some(self.times_out(*ticket)),
             Timer::HandOff { replica, .. } => {
                 let replica = self.moment.display_name(*replica);
-                let offered = self
+                let replayed = self
                     .moment
                     .sends("hint")
                     .then(|| say!("{me} replays its hint to {replica}", "{me:#}向{replica:#}补发 hint"));
@@ -185,7 +185,7 @@ impl Scene<'_> {
                         "给{replica:#}的 hint 已过期，{me:#}把它丢弃"
                     )
                 };
-                offered.or_else(|| self.moment.writes("hint-removed").then(dropped))
+                replayed.or_else(|| self.moment.writes("hint-removed").then(dropped))
             }
             Timer::Purge => self.moment.writes("purged").then(|| {
                 say!("{me} purges the tombstone, its only record of the delete", "{me:#}清除墓碑，这次删除不再有记录")
@@ -208,20 +208,20 @@ impl Scene<'_> {
                 None => say!("{me} stops waiting for the other replicas", "{me:#}不再等其余的副本"),
             };
         };
-        let silent = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
+        let unresponsive = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
         let then = match (self.after.write(ticket), self.moment.writes("hinted")) {
             (Some(_), true) => Text::new("tries fallback nodes, itself included", "改写备用节点，包括自己"),
             (Some(_), false) => Text::new("tries fallback nodes", "改写备用节点"),
             (None, true) => Text::new("stores the write as a hint", "把这次写入存成 hint"),
             (None, false) => Text::new("stores no hint", "不存 hint"),
         };
-        say!("No ACK arrives from {silent}, so {me} {then}", "{silent:#}没有确认，{me:#}{then:#}")
+        say!("No ACK arrives from {unresponsive}, so {me} {then}", "{unresponsive:#}没有确认，{me:#}{then:#}")
     }
 
-    fn is_durable(&self, Record { change, disk }: &Record) -> Text {
-        let (me, told) = (self.me, disk.versions.told());
+    fn persisted(&self, Record { change, disk }: &Record) -> Text {
+        let (me, contents) = (self.me, disk.versions.told());
         match change {
-            Change::Stored => say!("{me} persists {told}", "{me:#}落盘完成，本地是{told:#}"),
+            Change::Stored => say!("{me} persists {contents}", "{me:#}落盘完成，本地是{contents:#}"),
             Change::Hinted => say!("{me} persists the hint", "hint 已在{me:#}落盘"),
             Change::HintRemoved => say!("{me} deletes the hint from disk", "hint 已从{me:#}的磁盘上删除"),
             Change::Purged => say!("{me} purges the tombstone from disk", "墓碑已从{me:#}的磁盘上清除"),
@@ -229,7 +229,7 @@ impl Scene<'_> {
         }
     }
 
-    /// What a client is told in this event.
+    /// Narrates the response to a client in this event.
     fn response(&self) -> Option<Text> {
         let me = self.me;
         self.moment.sent::<Message>().find_map(|(client, message)| {
@@ -253,10 +253,10 @@ impl Scene<'_> {
         })
     }
 
-    /// Whether an answer has one of the server's own siblings, and leaves out the others.
-    fn hides_siblings(&self, answered: &[u32]) -> bool {
+    /// Whether a response has only the first of the server's siblings.
+    fn hides_siblings(&self, returned: &[u32]) -> bool {
         let own = self.after.state().versions.values();
-        self.makes(Mistake::FirstSibling) && own.len() > 1 && own[..1] == *answered
+        self.has_mistake(Mistake::FirstSibling) && own.len() > 1 && own[..1] == *returned
     }
 
     /// The repairs that a read or anti-entropy starts in this event.

@@ -12,7 +12,7 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
     let view = moment.view();
     let mailbox = |node| {
         let (_, disk) = view.node::<Server>(node)?;
-        Some(Mailbox { node, name: Text::new("On disk", "磁盘上"), letters: letters(disk, moment) })
+        Some(Mailbox { node, name: Text::new("On disk", "磁盘上"), letters: entries(disk, moment) })
     };
     let boxes = settings.all_servers().filter_map(mailbox).collect();
     let disks =
@@ -21,7 +21,7 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
     history.into_iter().chain([disks]).collect()
 }
 
-fn letters(disk: &Disk, moment: &Moment) -> Vec<Letter> {
+fn entries(disk: &Disk, moment: &Moment) -> Vec<Letter> {
     let version = |value: Option<u32>, state: Text| match value {
         Some(value) => Letter { name: value.to_string(), state, mood: Mood::Decided(Outcome::Commit) },
         None => Letter {
@@ -30,7 +30,7 @@ fn letters(disk: &Disk, moment: &Moment) -> Vec<Letter> {
             mood: Mood::Decided(Outcome::Abort),
         },
     };
-    let mut letters = match &disk.versions {
+    let mut entries = match &disk.versions {
         Versions::Nothing => Vec::new(),
         Versions::Last(cell) => {
             let stamp = clock_reading(cell.stamp);
@@ -43,15 +43,15 @@ fn letters(disk: &Disk, moment: &Moment) -> Vec<Letter> {
             })
             .collect(),
     };
-    letters.extend(disk.hints.iter().map(|(replica, hint)| {
+    entries.extend(disk.hints.iter().map(|(replica, hint)| {
         let replica = moment.display_name(*replica);
         let name = if hint.versions.is_tombstone() { "†".into() } else { hint.versions.told().en.into_owned() };
         Letter { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: Mood::Waiting }
     }));
-    letters
+    entries
 }
 
-/// A timestamp as people read it: `11 ms`, `−4.99 s`.
+/// Formats a timestamp: `11 ms`, `−4.99 s`.
 pub(super) fn clock_reading(stamp: WallTime) -> String {
     let sign = if stamp.as_micros() < 0 { "−" } else { "" };
     format!("{sign}{}", Span::micros(stamp.as_micros().unsigned_abs()).short())

@@ -4,10 +4,10 @@ use super::settings::Settings;
 use faultline_components::register::{Load, Plan, Planned, Verb};
 use faultline_protocol::prelude::*;
 
-/// When the first request of a script is made.
+/// The time of a script's first request.
 const BEGIN: Span = Span::millis(10);
 
-/// When a joining server takes the last replica's place.
+/// The time at which a joining server replaces the last replica.
 pub const JOINED: Span = Span::millis(15);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
@@ -42,13 +42,13 @@ pub enum Clients {
 }
 
 impl Clients {
-    /// How many there are.
+    /// The number of clients.
     pub fn count(self) -> u8 {
         if matches!(self, Clients::TwoReads | Clients::TwoWriters | Clients::Cart | Clients::Load) { 2 } else { 1 }
     }
 }
 
-/// A plan for each client. A client that writes alone asks a server that is no replica, if there is one.
+/// A plan for each client. A single writer uses a non-replica coordinator, if there is one.
 pub(super) fn plans(settings: &Settings) -> Vec<Plan> {
     use Verb::{Delete, Read, Write};
     let (at, after, wait) = (Planned::at, Planned::after, settings.wait);
@@ -75,9 +75,9 @@ pub(super) fn plans(settings: &Settings) -> Vec<Plan> {
         }
         Clients::Delete => {
             // With siblings a delete removes only what its client has read.
-            let look = settings.keeps_siblings.then(|| at(millis(80), Read, other));
+            let read_first = settings.keeps_siblings.then(|| at(millis(80), Read, other));
             let rest = [at(millis(100), Delete, other), after(wait, Read, last)];
-            vec![script([write].into_iter().chain(look).chain(rest).collect())]
+            vec![script([write].into_iter().chain(read_first).chain(rest).collect())]
         }
         Clients::Join => vec![script(vec![at(BEGIN, Write(1), first), after(wait, Read, other)])],
         Clients::Staleness => {

@@ -1,7 +1,7 @@
 //! Properties beyond those of a register. A crashed node's disk still counts.
 
+use super::anomalies::{Freshness, Losses, ReadOutcome};
 use super::disk::Disk;
-use super::ledger::{Freshness, Losses, Reading};
 use super::message::Message;
 use super::plans::Clients;
 use super::server::Server;
@@ -52,7 +52,7 @@ pub static PROPERTIES: &[Property] = &[
     claim::NO_HINTS.watched(|| watching(Outstanding::default(), no_hints)),
 ];
 
-/// What a monitor learns of the run's parameters from the first server that starts.
+/// The run's settings, cached from the first server that starts.
 #[derive(Clone, Default, Serialize)]
 struct Known {
     #[serde(skip)]
@@ -73,7 +73,7 @@ fn disk<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Disk> {
 }
 
 fn fresh(freshness: &mut Freshness, view: &View) -> Judgement {
-    let Some(Reading::Stale { found, missed }) = freshness.see(view.step, view.trace) else {
+    let Some(ReadOutcome::Stale { found, missed }) = freshness.see(view.step, view.trace) else {
         return Judgement::Unchanged;
     };
     let found = listed(&found);
@@ -112,15 +112,15 @@ fn stays_deleted(has_deleted: &mut SortedSet<NodeId>, view: &View) -> Judgement 
     }
 }
 
-/// Compares what reads would give: a tombstone is as good as nothing.
+/// Compares visible values: a tombstone equals no data.
 fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), view: &View) -> Judgement {
     if outstanding.has_begun() && !view.step.kind.is_event() {
         return Judgement::Unchanged;
     }
     let now = LocalTime::from_micros(view.step.at.as_micros());
     let replicas = known.settings(view).map(|settings| settings.replicas(now)).unwrap_or_default();
-    let mut copies = replicas.iter().filter_map(|replica| disk(view, *replica)).map(|disk| disk.versions.values());
-    let differing = copies.next().and_then(|first| copies.find(|copy| *copy != first).map(|other| [first, other]));
+    let mut values = replicas.iter().filter_map(|replica| disk(view, *replica)).map(|disk| disk.versions.values());
+    let differing = values.next().and_then(|first| values.find(|other| *other != first).map(|other| [first, other]));
     outstanding.judge(differing, |[one, other]| {
         let (one, other) = (listed(&one), listed(&other));
         say!("One replica has {one}, another has {other}", "一个副本上是 {}，另一个上是 {}", one.zh, other.zh)
@@ -128,8 +128,8 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
 }
 
 fn no_hints(outstanding: &mut Outstanding<()>, view: &View) -> Judgement {
-    let waits = view.nodes().filter_map(|node| disk(view, node)).any(|disk| !disk.hints.is_empty());
-    outstanding.judge(waits.then_some(()), |()| {
+    let has_hints = view.nodes().filter_map(|node| disk(view, node)).any(|disk| !disk.hints.is_empty());
+    outstanding.judge(has_hints.then_some(()), |()| {
         Text::new("A node still has a hint for a replica that missed a write", "有节点还替错过写入的副本存着 hint")
     })
 }

@@ -183,36 +183,36 @@ impl Settings {
             .then(|| say!("R = {r} and W = {w} must not exceed N = {n}", "R = {r} 和 W = {w} 都不能大于 N = {n}"))
     }
 
-    /// How many servers there are. Two plans need one that is no replica: to join, or to be equally far from all.
+    /// The number of servers. Two workloads need a non-replica: to join, or to be equidistant from all replicas.
     pub fn servers(&self) -> u8 {
         self.n + self.others.max(matches!(self.clients, Clients::Join | Clients::Staleness).into())
     }
 
-    /// The server at this place, from 0, of the key's preference list.
-    pub fn server(&self, place: u8) -> NodeId {
-        NodeId(self.clients.count() + place)
+    /// The server at this zero-based index of the key's preference list.
+    pub fn server(&self, index: u8) -> NodeId {
+        NodeId(self.clients.count() + index)
     }
 
     /// The whole preference list.
     pub fn all_servers(&self) -> impl Iterator<Item = NodeId> {
-        (0..self.servers()).map(|place| self.server(place))
+        (0..self.servers()).map(|index| self.server(index))
     }
 
     /// The key's N replicas at that time.
     pub fn replicas(&self, now: LocalTime) -> Vec<NodeId> {
         let has_joined = self.clients == Clients::Join && self.pending(now).is_none();
         let last = if has_joined { self.n } else { self.n - 1 };
-        (0..self.n - 1).chain([last]).map(|place| self.server(place)).collect()
+        (0..self.n - 1).chain([last]).map(|index| self.server(index)).collect()
     }
 
-    /// The server that is about to become a replica: it gets writes, and no reads yet.
+    /// The pending replica, which receives writes but serves no reads yet.
     pub fn pending(&self, now: LocalTime) -> Option<NodeId> {
         (self.clients == Clients::Join && now.as_micros() < JOINED.as_micros()).then(|| self.server(self.n))
     }
 
-    /// Whether the server at this place is in the second data centre, which has the later half of the replicas.
-    pub(super) fn is_far(&self, place: u8) -> bool {
-        (self.n.div_ceil(2)..self.n).contains(&place)
+    /// Whether the server at this index is in the second data centre, which has the later half of the replicas.
+    pub(super) fn is_far(&self, index: u8) -> bool {
+        (self.n.div_ceil(2)..self.n).contains(&index)
     }
 
     /// The coordinator's timeout. Two of them fit within the client's.

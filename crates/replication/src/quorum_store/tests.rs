@@ -14,16 +14,16 @@ use faultline_sim::random::{draw, one_of};
 use faultline_sim::trace::Ending;
 use faultline_testkit::{holds, measure, table};
 
-/// But for the two rows about values that expire: there are none here.
+/// Skips the two rows about TTLs, which are not modelled.
 #[test]
 fn cells_are_reconciled_as_in_cassandra() {
     let value =
         |word: &str| word.split([' ', ':']).next().filter(|word| word.len() == 1).map(|word| word.as_bytes()[0].into());
     let cell = |text: &str| {
-        let (what, stamp) = text.split_once(" at ").unwrap();
+        let (content, stamp) = text.split_once(" at ").unwrap();
         Cell {
             stamp: WallTime::from_micros(stamp.parse().unwrap()),
-            value: what.strip_prefix("value ").and_then(value),
+            value: content.strip_prefix("value ").and_then(value),
         }
     };
     let mut rows = table::<4>(include_str!("../../../../tests/vectors/data/cassandra_reconcile.csv"));
@@ -35,8 +35,8 @@ fn cells_are_reconciled_as_in_cassandra() {
     }
 }
 
-/// A coordinator that is no replica writes without the last replicas, and then reads without the first: the two sets
-/// are as far apart as they can be. Level ANY is a sloppy write with W = 1, for which the coordinator itself stands in.
+/// A non-replica coordinator writes without the last replicas, then reads without the first, which minimises the
+/// overlap. Level ANY is a sloppy write with W = 1, with the coordinator as the fallback.
 #[test]
 fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
     let count = |level: &str| match level {
@@ -44,23 +44,24 @@ fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
         "TWO" | "QUORUM" => 2,
         _ => 3,
     };
-    let cut = |replicas: &[&str], when| match replicas {
+    let partition = |replicas: &[&str], when| match replicas {
         [] => String::new(),
         _ => format!("&cut=s4/{}@{when}+190ms", replicas.join(",")),
     };
     for row in table(include_str!("../../../../tests/vectors/data/cassandra_one_datacenter.csv")) {
-        let [write, read, meets, write_tolerates, read_tolerates] = row.each_ref().map(String::as_str);
+        let [write, read, overlaps, write_tolerates, read_tolerates] = row.each_ref().map(String::as_str);
         let (write_tolerates, read_tolerates): (usize, usize) =
             (write_tolerates[..1].parse().unwrap(), read_tolerates.parse().unwrap());
         let replies = |is_any: bool, unwritten: usize, unread: usize| {
             let (w, r, quorum, all) =
                 (count(write), count(read), if is_any { "sloppy" } else { "strict" }, ["s1", "s2", "s3"]);
-            let cuts = cut(&all[3 - unwritten..], "5ms") + &cut(&all[..unread], "200ms");
-            let link =
-                format!("1/quorum-store?clients=staleness&requests=1&wait=200ms&w={w}&r={r}&quorum={quorum}{cuts}");
+            let partitions = partition(&all[3 - unwritten..], "5ms") + &partition(&all[..unread], "200ms");
+            let link = format!(
+                "1/quorum-store?clients=staleness&requests=1&wait=200ms&w={w}&r={r}&quorum={quorum}{partitions}"
+            );
             calls::<Message>(&run(&link).trace).into_iter().map(|call| call.ended.unwrap().1).collect::<Vec<_>>()
         };
-        let found = if meets == "yes" { vec![1] } else { Vec::new() };
+        let found = if overlaps == "yes" { vec![1] } else { Vec::new() };
         assert_eq!(
             replies(write == "ANY", write_tolerates, read_tolerates),
             [Reply::Done, Reply::Found(found)],
@@ -71,8 +72,7 @@ fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
     }
 }
 
-/// The tolerance is three standard errors of a share of so many reads, and two thousandths for rounding: 3.5 points at
-/// 43.9 %.
+/// The tolerance is three standard errors, plus two thousandths for rounding: 3.5 points at 43.9%.
 #[test]
 fn the_share_of_fresh_reads_is_the_published_one() {
     for (delays, wait, reads, published) in [
@@ -90,7 +90,7 @@ fn the_share_of_fresh_reads_is_the_published_one() {
 }
 
 #[test]
-fn no_figure_is_shown_beside_another_experiment() {
+fn the_published_figure_needs_matching_settings() {
     for other in ["w=2", "n=4", "wait=1ms", "hint-window=1s", "crash=s1@1s"] {
         let run = run(&format!("1/quorum-store-how-stale?requests=2&{other}"));
         assert!(run.measures().iter().all(|measure| measure.id != "fresh-published"), "{other}");
@@ -101,21 +101,21 @@ fn no_figure_is_shown_beside_another_experiment() {
 fn overlapping_quorums_satisfy_all_properties_under_faults() {
     for seed in 0..40 {
         let any = |purpose, choices| one_of(draw(seed, purpose, &[]), choices);
-        let (down, alone, at) = (any("down", 3) + 1, any("alone", 3), any("at", 150));
-        let cut = ["s1/s2,s3", "s2/s1,s3", "s3/s1,s2"][alone as usize];
+        let (down, isolated, at) = (any("down", 3) + 1, any("alone", 3), any("at", 150));
+        let partition = ["s1/s2,s3", "s2/s1,s3", "s3/s1,s2"][isolated as usize];
         let (conflicts, stop) =
             (["last-write", "siblings"][seed as usize % 2], ["crash", "power"][any("stop", 2) as usize]);
         let link = format!(
             "1/quorum-store?seed={seed}&clients=load&requests=14&latency-model=long-tailed&conflicts={conflicts}\
-             &repair-every=3s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&cut={cut}@{}ms+60ms",
+             &repair-every=3s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&cut={partition}@{}ms+60ms",
             at + 30,
             any("cut", 150),
         );
         let run = run(&link);
         assert_eq!(run.ending, Ending::Quiescent, "{link}");
         let linearizable = (conflicts == "last-write").then_some(LINEARIZABLE);
-        for claim in [FRESH, KEPT, CONVERGED, NO_HINTS].into_iter().chain(linearizable) {
-            assert!(holds(&run, claim), "{link}: {claim}");
+        for property in [FRESH, KEPT, CONVERGED, NO_HINTS].into_iter().chain(linearizable) {
+            assert!(holds(&run, property), "{link}: {property}");
         }
         assert_eq!(lost(&run.trace), [0; 0], "{link}");
     }
@@ -132,7 +132,7 @@ fn no_single_fault_breaks_overlapping_quorums() {
 }
 
 #[test]
-fn lost_writes_are_named() {
+fn lost_writes_are_identified() {
     for (id, values) in
         [("cart", &[1][..]), ("clock-ahead", &[2]), ("stand-ins-die", &[1]), ("siblings", &[]), ("zombie", &[])]
     {
@@ -141,7 +141,7 @@ fn lost_writes_are_named() {
 }
 
 #[test]
-fn a_disk_that_is_lost_during_an_fsync_confirms_nothing_afterwards() {
+fn no_write_is_acknowledged_after_disk_loss_during_an_fsync() {
     let Run { trace, .. } = run("1/quorum-store?clients=two-writers&wait=0.2ms&do=s3@before:write:stored:lose-disk");
     let is_emptied = |kind| match kind {
         StepKind::Durable(record) => {

@@ -12,7 +12,7 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Cassandra's rule: the later timestamp; at equal ones a tombstone, else the greater value.
+    /// Cassandra's rule: the later timestamp wins; on a tie a tombstone wins, then the greater value.
     pub fn reconcile(self, other: Cell) -> Cell {
         let rank = |cell: Cell| (cell.stamp, cell.value.is_none(), cell.value);
         if rank(other) > rank(self) { other } else { self }
@@ -40,13 +40,13 @@ impl Versions {
     }
 
     /// The merge of all these versions.
-    pub fn merged<'a>(copies: impl IntoIterator<Item = &'a Versions>) -> Versions {
+    pub fn merged<'a>(all: impl IntoIterator<Item = &'a Versions>) -> Versions {
         let mut merged = Versions::Nothing;
-        copies.into_iter().for_each(|copy| merged.merge(copy));
+        all.into_iter().for_each(|versions| merged.merge(versions));
         merged
     }
 
-    /// A write at `server`, whose copy this is: it replaces the siblings that the client has read.
+    /// Writes at `server`, which must own these versions, overwriting the siblings that the client has read.
     pub fn add_sibling(&mut self, server: NodeId, context: &VersionVector, value: Option<u32>) {
         let mut siblings = match std::mem::take(self) {
             Versions::Concurrent(siblings) => siblings,
@@ -56,7 +56,7 @@ impl Versions {
         *self = Versions::Concurrent(siblings);
     }
 
-    /// What a reader gets.
+    /// The values that a read returns.
     pub fn values(&self) -> Vec<u32> {
         match self {
             Versions::Nothing => Vec::new(),
@@ -65,22 +65,22 @@ impl Versions {
         }
     }
 
-    /// What a reader sends with its next write.
+    /// The causal context that a reader sends with its next write.
     pub fn context(&self) -> VersionVector {
         if let Versions::Concurrent(siblings) = self { siblings.context().clone() } else { VersionVector::default() }
     }
 
-    /// The timestamp, where the last write wins.
+    /// The timestamp, under last write wins.
     pub fn stamp(&self) -> Option<WallTime> {
         if let Versions::Last(cell) = self { Some(cell.stamp) } else { None }
     }
 
-    /// Whether all that it says is “deleted”.
+    /// Whether it holds only tombstones.
     pub fn is_tombstone(&self) -> bool {
         *self != Versions::Nothing && self.values().is_empty()
     }
 
-    /// As a sentence names it: `1`, `1, 2`, `a tombstone`, `nothing`.
+    /// For use in a sentence: `1`, `1, 2`, `a tombstone`, `nothing`.
     pub fn told(&self) -> Text {
         match self {
             Versions::Nothing => Text::new("nothing", "空值"),

@@ -9,7 +9,7 @@ use faultline_sim::network::NodeSet;
 use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
-/// Phase 1 under a number.
+/// A candidate's phase 1 state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Candidacy {
     pub number: Number,
@@ -21,11 +21,11 @@ pub struct Candidacy {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PendingRead {
     pub request: Request,
-    /// Confirmed when a majority has answered this round.
+    /// The heartbeat round that a majority must acknowledge.
     pub round: u32,
 }
 
-/// Phase 2 under a number, for all slots.
+/// A leader's phase 2 state, for all slots.
 #[derive(Clone, Debug, Serialize)]
 pub struct Leadership {
     pub number: Number,

@@ -28,7 +28,7 @@ impl Server {
     }
 
     /// The slot at which a change chosen in `slot` takes effect.
-    pub(super) fn counts_from(&self, slot: u32) -> u32 {
+    pub(super) fn effective_from(&self, slot: u32) -> u32 {
         slot + if self.is(Mistake::ChangeAtOnce) { 1 } else { self.settings.window }
     }
 

@@ -1,10 +1,10 @@
 //! The server role: acceptor, replica and, once a majority promises, leader.
 
-mod following;
+mod follower;
+mod leader;
 mod leadership;
-mod leading;
 mod membership;
-mod reading;
+mod reads;
 
 pub use leadership::{Candidacy, Leadership};
 
@@ -36,7 +36,7 @@ pub struct Server {
     leader: Option<NodeId>,
     /// The expiry of the lease that it granted.
     bound: Option<LocalTime>,
-    /// The highest round that it has heard of.
+    /// The highest round that it has seen.
     round: u32,
     /// The last applied slot.
     pub applied: u32,
@@ -68,7 +68,7 @@ impl Server {
         self.leadership().map_or(0, |leadership| leadership.queue.len())
     }
 
-    /// The highest number that it knows of as its own or as promised.
+    /// The highest number promised, including its own.
     pub fn number(&self) -> Option<Number> {
         self.written.promised
     }
@@ -93,7 +93,7 @@ impl Server {
     }
 
     /// Holds later messages until all writes are durable.
-    fn settle(&self, turn: &mut Turn<Server>) {
+    fn sync_writes(&self, turn: &mut Turn<Server>) {
         if self.written.records != turn.disk().records {
             turn.fsync();
         }
@@ -114,23 +114,23 @@ impl Server {
                 Command::Add(request) => self.counter.add(request, self.settings.sessions),
                 Command::Read(_) | Command::Nothing => self.counter.value,
                 Command::Members(members) => {
-                    self.groups.change(self.counts_from(slot), members);
+                    self.groups.change(self.effective_from(slot), members);
                     self.prepare_new_members(turn);
                     self.counter.value
                 }
             };
-            let (here, later): (Vec<(u32, Request)>, _) =
+            let (ready, later): (Vec<(u32, Request)>, _) =
                 self.waiting.iter().partition(|(waits_for, _)| *waits_for == slot);
             self.waiting = later;
-            for (_, request) in here {
+            for (_, request) in ready {
                 let Request { client, number } = request;
                 // Another leader's command may have been chosen in this slot.
                 let is_chosen = command == Command::Add(request) || command == Command::Read(request);
-                let answer = match is_chosen {
+                let response = match is_chosen {
                     true => Message::Value { number, value },
                     false => Message::Elsewhere { number, leader: self.leader },
                 };
-                turn.send(client, answer);
+                turn.send(client, response);
             }
         }
         self.take_snapshot(turn);
@@ -251,7 +251,7 @@ impl Role for Server {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Server>) {
         match timer {
             Timer::Election => self.prepare(turn),
-            Timer::Beat => self.beat(turn),
+            Timer::Beat => self.on_heartbeat_timer(turn),
             Timer::Next | Timer::Patience => {}
         }
     }
@@ -267,11 +267,11 @@ impl Role for Server {
             return self.change_members(numbered(first, last, self.settings.servers), turn);
         }
         let is_free = self.leadership().is_none() && !self.has_granted_lease(turn.now());
-        let can_stand = key == "stand" && is_free && self.has_vote(turn.me());
-        if can_stand {
+        let can_campaign = key == "stand" && is_free && self.has_vote(turn.me());
+        if can_campaign {
             self.prepare(turn);
         }
-        can_stand
+        can_campaign
     }
 
     fn conditions(&self, _disk: &Disk, _now: LocalTime) -> Vec<Condition> {

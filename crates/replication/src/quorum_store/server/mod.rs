@@ -20,10 +20,10 @@ use std::mem::take;
 pub const RUN_REPAIR: &str = "run-repair";
 pub const LOSE_DISK: &str = "lose-disk";
 
-/// The scheduled repair ends, so that a run comes to rest.
+/// Scheduled repairs are bounded so that a run reaches quiescence.
 const REPAIR_ROUNDS: u64 = 3;
 
-/// A client's request that waits for its answer.
+/// A pending client request.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Asker {
     client: NodeId,
@@ -34,33 +34,33 @@ pub struct Asker {
 pub struct Server {
     #[serde(skip)]
     settings: Settings,
-    /// What the disk will hold when all fsyncs are complete.
+    /// The durable state, including writes that await fsync.
     state: Disk,
-    /// For each fsync under way, what is sent after it.
+    /// For each pending fsync, the messages to send after it.
     syncing: VecDeque<Vec<(NodeId, Message)>>,
     /// The disk is lost when the next fsync completes.
     is_losing_disk: bool,
-    /// The last one that it gave out.
+    /// The last ID that it allocated.
     ticket: Ticket,
     /// Each client's last request: a duplicate must not become a second write.
     served: SortedMap<NodeId, u32>,
     writes: SortedMap<Ticket, writes::Write>,
     reads: SortedMap<Ticket, reads::Read>,
-    /// Since when a replica that missed a write has not been heard from.
+    /// For each replica that missed a write, when it became unresponsive.
     silent_since: SortedMap<NodeId, LocalTime>,
-    /// How many messages it has held for a measured delay.
+    /// The number of messages delayed by a sampled latency.
     held: u32,
     #[serde(skip)]
-    due: Due,
-    /// Only for its card: a value that follows a tombstone is the deleted one.
+    deferred: Deferred,
+    /// Display only: a value that follows a tombstone is resurrected.
     #[serde(skip)]
     pub(super) had_tombstone: bool,
 }
 
-/// What is to be done at the end of this turn; empty between turns.
+/// Work deferred to the end of this turn; empty between turns.
 #[derive(Clone, Default)]
-struct Due {
-    to_itself: VecDeque<Message>,
+struct Deferred {
+    loopback: VecDeque<Message>,
     change: Option<Change>,
     when_durable: Vec<(NodeId, Message)>,
 }
@@ -83,16 +83,16 @@ impl Role for Server {
             reads: SortedMap::new(),
             silent_since: SortedMap::new(),
             held: 0,
-            due: Due::default(),
+            deferred: Deferred::default(),
             had_tombstone: turn.disk().versions.is_tombstone(),
         };
         let me = turn.me();
         if turn.now().as_micros() > 0 {
             settings.all_servers().filter(|other| *other != me).for_each(|other| server.send(other, Message::Up, turn));
         }
-        server.state.hints.keys().for_each(|replica| server.plan_hand_off(*replica, turn));
-        server.plan_purge(turn);
-        server.plan_repair(turn);
+        server.state.hints.keys().for_each(|replica| server.schedule_handoff(*replica, turn));
+        server.schedule_purge(turn);
+        server.schedule_repair(turn);
         server
     }
 
@@ -108,11 +108,11 @@ impl Role for Server {
                 self.on_write_timeout(*ticket, turn);
                 self.on_read_timeout(*ticket, turn);
             }
-            Timer::HandOff { replica, .. } => self.hand_off(*replica, turn),
+            Timer::HandOff { replica, .. } => self.replay_hint(*replica, turn),
             Timer::Purge => self.purge(turn),
             Timer::AntiEntropy => {
                 self.begin_read(None, turn);
-                self.plan_repair(turn);
+                self.schedule_repair(turn);
             }
             Timer::Transit { to, message, .. } => turn.send(*to, message.clone()),
         }
@@ -133,7 +133,7 @@ impl Role for Server {
         match key {
             RUN_REPAIR => self.begin_read(None, turn),
             LOSE_DISK if !self.may_lose_disk(turn) => return false,
-            // Its record could wait behind that fsync, be overtaken by a later one, and leave memory and disk apart.
+            // Deferred: its record could be overtaken behind that fsync, leaving memory and disk inconsistent.
             LOSE_DISK if !self.syncing.is_empty() => self.is_losing_disk = true,
             LOSE_DISK => self.lose_disk(),
             _ => return false,
@@ -161,12 +161,12 @@ impl Server {
         &self.settings
     }
 
-    /// Its copy and its hints, with what is not yet on disk.
+    /// Its versions and hints, including writes that await fsync.
     pub fn state(&self) -> &Disk {
         &self.state
     }
 
-    /// The ticket that it has given out since it was in that state, if it has.
+    /// The ID allocated since `before`, if any.
     pub fn opened_since(&self, before: &Server) -> Option<Ticket> {
         (self.ticket != before.ticket).then_some(self.ticket)
     }
@@ -179,21 +179,21 @@ impl Server {
             Message::Client(_) => {}
             Message::Store { ticket, versions } | Message::Repair { ticket, versions } => {
                 self.store(versions, turn);
-                self.due.when_durable.push((from, Message::Ack { ticket: *ticket }));
+                self.deferred.when_durable.push((from, Message::Ack { ticket: *ticket }));
             }
             Message::StandIn { ticket, replica, versions } => {
-                self.keep_hint(*replica, versions, turn);
-                self.due.when_durable.push((from, Message::Ack { ticket: *ticket }));
+                self.store_hint(*replica, versions, turn);
+                self.deferred.when_durable.push((from, Message::Ack { ticket: *ticket }));
             }
             Message::Ack { ticket } => {
                 self.on_write_ack(*ticket, from, turn);
                 self.on_repair_ack(*ticket, from, turn);
             }
             Message::Fetch { ticket, of_stand_in } => self.on_fetch(*ticket, from, *of_stand_in, turn),
-            Message::Copy { ticket, versions } => self.on_copy(*ticket, from, versions, turn),
+            Message::Copy { ticket, versions } => self.on_read_response(*ticket, from, versions, turn),
             Message::Hint { versions } => self.on_hint(from, versions, turn),
-            Message::Taken { versions } => self.on_taken(from, versions, turn),
-            Message::Up => self.hand_off(from, turn),
+            Message::Taken { versions } => self.on_hint_ack(from, versions, turn),
+            Message::Up => self.replay_hint(from, turn),
         }
     }
 
@@ -212,20 +212,20 @@ impl Server {
     fn store(&mut self, versions: &Versions, turn: &mut Turn<Self>) {
         self.state.versions.merge(versions);
         self.had_tombstone |= self.state.versions.is_tombstone();
-        self.due.change = Some(Change::Stored);
-        self.plan_purge(turn);
+        self.deferred.change = Some(Change::Stored);
+        self.schedule_purge(turn);
     }
 
-    /// A server that forgot its own counter would give one dot to two writes.
+    /// A server that lost its own counter would reuse a dot.
     fn may_lose_disk(&self, turn: &Turn<Self>) -> bool {
         self.state.versions.context().counter(turn.me()) == 0
     }
 
     fn lose_disk(&mut self) {
-        (self.state, self.due.change) = (Disk::default(), Some(Change::Emptied));
+        (self.state, self.deferred.change) = (Disk::default(), Some(Change::Emptied));
     }
 
-    /// Only what is on disk is shown: a power loss must not take back what a read has counted on.
+    /// Returns only durable data: a power loss must not undo what a read has observed.
     fn on_fetch(&mut self, ticket: Ticket, from: NodeId, of_stand_in: bool, turn: &mut Turn<Self>) {
         let disk = turn.disk();
         let versions = if of_stand_in {
@@ -238,13 +238,13 @@ impl Server {
         self.send(from, Message::Copy { ticket, versions }, turn);
     }
 
-    /// How long this tombstone is still kept; none if it is no tombstone with a timestamp.
+    /// A tombstone's remaining grace period; `None` unless it is a timestamped tombstone.
     fn grace_left(&self, versions: &Versions, turn: &Turn<Self>) -> Option<Span> {
         let grace = if self.settings.mistake == Mistake::NoTombstone { Span::ZERO } else { self.settings.gc_grace };
         versions.stamp().filter(|_| versions.is_tombstone()).map(|stamp| stamp.after(grace).since(turn.wall()))
     }
 
-    fn plan_purge(&self, turn: &mut Turn<Self>) {
+    fn schedule_purge(&self, turn: &mut Turn<Self>) {
         if let Some(left) = self.grace_left(&self.state.versions, turn) {
             turn.set(Timer::Purge, left + Span::micros(1));
         }
@@ -253,12 +253,12 @@ impl Server {
     /// Age alone decides: the server does not know whether every replica has seen the tombstone.
     fn purge(&mut self, turn: &mut Turn<Self>) {
         if self.grace_left(&self.state.versions, turn) == Some(Span::ZERO) {
-            (self.state.versions, self.due.change) = (Versions::Nothing, Some(Change::Purged));
+            (self.state.versions, self.deferred.change) = (Versions::Nothing, Some(Change::Purged));
         }
-        self.plan_purge(turn);
+        self.schedule_purge(turn);
     }
 
-    fn plan_repair(&self, turn: &mut Turn<Self>) {
+    fn schedule_repair(&self, turn: &mut Turn<Self>) {
         let (now, every) = (turn.now().as_micros(), self.settings.repair_every.as_micros());
         if turn.me() == self.settings.server(0) && now < every * REPAIR_ROUNDS {
             turn.set(Timer::AntiEntropy, Span::micros(every - now % every));
@@ -273,7 +273,7 @@ impl Server {
     }
 
     /// The fallback nodes of a sloppy quorum: itself first, as it is always reachable.
-    fn stand_ins(&self, turn: &Turn<Self>) -> Vec<NodeId> {
+    fn fallbacks(&self, turn: &Turn<Self>) -> Vec<NodeId> {
         let (replicas, pending) = (self.settings.replicas(turn.now()), self.settings.pending(turn.now()));
         let is_free =
             |server: &NodeId| self.settings.is_sloppy && !replicas.contains(server) && Some(*server) != pending;
@@ -283,24 +283,24 @@ impl Server {
 
     fn send(&mut self, to: NodeId, message: Message, turn: &mut Turn<Self>) {
         if to == turn.me() {
-            return self.due.to_itself.push_back(message);
+            return self.deferred.loopback.push_back(message);
         }
         let is_write = matches!(message, Message::Store { .. } | Message::StandIn { .. } | Message::Repair { .. });
         let Some(mixture) = self.settings.delays.of_leg(is_write) else { return turn.send(to, message) };
-        let draw =
+        let random =
             |part| turn.draw(message.kind(), &[turn.me().0.into(), to.0.into(), message.subject().0.into(), part]);
-        let delay = mixture.sample(draw(0), draw(1));
+        let delay = mixture.sample(random(0), random(1));
         self.held += 1;
         turn.set(Timer::Transit { number: self.held, to, message }, delay);
     }
 
     /// Ends a turn with at most one record and one fsync, so that fsyncs complete in the order of `syncing`.
     fn finish(&mut self, turn: &mut Turn<Self>) {
-        while let Some(message) = self.due.to_itself.pop_front() {
+        while let Some(message) = self.deferred.loopback.pop_front() {
             self.handle(turn.me(), &message, turn);
         }
-        if let Some(change) = self.due.change.take() {
-            self.syncing.push_back(take(&mut self.due.when_durable));
+        if let Some(change) = self.deferred.change.take() {
+            self.syncing.push_back(take(&mut self.deferred.when_durable));
             turn.write(Record { change, disk: self.state.clone() });
             turn.fsync();
         }

@@ -7,38 +7,38 @@ use super::super::versions::Versions;
 use super::{Asker, Server};
 use faultline_protocol::prelude::*;
 
-/// A read or repair that is under way.
+/// A read or repair in progress.
 #[derive(Clone, Debug, Serialize)]
 pub struct Read {
     pub stage: Stage,
     replicas: Vec<NodeId>,
     stand_ins: Vec<NodeId>,
-    /// What each has answered, or was sent since.
+    /// Each node's response, or the repair sent to it since.
     pub copies: Vec<(NodeId, Versions)>,
 }
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Stage {
-    /// It has fewer than R copies.
+    /// It has fewer than R responses.
     Collecting(Asker),
-    /// The answer waits until these replicas have it too.
+    /// Blocking read repair: the response waits for these replicas' acknowledgements.
     WritingBack(Asker, Vec<NodeId>),
-    /// Nobody waits. Each copy that comes is compared with the others.
+    /// No client is waiting. Each late response is compared with the others.
     Comparing,
 }
 
 impl Read {
     fn merged(&self) -> Versions {
-        Versions::merged(self.copies.iter().map(|(_, copy)| copy))
+        Versions::merged(self.copies.iter().map(|(_, versions)| versions))
     }
 
-    fn has_heard_all(&self) -> bool {
+    fn has_all_responses(&self) -> bool {
         self.copies.len() == self.replicas.len() + self.stand_ins.len()
     }
 }
 
 impl Server {
-    /// The read or repair of this ticket, while it is open.
+    /// The open read or repair with this ID.
     pub fn read(&self, ticket: Ticket) -> Option<&Read> {
         self.reads.get(&ticket)
     }
@@ -52,28 +52,34 @@ impl Server {
         self.reads.insert(ticket, Read { stage, replicas, stand_ins: Vec::new(), copies: Vec::new() });
     }
 
-    pub(super) fn on_copy(&mut self, ticket: Ticket, from: NodeId, copy: &Versions, turn: &mut Turn<Self>) {
+    pub(super) fn on_read_response(
+        &mut self,
+        ticket: Ticket,
+        from: NodeId,
+        versions: &Versions,
+        turn: &mut Turn<Self>,
+    ) {
         let Some(mut read) = self.reads.remove(&ticket) else { return };
         let is_new = read.copies.iter().all(|(server, _)| *server != from);
         if is_new && !matches!(read.stage, Stage::WritingBack(..)) {
-            read.copies.push((from, copy.clone()));
+            read.copies.push((from, versions.clone()));
         }
         if let Stage::Collecting(asker) = read.stage
             && self.has_quorum(&read)
         {
             let repair = self.settings.read_repair;
-            let behind = if repair == ReadRepair::Before { self.repair(ticket, &mut read, turn) } else { Vec::new() };
-            if behind.is_empty() {
-                self.answer(asker, &read, turn);
+            let stale = if repair == ReadRepair::Before { self.repair(ticket, &mut read, turn) } else { Vec::new() };
+            if stale.is_empty() {
+                self.respond(asker, &read, turn);
                 if repair != ReadRepair::After {
                     return turn.cancel(Timer::Silence { ticket });
                 }
             }
-            read.stage = if behind.is_empty() { Stage::Comparing } else { Stage::WritingBack(asker, behind) };
+            read.stage = if stale.is_empty() { Stage::Comparing } else { Stage::WritingBack(asker, stale) };
         }
         if matches!(read.stage, Stage::Comparing) {
             self.repair(ticket, &mut read, turn);
-            if read.has_heard_all() {
+            if read.has_all_responses() {
                 return turn.cancel(Timer::Silence { ticket });
             }
         }
@@ -81,25 +87,25 @@ impl Server {
     }
 
     pub(super) fn on_repair_ack(&mut self, ticket: Ticket, from: NodeId, turn: &mut Turn<Self>) {
-        let Some(Read { stage: Stage::WritingBack(asker, behind), .. }) = self.reads.get_mut(&ticket) else { return };
-        behind.retain(|replica| *replica != from);
+        let Some(Read { stage: Stage::WritingBack(asker, stale), .. }) = self.reads.get_mut(&ticket) else { return };
+        stale.retain(|replica| *replica != from);
         let asker = *asker;
-        if behind.is_empty()
+        if stale.is_empty()
             && let Some(read) = self.reads.remove(&ticket)
         {
-            self.answer(asker, &read, turn);
+            self.respond(asker, &read, turn);
             turn.cancel(Timer::Silence { ticket });
         }
     }
 
     pub(super) fn on_read_timeout(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
         let Some(mut read) = self.reads.remove(&ticket) else { return };
-        let stand_ins = self.stand_ins(turn);
+        let fallbacks = self.fallbacks(turn);
         match read.stage {
-            Stage::Collecting(_) if read.stand_ins.is_empty() && !stand_ins.is_empty() => {
-                read.stand_ins = stand_ins.into_iter().take(read.replicas.len() - read.copies.len()).collect();
-                for &stand_in in &read.stand_ins {
-                    self.send(stand_in, Message::Fetch { ticket, of_stand_in: true }, turn);
+            Stage::Collecting(_) if read.stand_ins.is_empty() && !fallbacks.is_empty() => {
+                read.stand_ins = fallbacks.into_iter().take(read.replicas.len() - read.copies.len()).collect();
+                for &fallback in &read.stand_ins {
+                    self.send(fallback, Message::Fetch { ticket, of_stand_in: true }, turn);
                 }
                 self.reads.insert(ticket, read);
                 turn.set(Timer::Silence { ticket }, self.settings.replica_timeout());
@@ -112,29 +118,29 @@ impl Server {
     }
 
     fn has_quorum(&self, read: &Read) -> bool {
-        let empty_counts = self.settings.not_found_counts || read.has_heard_all();
-        read.copies.iter().filter(|(_, copy)| empty_counts || *copy != Versions::Nothing).count()
+        let empty_counts = self.settings.not_found_counts || read.has_all_responses();
+        read.copies.iter().filter(|(_, versions)| empty_counts || *versions != Versions::Nothing).count()
             >= self.settings.r.into()
     }
 
-    /// Sends the merged copies to each replica whose own differs, and says which these are.
+    /// Sends the merged versions to each stale replica, and returns those replicas.
     fn repair(&mut self, ticket: Ticket, read: &mut Read, turn: &mut Turn<Self>) -> Vec<NodeId> {
-        let (merged, mut behind) = (read.merged(), Vec::new());
-        for (server, copy) in &mut read.copies {
+        let (merged, mut stale) = (read.merged(), Vec::new());
+        for (server, versions) in &mut read.copies {
             let differs = match self.settings.mistake {
-                Mistake::TimestampDigest => copy.stamp() != merged.stamp(),
-                _ => *copy != merged,
+                Mistake::TimestampDigest => versions.stamp() != merged.stamp(),
+                _ => *versions != merged,
             };
             if differs && read.replicas.contains(server) {
-                copy.clone_from(&merged);
-                behind.push(*server);
+                versions.clone_from(&merged);
+                stale.push(*server);
                 self.send(*server, Message::Repair { ticket, versions: merged.clone() }, turn);
             }
         }
-        behind
+        stale
     }
 
-    fn answer(&self, Asker { client, number }: Asker, read: &Read, turn: &mut Turn<Self>) {
+    fn respond(&self, Asker { client, number }: Asker, read: &Read, turn: &mut Turn<Self>) {
         let merged = read.merged();
         let mut values = merged.values();
         if self.settings.mistake == Mistake::FirstSibling {

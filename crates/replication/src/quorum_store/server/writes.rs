@@ -1,4 +1,4 @@
-//! Coordinating a write: to all N, acknowledged after W. Nothing is ever rolled back.
+//! The write coordinator: sends to all N and acknowledges after W. A failed write is not rolled back.
 
 use super::super::disk::Change;
 use super::super::message::{ClientMessage, Message, Ticket, Timer};
@@ -8,21 +8,21 @@ use super::{Asker, Server};
 use faultline_components::causality::VersionVector;
 use faultline_protocol::prelude::*;
 
-/// A write that some replica has not confirmed.
+/// A write that some replica has not acknowledged.
 #[derive(Clone, Debug, Serialize)]
 pub struct Write {
-    /// None once it is answered.
+    /// `None` once the client has a response.
     asker: Option<Asker>,
     pub versions: Versions,
     pub needed: u8,
     pub confirmed: u8,
-    /// The replicas that have not confirmed, each with its stand-in once one is asked. The two count as one.
+    /// The replicas that have not acknowledged, each with its fallback node, if any. The pair counts once.
     pub missing: Vec<(NodeId, Option<NodeId>)>,
     has_timed_out: bool,
 }
 
 impl Server {
-    /// The write of this ticket, while it is open.
+    /// The open write with this ID.
     pub fn write(&self, ticket: Ticket) -> Option<&Write> {
         self.writes.get(&ticket)
     }
@@ -40,21 +40,21 @@ impl Server {
             replicas.truncate(settings.w.into());
         }
         replicas.extend(pending);
-        // One more of one more: then W have it among the replicas before the change, and W among those after.
+        // W + 1 of N + 1 includes W replicas of both the old and the new membership.
         let needed = settings.w + u8::from(pending.is_some() && settings.mistake != Mistake::PendingIgnored);
         let versions = if settings.keeps_siblings {
             self.state.versions.add_sibling(turn.me(), context, value);
-            self.due.change = Some(Change::Stored);
+            self.deferred.change = Some(Change::Stored);
             self.state.versions.clone()
         } else {
             Versions::Last(Cell { stamp: turn.wall(), value })
         };
         for &replica in &replicas {
             let store = Message::Store { ticket, versions: versions.clone() };
-            // A dot leaves only once its counter is durable.
+            // A dot is sent only once its counter is durable.
             match (settings.keeps_siblings, replica == turn.me()) {
-                (true, true) => self.due.when_durable.push((replica, Message::Ack { ticket })),
-                (true, false) => self.due.when_durable.push((replica, store)),
+                (true, true) => self.deferred.when_durable.push((replica, Message::Ack { ticket })),
+                (true, false) => self.deferred.when_durable.push((replica, store)),
                 (false, _) => self.send(replica, store, turn),
             }
         }
@@ -67,12 +67,12 @@ impl Server {
 
     pub(super) fn on_write_ack(&mut self, ticket: Ticket, from: NodeId, turn: &mut Turn<Self>) {
         let Some(write) = self.writes.get_mut(&ticket) else { return };
-        let is_meant = |(replica, stand_in): &(NodeId, Option<NodeId>)| *replica == from || *stand_in == Some(from);
-        let Some(place) = write.missing.iter().position(is_meant) else { return };
-        write.missing.remove(place);
+        let is_sender = |(replica, fallback): &(NodeId, Option<NodeId>)| *replica == from || *fallback == Some(from);
+        let Some(index) = write.missing.iter().position(is_sender) else { return };
+        write.missing.remove(index);
         write.confirmed += 1;
         if let Some(Asker { client, number }) = write.asker.take_if(|_| write.confirmed >= write.needed) {
-            // No context: it would vouch for siblings that the client has not read.
+            // No context: it would cover siblings that the client has not read.
             turn.send(client, Message::Client(ClientMessage::Done { number, session: VersionVector::default() }));
         }
         if write.missing.is_empty() {
@@ -83,12 +83,12 @@ impl Server {
 
     pub(super) fn on_write_timeout(&mut self, ticket: Ticket, turn: &mut Turn<Self>) {
         let Some(mut write) = self.writes.remove(&ticket) else { return };
-        let stand_ins = self.stand_ins(turn);
-        if !write.has_timed_out && !stand_ins.is_empty() {
-            for ((replica, asked), stand_in) in write.missing.iter_mut().zip(stand_ins) {
-                *asked = Some(stand_in);
+        let fallbacks = self.fallbacks(turn);
+        if !write.has_timed_out && !fallbacks.is_empty() {
+            for ((replica, assigned), fallback) in write.missing.iter_mut().zip(fallbacks) {
+                *assigned = Some(fallback);
                 self.send(
-                    stand_in,
+                    fallback,
                     Message::StandIn { ticket, replica: *replica, versions: write.versions.clone() },
                     turn,
                 );
@@ -100,7 +100,7 @@ impl Server {
             turn.send(client, Message::Client(ClientMessage::Error { number }));
         }
         for (replica, _) in write.missing {
-            self.on_missed(replica, &write.versions, turn);
+            self.on_missed_write(replica, &write.versions, turn);
         }
     }
 }

@@ -15,9 +15,9 @@ impl Server {
             Reads::Majority | Reads::Log => false,
         };
         if is_current {
-            return self.answer(request, turn);
+            return self.respond(request, turn);
         }
-        self.ask_all(turn);
+        self.broadcast_heartbeat(turn);
         if let ServerState::Leader(leadership) = &mut self.standing {
             leadership.reads.push(PendingRead { request, round: leadership.round });
         }
@@ -28,7 +28,7 @@ impl Server {
         self.has_promises() && self.leadership().is_some_and(|leadership| self.applied + 1 >= leadership.reports.end())
     }
 
-    /// The lease's expiry, which precedes that at the followers.
+    /// The lease's expiry at the leader, which is earlier than at the followers.
     pub fn lease(&self) -> Option<LocalTime> {
         let leadership = self.leadership().filter(|_| self.settings.reads == Reads::Lease)?;
         leadership.lease(&self.voters(), self.settings.lease_used())
@@ -43,10 +43,10 @@ impl Server {
         let is_ready = |read: &PendingRead| is_caught_up && read.round <= confirmed;
         let (ready, later): (Vec<PendingRead>, _) = leadership.reads.iter().partition(|read| is_ready(read));
         leadership.reads = later;
-        ready.into_iter().for_each(|read| self.answer(read.request, turn));
+        ready.into_iter().for_each(|read| self.respond(read.request, turn));
     }
 
-    fn answer(&self, request: Request, turn: &mut Turn<Server>) {
+    fn respond(&self, request: Request, turn: &mut Turn<Server>) {
         let Request { client, number } = request;
         turn.send(client, Message::Value { number, value: self.counter.value });
     }

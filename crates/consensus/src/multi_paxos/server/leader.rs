@@ -51,7 +51,7 @@ impl Server {
         accepted: &[(u32, Proposal)],
         turn: &mut Turn<Server>,
     ) {
-        let is_heard = !self.is(Mistake::OwnReportOnly) && !self.is(Mistake::ReportsIgnored);
+        let uses_reports = !self.is(Mistake::OwnReportOnly) && !self.is(Mistake::ReportsIgnored);
         let (own, promised, reports) = match &mut self.standing {
             ServerState::Candidate(candidacy) => (candidacy.number, &mut candidacy.promised, &mut candidacy.reports),
             ServerState::Leader(leadership) => (leadership.number, &mut leadership.promised, &mut leadership.reports),
@@ -61,7 +61,7 @@ impl Server {
             return;
         }
         *promised |= set(from);
-        accepted.iter().filter(|_| is_heard).for_each(|(slot, proposal)| reports.add(*slot, *proposal));
+        accepted.iter().filter(|_| uses_reports).for_each(|(slot, proposal)| reports.add(*slot, *proposal));
         if let Some(snapshot) = snapshot {
             self.install(snapshot, turn);
         }
@@ -95,15 +95,15 @@ impl Server {
         self.standing = ServerState::Leader(Leadership::new(candidacy, self.applied + 1));
         self.leader = Some(turn.me());
         turn.cancel(Timer::Election);
-        self.beat(turn);
+        self.on_heartbeat_timer(turn);
         self.fill_slots(turn);
     }
 
     /// Whether majorities of the current and the next configuration have promised.
     pub(super) fn has_promises(&self) -> bool {
-        let was_never_asked = self.is(Mistake::NothingPrepared) || self.is(Mistake::OldNumberKept);
+        let skipped_phase_1 = self.is(Mistake::NothingPrepared) || self.is(Mistake::OldNumberKept);
         let promised = self.leadership().map_or(0, |leadership| leadership.promised);
-        was_never_asked || self.voters().tally(promised, 0) == Tally::Won
+        skipped_phase_1 || self.voters().tally(promised, 0) == Tally::Won
     }
 
     /// Queues a command for the next available slot.
@@ -139,8 +139,8 @@ impl Server {
     /// Whether it may propose in the next free slot.
     fn may_propose(&self) -> bool {
         let Some(leadership) = self.leadership() else { return false };
-        let decides_alone = self.groups.next_change(self.applied).is_none_or(|from| leadership.next < from);
-        leadership.next <= self.applied + self.settings.window && (decides_alone || self.has_promises())
+        let in_current_configuration = self.groups.next_change(self.applied).is_none_or(|from| leadership.next < from);
+        leadership.next <= self.applied + self.settings.window && (in_current_configuration || self.has_promises())
     }
 
     /// Proposes in the next free slot, replicating in parallel with its own write.
@@ -161,7 +161,7 @@ impl Server {
         let is_durable = |slot: &u32| disk.accepted.get(slot).is_some_and(|own| own.number == leadership.number);
         let own: Vec<u32> = leadership.open.keys().copied().filter(is_durable).collect();
         own.into_iter().for_each(|slot| leadership.accepted(slot, me));
-        self.count(turn);
+        self.mark_chosen(turn);
     }
 
     pub(super) fn on_accepted(&mut self, from: NodeId, number: Number, slot: u32, turn: &mut Turn<Server>) {
@@ -169,12 +169,12 @@ impl Server {
             && leadership.number == number
         {
             leadership.accepted(slot, from);
-            self.count(turn);
+            self.mark_chosen(turn);
         }
     }
 
     /// A command is chosen once a majority has accepted it under one number.
-    fn count(&mut self, turn: &mut Turn<Server>) {
+    fn mark_chosen(&mut self, turn: &mut Turn<Server>) {
         let ServerState::Leader(leadership) = &self.standing else { return };
         for slot in leadership.chosen(&self.groups) {
             self.ahead.insert(slot);
@@ -184,18 +184,18 @@ impl Server {
         self.fill_slots(turn);
     }
 
-    /// Handles the heartbeat timer.
-    pub(super) fn beat(&mut self, turn: &mut Turn<Server>) {
+    /// Sends a heartbeat and schedules the next.
+    pub(super) fn on_heartbeat_timer(&mut self, turn: &mut Turn<Server>) {
         if let ServerState::Leader(leadership) = &mut self.standing {
             leadership.beat();
             turn.set(Timer::Beat, self.settings.beat);
-            self.ask_all(turn);
+            self.broadcast_heartbeat(turn);
             self.finish_change(turn);
         }
     }
 
-    /// Broadcasts a heartbeat.
-    pub(super) fn ask_all(&mut self, turn: &mut Turn<Server>) {
+    /// Starts a heartbeat round.
+    pub(super) fn broadcast_heartbeat(&mut self, turn: &mut Turn<Server>) {
         let chosen = self.applied;
         let ServerState::Leader(leadership) = &mut self.standing else { return };
         let (number, below, round) = (leadership.number, leadership.below(), leadership.ask_all(turn.me(), turn.now()));
@@ -231,6 +231,6 @@ impl Server {
                 turn.send(from, Message::Accept { number, slot: *slot, command, chosen });
             }
         }
-        self.count(turn);
+        self.mark_chosen(turn);
     }
 }

@@ -8,15 +8,15 @@ use faultline_components::consensus::Number;
 use faultline_protocol::prelude::*;
 
 /// The maximum number of missing slots requested at once.
-const LACKING_MAX: usize = 50;
+const MISSING_MAX: usize = 50;
 
 impl Server {
     /// Resets the randomized election timeout.
     pub(super) fn reset_election_timeout(&self, turn: &mut Turn<Server>) {
         let spread = self.settings.spread.as_micros();
         let draw = turn.draw("election", &[u64::from(turn.me().0), turn.now().as_micros()]);
-        let more = faultline_sim::random::one_of(draw, spread + 1);
-        turn.set(Timer::Election, Span::micros(self.settings.election.as_micros() + more));
+        let jitter = faultline_sim::random::one_of(draw, spread + 1);
+        turn.set(Timer::Election, Span::micros(self.settings.election.as_micros() + jitter));
     }
 
     /// Steps down to follower.
@@ -34,7 +34,7 @@ impl Server {
     }
 
     /// Whether `number` is at least its promise. If not, sends a rejection.
-    fn may_follow(&mut self, from: NodeId, number: Number, turn: &mut Turn<Server>) -> bool {
+    fn check_promise(&mut self, from: NodeId, number: Number, turn: &mut Turn<Server>) -> bool {
         self.round = self.round.max(number.round);
         let higher = self.written.promised.filter(|promised| *promised > number);
         if let Some(promised) = higher {
@@ -47,7 +47,7 @@ impl Server {
     pub(super) fn on_prepare(&mut self, from: NodeId, number: Number, first: u32, turn: &mut Turn<Server>) {
         // A lease does not block its own holder.
         let leader = self.leader.filter(|leader| *leader == from);
-        if (self.has_granted_lease(turn.now()) && leader.is_none()) || !self.may_follow(from, number, turn) {
+        if (self.has_granted_lease(turn.now()) && leader.is_none()) || !self.check_promise(from, number, turn) {
             return;
         }
         if !(self.is(Mistake::CountsItselfAlways) && self.leadership().is_some()) {
@@ -56,19 +56,19 @@ impl Server {
         if self.written.promised != Some(number) {
             self.write(Record::Promised { number }, turn);
         }
-        self.settle(turn);
+        self.sync_writes(turn);
         let snapshot = Some(&self.written.snapshot).filter(|snapshot| snapshot.slots >= first).cloned();
         turn.send(from, Message::Promise { number, snapshot, accepted: self.report(first) });
     }
 
     /// The accepted proposals from slot `first` on.
     pub(super) fn report(&self, first: u32) -> Vec<(u32, Proposal)> {
-        let is_told = |slot: u32| match self.settings.mistake {
+        let is_reported = |slot: u32| match self.settings.mistake {
             Mistake::ChosenNotReported => !self.knows(slot),
             Mistake::OneSlotPrepared => slot == first,
             _ => true,
         };
-        let accepted = self.written.accepted.iter().filter(|(slot, _)| **slot >= first && is_told(**slot));
+        let accepted = self.written.accepted.iter().filter(|(slot, _)| **slot >= first && is_reported(**slot));
         accepted.map(|(slot, proposal)| (*slot, *proposal)).collect()
     }
 
@@ -82,7 +82,7 @@ impl Server {
         chosen: u32,
         turn: &mut Turn<Server>,
     ) {
-        if !self.may_follow(from, number, turn) {
+        if !self.check_promise(from, number, turn) {
             return;
         }
         self.follow(Some(from), turn);
@@ -91,7 +91,7 @@ impl Server {
             self.write(Record::Proposal { slot, proposal }, turn);
         }
         self.learn(number, chosen, turn);
-        self.settle(turn);
+        self.sync_writes(turn);
         turn.send(from, Message::Accepted { number, slot });
     }
 
@@ -109,10 +109,10 @@ impl Server {
 
     /// Installs a snapshot that replaces slots compacted at the leader.
     pub(super) fn on_snapshot(&mut self, from: NodeId, number: Number, snapshot: &Snapshot, turn: &mut Turn<Server>) {
-        if self.may_follow(from, number, turn) {
+        if self.check_promise(from, number, turn) {
             self.follow(Some(from), turn);
             self.install(snapshot, turn);
-            self.settle(turn);
+            self.sync_writes(turn);
         }
     }
 
@@ -126,7 +126,7 @@ impl Server {
         round: u32,
         turn: &mut Turn<Server>,
     ) {
-        if !self.may_follow(from, number, turn) {
+        if !self.check_promise(from, number, turn) {
             return;
         }
         self.follow(Some(from), turn);
@@ -134,10 +134,10 @@ impl Server {
         self.learn(number, chosen, turn);
         let has = |slot: u32| self.written.accepted.get(&slot).is_some_and(|accepted| accepted.number == number);
         let lacks = (self.applied + 1..below).filter(|slot| !self.knows(*slot) && !has(*slot));
-        let lacks: Vec<u32> = lacks.take(LACKING_MAX).collect();
+        let lacks: Vec<u32> = lacks.take(MISSING_MAX).collect();
         // If the list is truncated, the response covers no slot after its last.
-        let below = lacks.last().filter(|_| lacks.len() == LACKING_MAX).map_or(below, |last| last + 1);
-        self.settle(turn);
+        let below = lacks.last().filter(|_| lacks.len() == MISSING_MAX).map_or(below, |last| last + 1);
+        self.sync_writes(turn);
         turn.send(from, Message::Following { number, below, lacks, round });
     }
 }

@@ -15,15 +15,15 @@ use std::mem::replace;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Freshness {
     order: WriteOrder,
-    /// Of the acknowledged writes the one that was called last; and which that was when each client began to read.
+    /// The last-invoked acknowledged write. `owed` is its value when each client's read began.
     newest: Option<u32>,
     owed: SortedMap<NodeId, Option<u32>>,
 }
 
-/// A read that was answered.
-pub enum Reading {
+/// The classification of a completed read.
+pub enum ReadOutcome {
     Fresh,
-    /// It found only what is older than a write that was acknowledged before it began.
+    /// It returned only values older than a write acknowledged before it began.
     Stale {
         found: Vec<u32>,
         missed: u32,
@@ -32,7 +32,7 @@ pub enum Reading {
 
 impl Freshness {
     /// Processes a step, and classifies the read that ends in it, if any.
-    pub fn see(&mut self, step: Step, trace: &Trace) -> Option<Reading> {
+    pub fn see(&mut self, step: Step, trace: &Trace) -> Option<ReadOutcome> {
         match self.order.see::<Message>(step, trace)? {
             Event::Called(Verb::Read) => _ = self.owed.insert(step.node, self.newest),
             Event::Ended(Verb::Write(value), Reply::Done) => {
@@ -41,7 +41,7 @@ impl Freshness {
             Event::Ended(_, Reply::Found(found)) => {
                 let owed = self.owed.remove(&step.node).flatten();
                 let missed = owed.filter(|owed| found.iter().all(|value| self.order.precedes(*value, *owed)));
-                return Some(missed.map_or(Reading::Fresh, |missed| Reading::Stale { found, missed }));
+                return Some(missed.map_or(ReadOutcome::Fresh, |missed| ReadOutcome::Stale { found, missed }));
             }
             _ => {}
         }
@@ -51,10 +51,10 @@ impl Freshness {
 
 /// Detects lost writes. A write is *kept* while a disk has it or a write that replaced it.
 ///
-/// Where clients read before each write, a write replaces just what was read. Clients that also write without reading
-/// mean to overwrite: their write replaces all that they have seen, and what a server had that took it before its
-/// acknowledgement. It may pass over a write that was under way at the same time, as at a single server. A greater
-/// timestamp alone replaces nothing.
+/// With read-modify-write clients, a write replaces only what was read. Blind writes are meant to overwrite: they
+/// replace everything that their client has seen, and whatever a server held when it stored the write before its
+/// acknowledgement. As on a single server, they may also overwrite a concurrent write. A greater timestamp alone
+/// replaces nothing.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Losses {
     order: WriteOrder,
@@ -80,8 +80,8 @@ impl Losses {
                 let Some(Record { disk, .. }) = trace.local(record).payload.get() else { return false };
                 let values = disk.values();
                 let before = self.on_disk.insert(step.node, values.clone()).unwrap_or_default();
-                let is_under_way = |value: &u32| clients_overwrite && !self.order.is_acknowledged(*value);
-                for new in disk.versions.values().into_iter().filter(|new| !before.contains(new)).filter(is_under_way) {
+                let is_in_flight = |value: &u32| clients_overwrite && !self.order.is_acknowledged(*value);
+                for new in disk.versions.values().into_iter().filter(|new| !before.contains(new)).filter(is_in_flight) {
                     self.replaces.entry(new).or_default().extend(&before);
                 }
                 return before.iter().any(|value| !values.contains(value));
@@ -100,7 +100,7 @@ impl Losses {
                 reached.extend(self.replaces.get(&value).into_iter().flatten());
             }
         }
-        let is_passed_over = |value| clients_overwrite && kept.iter().any(|other| self.order.overlap(value, *other));
-        self.order.acknowledged().filter(|value| !kept.contains(value) && !is_passed_over(*value)).collect()
+        let is_overwritten = |value| clients_overwrite && kept.iter().any(|other| self.order.overlap(value, *other));
+        self.order.acknowledged().filter(|value| !kept.contains(value) && !is_overwritten(*value)).collect()
     }
 }
