@@ -48,8 +48,8 @@ fn first(text: &str) -> Option<(usize, &'static str, &'static Reference)> {
 fn find_whole_word(text: &str, name: &str) -> Option<usize> {
     let is_word = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii_alphanumeric());
     let (begins, ends) = (is_word(name.chars().next()), is_word(name.chars().next_back()));
-    let goes_on = |start: usize| is_word(text[start + name.len()..].chars().next());
-    let began = |start: usize| is_word(text[..start].chars().next_back());
+    let has_letter_after = |start: usize| is_word(text[start + name.len()..].chars().next());
+    let has_letter_before = |start: usize| is_word(text[..start].chars().next_back());
     let found = text.match_indices(name).map(|(start, _)| start);
-    { found }.find(|start| !(begins && began(*start) || ends && goes_on(*start)))
+    { found }.find(|start| !(begins && has_letter_before(*start) || ends && has_letter_after(*start)))
 }

@@ -57,20 +57,20 @@ impl Subject {
     }
 
     /// Whether it lists a link path, in the form of [`Subject::answer`].
-    fn names(&self, shown: &str) -> bool {
-        self.answer() == shown
-            || self.scenarios.contains(&shown)
-            || shown.strip_prefix(COMPARISON).is_some_and(|id| self.comparison == Some(id))
+    fn names(&self, path: &str) -> bool {
+        self.answer() == path
+            || self.scenarios.contains(&path)
+            || path.strip_prefix(COMPARISON).is_some_and(|id| self.comparison == Some(id))
     }
 }
 
 /// Every subject with its number, from 1.
 pub fn numbered() -> impl Iterator<Item = (usize, &'static Subject)> {
-    SUBJECTS.iter().flat_map(|group| group.subjects).enumerate().map(|(place, subject)| (place + 1, subject))
+    SUBJECTS.iter().flat_map(|group| group.subjects).enumerate().map(|(index, subject)| (index + 1, subject))
 }
 
 /// The numbered subject of a link path: the one that lists it, or else the first whose protocol ID prefixes it.
-pub fn subject_of(shown: &str) -> Option<(usize, &'static Subject)> {
-    let named = numbered().find(|(_, subject)| subject.names(shown));
-    named.or_else(|| numbered().find(|(_, subject)| subject.protocol.is_some_and(|id| shown.starts_with(id))))
+pub fn subject_of(path: &str) -> Option<(usize, &'static Subject)> {
+    let named = numbered().find(|(_, subject)| subject.names(path));
+    named.or_else(|| numbered().find(|(_, subject)| subject.protocol.is_some_and(|id| path.starts_with(id))))
 }

@@ -61,9 +61,9 @@ pub enum Action {
     Choose(choosing::Command),
     /// Opens an earlier run again.
     Reopen(Shared<Run>),
-    /// Puts the same seed and faults under another protocol beside this run, or takes it away.
+    /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
     Compare(Option<&'static dyn Protocol>),
-    /// Puts an earlier run beside this one.
+    /// Compares the run with an earlier one.
     CompareEarlier(Shared<Run>),
     /// Compresses the time axis, or shows it to scale.
     Scale(Scale),
@@ -94,7 +94,7 @@ pub enum Action {
     Visit(String),
     /// A command from the host page.
     Obey(Rc<Order>),
-    /// Back to the run as its author shared it.
+    /// Restores the run as its author shared it.
     Restore,
 }
 

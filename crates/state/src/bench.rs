@@ -71,7 +71,7 @@ pub struct Bench {
     pub scene: Shared<Scene>,
     /// Whether the scene is stale and its replacement is pending.
     pub behind: bool,
-    /// Where the run was last replayed to.
+    /// The cached replay position.
     pub replay: Shared<RefCell<Replay>>,
     /// The event at the playhead.
     pub cursor: EventIndex,
@@ -113,7 +113,7 @@ pub struct Bench {
     pub earlier: Vec<(Shared<Run>, Rc<Thumbnail>)>,
     /// The warning for an old link that no longer reproduces its run.
     pub warning: Option<Text>,
-    /// How long the worker took to make the run, in real microseconds, if it made it.
+    /// The worker's wall-clock time for the run, if the worker computed it.
     pub took_micros: Option<u64>,
     /// The link's digest, to check once a partial run is complete.
     pub expected: Option<u32>,
@@ -181,7 +181,7 @@ impl Bench {
             });
             suggested && !given
         };
-        let is_so = |parameter: &Parameter| {
+        let is_allowed = |parameter: &Parameter| {
             let value = now.values.get(parameter.key);
             value == base.values.get(parameter.key) || value.is_some_and(|value| suggests(parameter, value))
         };
@@ -189,7 +189,7 @@ impl Bench {
             && now.seed == base.seed
             && now.schedule.is_none()
             && base.faults.iter().all(|fault| now.faults.contains(fault))
-            && now.protocol.parameters().iter().all(is_so);
+            && now.protocol.parameters().iter().all(is_allowed);
         fits.then_some(entry)
     }
 
@@ -200,28 +200,28 @@ impl Bench {
 
     /// Moves the playhead and updates the scene.
     pub fn seek(&mut self, event: EventIndex) {
-        self.place(event, |bench| {
+        self.move_playhead(event, |bench| {
             bench.run.approach(&mut bench.replay.borrow_mut(), bench.cursor, SNAPSHOT_EVERY_EVENTS)
         });
     }
 
     /// Moves the playhead during a drag; work that needs a replay is deferred to later frames.
     pub fn pass(&mut self, event: EventIndex) {
-        self.place(event, |_| None);
+        self.move_playhead(event, |_| None);
     }
 
-    fn place(&mut self, event: EventIndex, near: impl FnOnce(&Bench) -> Option<Scene>) {
+    fn move_playhead(&mut self, event: EventIndex, nearby_scene: impl FnOnce(&Bench) -> Option<Scene>) {
         let event = event.min(self.run.len().saturating_sub(1));
         self.glides = false;
         if event == self.cursor && self.scene.event == event {
             return;
         }
         self.cursor = event;
-        let near = near(self);
-        self.behind = near.is_none();
+        let nearby_scene = nearby_scene(self);
+        self.behind = nearby_scene.is_none();
         // Keep the previous scene until the new one is computed, to avoid flicker.
         let fits = self.scene.nodes.len() == self.run.topology.nodes.len();
-        if let Some(scene) = near.or_else(|| (!fits).then(|| self.run.sketch(event))) {
+        if let Some(scene) = nearby_scene.or_else(|| (!fits).then(|| self.run.sketch(event))) {
             self.scene = Shared::new(scene);
         }
     }
@@ -285,7 +285,7 @@ impl Bench {
         self.seek(self.run.story().decisive.max(self.plays_from()).min(self.plays_to()));
     }
 
-    /// Closes what is open beside the picture, which has room for one thing.
+    /// Closes the drawer beside the picture, which shows one panel at a time.
     pub(crate) fn close_drawer(&mut self) {
         (self.sheet, self.legend, self.choosing) = (false, false, None);
         self.section = self.section.filter(|section| !section.is_settings());
@@ -296,13 +296,13 @@ impl Bench {
         self.run.trace.event(self.cursor).at
     }
 
-    /// Puts the same seed and faults under another protocol beside this run, or nothing.
+    /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
     pub fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
         self.compared = protocol.map(|protocol| beginning::begin(carry(&self.run, protocol).scenario));
         self.has_settings = false;
     }
 
-    /// Puts a run with settings of its own beside this one, if there is one.
+    /// Compares the run with another scenario, if given.
     pub fn compare_settings(&mut self, scenario: Option<Scenario>) {
         if let Some(scenario) = scenario {
             self.compared = Some(beginning::begin(scenario));

@@ -148,15 +148,15 @@ fn choice_name(parameter: &Parameter, key: &'static str) -> Text {
 
 /// Replaces link notation in a reason (`style=orchestrated`) with the form's labels.
 fn with_labels(protocol: &dyn Protocol, why: &Text) -> Text {
-    let is_written = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-=".contains(letter);
-    let mut said = why.clone();
-    for written in why.en.split(|letter| !is_written(letter)) {
+    let is_notation = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-=".contains(letter);
+    let mut labelled = why.clone();
+    for written in why.en.split(|letter| !is_notation(letter)) {
         let Some((key, value)) = written.split_once('=') else { continue };
         let words = setting(protocol, key, value);
-        said.en = said.en.replace(written, &format!("“{}”", words.en)).into();
-        said.zh = said.zh.replace(written, &format!("“{}”", words.zh)).into();
+        labelled.en = labelled.en.replace(written, &format!("“{}”", words.en)).into();
+        labelled.zh = labelled.zh.replace(written, &format!("“{}”", words.zh)).into();
     }
-    said
+    labelled
 }
 
 fn missing_fault() -> Text {

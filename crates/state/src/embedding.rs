@@ -10,11 +10,11 @@ use faultline_sim::trace::EventIndex;
 pub enum Order {
     /// Subscribes the host to playback updates.
     Hello,
-    /// Plays on, or from one instant to another.
+    /// Resumes playback, or plays a time range.
     Play(Range),
     Pause,
     Seek(Instant),
-    /// Goes to one of the events, of which an instant may have several.
+    /// Seeks to an event; several may share an instant.
     SeekEvent(EventIndex),
     /// Opens another link.
     Load(String),
@@ -45,7 +45,7 @@ impl State {
                 self.bench.glide(*event);
             }
             Order::Load(link) => *self = address::visit(self, link),
-            Order::Return(link) => self.bring_back(link),
+            Order::Return(link) => self.restore_reader_run(link),
             Order::Theme(theme) => self.theme = *theme,
         }
     }
@@ -61,7 +61,7 @@ impl State {
     }
 
     /// Restores a reader's run and playhead on top of the author's run.
-    fn bring_back(&mut self, link: &str) {
+    fn restore_reader_run(&mut self, link: &str) {
         let Ok(link) = Link::read(link, address::CATALOGUE) else { return };
         if self.place != Place::Scenario {
             return;

@@ -9,17 +9,17 @@ pub enum Priority {
     Picture,
     /// Labels, narration and panels.
     Detail,
-    /// What may come into view next.
+    /// Content that may scroll into view next.
     Idle,
 }
 
 /// The rendering cost that a task leaves to the browser, lowest first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cost {
-    /// Nothing: it leaves the document alone.
+    /// None: it does not touch the DOM.
     #[default]
     Computes,
-    /// About as much again as it takes itself.
+    /// DOM writes: about the task's own duration again.
     Writes,
     /// Components re-render.
     Renders,
@@ -76,21 +76,21 @@ impl Frame {
     /// then by cost.
     pub fn next(self, waiting: &[Waiting], now_ms: f64) -> Option<(usize, Frame)> {
         let picture = waiting.iter().find(|work| work.priority == Priority::Picture);
-        let late = self.late(waiting, if picture.is_some() { TURN_BESIDE_PICTURE } else { TURN });
+        let starved = self.starved(waiting, if picture.is_some() { TURN_BESIDE_PICTURE } else { TURN });
         // Marks for a position that the pointer is leaving are wasted, so input goes first for a while.
-        let presses = |work: &Waiting| work.cost > Cost::Computes || self.waited_ms(work) > WAIT_MS_MAX / 2.0;
-        let input_waits = self.follows_input && picture.is_some_and(presses);
-        let place =
-            late.or_else(|| waiting.iter().position(|work| !input_waits || work.priority != Priority::Input))?;
-        let work = &waiting[place];
+        let is_urgent = |work: &Waiting| work.cost > Cost::Computes || self.waited_ms(work) > WAIT_MS_MAX / 2.0;
+        let input_waits = self.follows_input && picture.is_some_and(is_urgent);
+        let index =
+            starved.or_else(|| waiting.iter().position(|work| !input_waits || work.priority != Priority::Input))?;
+        let work = &waiting[index];
         let after = Frame {
             last: Some(work.cost),
             has_written: self.has_written || work.cost > Cost::Computes,
             has_input: self.has_input || work.priority == Priority::Input,
-            since_turn: if late.is_some() { 0 } else { self.since_turn },
+            since_turn: if starved.is_some() { 0 } else { self.since_turn },
             ..self
         };
-        self.has_time_for(work, now_ms).then_some((place, after))
+        self.has_time_for(work, now_ms).then_some((index, after))
     }
 
     fn waited_ms(self, work: &Waiting) -> f64 {
@@ -98,10 +98,10 @@ impl Frame {
     }
 
     /// The oldest detail task, if it is starved and its turn has come.
-    fn late(self, waiting: &[Waiting], turn: u32) -> Option<usize> {
+    fn starved(self, waiting: &[Waiting], turn: u32) -> Option<usize> {
         let details = waiting.iter().enumerate().filter(|(_, work)| work.priority == Priority::Detail);
-        let (place, oldest) = details.min_by(|(_, a), (_, b)| a.since_ms.total_cmp(&b.since_ms))?;
-        (self.since_turn >= turn && self.waited_ms(oldest) > WAIT_MS_MAX).then_some(place)
+        let (index, oldest) = details.min_by(|(_, a), (_, b)| a.since_ms.total_cmp(&b.since_ms))?;
+        (self.since_turn >= turn && self.waited_ms(oldest) > WAIT_MS_MAX).then_some(index)
     }
 
     fn has_time_for(self, work: &Waiting, now_ms: f64) -> bool {
@@ -118,15 +118,15 @@ mod tests {
     use super::{Cost::*, Priority::*, *};
 
     /// The tasks that each of 40 frames runs from an endless queue, given a task's duration.
-    fn frames(work: &[(Priority, Cost)], piece_ms: f64) -> Vec<Vec<Priority>> {
+    fn frames(work: &[(Priority, Cost)], task_ms: f64) -> Vec<Vec<Priority>> {
         let waiting: Vec<_> = work.iter().map(|&(priority, cost)| Waiting { priority, cost, since_ms: 0.0 }).collect();
         let mut frame = Frame::default();
         let fill = |number: u32| {
             let (mut now_ms, mut done) = (f64::from(number) * 16.0, Vec::new());
             frame = frame.following(now_ms);
-            while let Some((place, after)) = frame.next(&waiting, now_ms) {
-                done.push(waiting[place].priority);
-                (frame, now_ms) = (after, now_ms + piece_ms);
+            while let Some((index, after)) = frame.next(&waiting, now_ms) {
+                done.push(waiting[index].priority);
+                (frame, now_ms) = (after, now_ms + task_ms);
             }
             done
         };
@@ -134,27 +134,27 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_holds_fewer_pieces_the_more_they_cost_and_always_one() {
-        let pieces = |cost, piece_ms| frames(&[(Picture, cost)], piece_ms)[0].len();
-        assert_eq!([Computes, Writes, Renders, FillsFrame].map(|cost| pieces(cost, 0.25)), [20, 8, 2, 1]);
-        assert_eq!(pieces(Computes, 50.0), 1);
+    fn a_frame_runs_fewer_costly_tasks_but_at_least_one() {
+        let task_count = |cost, task_ms| frames(&[(Picture, cost)], task_ms)[0].len();
+        assert_eq!([Computes, Writes, Renders, FillsFrame].map(|cost| task_count(cost, 0.25)), [20, 8, 2, 1]);
+        assert_eq!(task_count(Computes, 50.0), 1);
     }
 
     #[test]
-    fn a_hand_that_never_rests_goes_first_and_then_takes_turns_with_the_picture() {
+    fn continuous_input_goes_first_then_alternates_with_the_picture() {
         let done = frames(&[(Input, Renders), (Picture, Computes)], 6.0).concat();
         assert_eq!(done[..8], [Input, Input, Input, Input, Picture, Input, Picture, Input]);
     }
 
     #[test]
-    fn late_details_get_their_turn_and_less_often_while_the_picture_waits() {
+    fn starved_details_run_less_often_while_the_picture_waits() {
         let turns = |work| frames(work, 6.0)[8..].iter().filter(|done| done.contains(&Detail)).count();
         assert_eq!(turns(&[(Input, Renders), (Detail, Writes)]), 16);
         assert_eq!(turns(&[(Input, Renders), (Picture, Computes), (Detail, Writes)]), 4);
     }
 
     #[test]
-    fn idle_work_shares_a_frame_only_when_it_is_late() {
+    fn idle_work_shares_a_frame_only_when_starved() {
         let busy = Frame { last: Some(Computes), ..Frame::default().following(1_000.0) };
         let idle = |since_ms| busy.next(&[Waiting { priority: Idle, cost: FillsFrame, since_ms }], 1_001.0).is_some();
         assert_eq!((idle(990.0), idle(800.0)), (false, true));

@@ -66,7 +66,7 @@ impl History {
         !self.undo.is_empty()
     }
 
-    /// The scenario before the last edit, with what that did.
+    /// The scenario before the last edit, and that edit's description.
     pub fn last(&self) -> Option<&Past> {
         self.undo.last()
     }

@@ -119,7 +119,7 @@ impl Section {
         matches!(self, Section::Faults | Section::Parameters)
     }
 
-    /// As links write it: `view=faults`.
+    /// Its key in links: `view=faults`.
     pub fn key(self) -> &'static str {
         match self {
             Section::Events => "events",

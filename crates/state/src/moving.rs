@@ -47,7 +47,7 @@ pub fn neighbour(run: &Run, node: NodeId, by: Move) -> NodeId {
     }
 }
 
-/// The first event in which two runs differ; none if they are the same to the end.
+/// The first event in which two runs differ; `None` if they are identical.
 pub fn first_difference(old: &Run, new: &Run) -> Option<EventIndex> {
     let differs = first_different_step(old, new)?.theirs;
     let step = differs.unwrap_or_else(|| new.trace.steps.len().saturating_sub(1) as StepIndex);
@@ -73,8 +73,8 @@ pub fn telling(old: &Run, new: &Run) -> EventIndex {
 
 /// The edited run's headline verdict, if it changed.
 pub fn news(old: &Run, new: &Run) -> Option<&'static Text> {
-    let says = |run: &Run| run.asked().map(|judged| outcome(run, judged).1);
-    says(new).filter(|says_new| says(old) != Some(says_new))
+    let verdict = |run: &Run| run.asked().map(|judged| outcome(run, judged).1);
+    verdict(new).filter(|new_verdict| verdict(old) != Some(new_verdict))
 }
 
 /// The playhead after a parameter or seed change: the same time, or the end of a shorter run.

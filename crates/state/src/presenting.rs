@@ -24,9 +24,9 @@ pub enum Command {
 /// DOM state to restore when the presentation ends.
 #[derive(Clone, Default, PartialEq)]
 pub struct Before {
-    /// The ID of what had the focus.
+    /// The ID of the focused element.
     pub focused: String,
-    /// How far it was scrolled, in pixels.
+    /// The scroll offset, in pixels.
     pub scrolled_px: f64,
 }
 
@@ -68,7 +68,7 @@ pub fn act(state: &mut State, command: &Command) {
             show(state, 0, before, false);
         }
         (Command::Collect(talk), _) => state.talk = talk.clone(),
-        (Command::Onward, Some(stage)) => onward(state, stage),
+        (Command::Onward, Some(stage)) => advance(state, stage),
         (Command::Back, Some(stage)) => back(state, stage),
         (Command::Leave, Some(stage)) => leave(state, &stage),
         (_, None) => {}
@@ -106,7 +106,7 @@ pub fn is_shown(state: &State, stage: &Presented) -> bool {
     stage.scene.and_then(|scene| state.talk.scenes.get(scene)).is_none_or(|scene| scene.link.is_ok())
 }
 
-fn onward(state: &mut State, stage: Presented) {
+fn advance(state: &mut State, stage: Presented) {
     match next(state, &stage).filter(|_| is_shown(state, &stage)) {
         Some(event) => {
             state.bench.glide(event);

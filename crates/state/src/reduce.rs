@@ -18,7 +18,7 @@ use faultline_text::say;
 use std::rc::Rc;
 
 impl State {
-    /// The state after an action; none if that changes nothing.
+    /// The state after an action; `None` for a no-op.
     pub fn after(&self, action: Action) -> Option<State> {
         if self.ignores(&action) {
             return None;
@@ -109,7 +109,7 @@ impl State {
             Action::Leave => bench.leave(),
             Action::Preview(change) => self.preview(change),
             Action::Change(change) => {
-                // The result of another setting is seen at the new decisive event.
+                // After a settings change, follow the decisive event.
                 let is_setting =
                     matches!(change, Change::Set(..) | Change::Seed(_) | Change::Until(_) | Change::Remove(_));
                 let follows = is_setting && !bench.playing && bench.cursor == moving::resting_place(&bench.run);
@@ -121,13 +121,13 @@ impl State {
                 let digest = bench.run.digest;
                 self.change(&change, None);
                 if self.bench.run.digest != digest && !matches!(change, Change::Remove(_)) {
-                    self.go_on();
+                    self.continue_playback();
                 }
             }
             Action::Try(name, change) => {
                 self.bench.sheet = false;
                 if self.change(&change, Some(name)) {
-                    self.go_on();
+                    self.continue_playback();
                 }
             }
             Action::Arrived { whole, took_micros } => bench.complete(whole, took_micros),
@@ -140,8 +140,8 @@ impl State {
             }
             Action::Explore(command) => command::act(self, command),
             Action::Choose(command) => choosing::act(self, command),
-            Action::Undo => self.travel(false),
-            Action::Redo => self.travel(true),
+            Action::Undo => self.undo_or_redo(false),
+            Action::Redo => self.undo_or_redo(true),
             Action::Reopen(run) => {
                 self.visits += 1;
                 let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));
@@ -273,9 +273,9 @@ impl State {
 
     /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
     /// takes effect.
-    fn go_on(&mut self) {
+    fn continue_playback(&mut self) {
         let bench = &mut self.bench;
-        // A bare frame has no pause button.
+        // A picture-only embed has no pause button.
         if self.still || self.frame.only.is_some() {
             return bench.seek(moving::resting_place(&bench.run).min(bench.plays_to()).max(bench.cursor));
         }
@@ -309,8 +309,8 @@ impl State {
                     true => moving::after_edit(old, new, cursor),
                     false => moving::at_instant(new, at),
                 });
-                let told = self.bench.before.as_ref().and_then(|before| moving::news(before, &self.bench.run));
-                self.say(match told.filter(|_| name.is_none()) {
+                let new_verdict = self.bench.before.as_ref().and_then(|before| moving::news(before, &self.bench.run));
+                self.say(match new_verdict.filter(|_| name.is_none()) {
                     Some(news) => say!("{what}. {news}.", "{}。{}。", what.zh, news.zh),
                     None => what,
                 });
@@ -335,7 +335,7 @@ impl State {
     }
 
     /// Undoes or redoes an edit, and restores its playhead.
-    fn travel(&mut self, forward: bool) {
+    fn undo_or_redo(&mut self, forward: bool) {
         let now = self.past(Text::same(""));
         let history = &mut self.bench.history;
         let past = if forward { history.redo(now) } else { history.undo(now) };
@@ -386,7 +386,7 @@ impl Bench {
         let event = place(&run, &old);
         self.replace_run(run);
         self.selection = Selection::None;
-        self.follow(&old);
+        self.sync_comparison(&old);
         self.before = Some(old.clone());
         self.ghost = Some(old);
         self.seek(event);
@@ -400,7 +400,7 @@ impl Bench {
     }
 
     /// Applies the same edit to the compared protocol. A compared run of the same protocol is unchanged.
-    fn follow(&mut self, old: &Run) {
+    fn sync_comparison(&mut self, old: &Run) {
         let id = |run: &Run| run.scenario.protocol.id();
         let Some(compared) = &self.compared else { return };
         if id(compared) != id(&self.run) {

@@ -15,7 +15,7 @@ pub fn short_answer(shop: Shop) -> Html {
     let complete = Design { techniques: Technique::ALL.to_vec(), ..Design::default() };
     html! {
         <details class="short-answer">
-            <summary>{ shop.translate("The answer in thirty seconds", "三十秒讲清楚") }</summary>
+            <summary>{ shop.translate("Thirty-second answer", "三十秒讲清楚") }</summary>
             <p class="prose">{ shop.text(&complete.answer()) }</p>
         </details>
     }

@@ -47,8 +47,8 @@ impl Excerpt {
         let required = query.select(|term| term.is_required);
         let other = if language == Language::English { Language::SimplifiedChinese } else { Language::English };
         let [own, other] = [language, other].map(|it| Located::of(passage.text.in_language(it), query, index));
-        let merit = |it: &Located| (count(&it.terms, required), count(&it.terms, Terms::MAX).min(1));
-        let Located { text, ranges, terms } = if merit(&other) > merit(&own) { other } else { own };
+        let relevance = |it: &Located| (count(&it.terms, required), count(&it.terms, Terms::MAX).min(1));
+        let Located { text, ranges, terms } = if relevance(&other) > relevance(&own) { other } else { own };
         // The parts of a compound are marked only where the compound itself is absent.
         let wanted = if count(&terms, required) > 0 { required } else { Terms::MAX };
 

@@ -56,7 +56,7 @@ impl Index {
             sequences: Vec::new(),
             words: BTreeMap::new(),
             postings: vec![Vec::new(); UNKNOWN + 1],
-            keywords: keywords.map(|(place, passage)| (joined(&passage.text.en), place)).collect(),
+            keywords: keywords.map(|(position, passage)| (joined(&passage.text.en), position)).collect(),
             related: related.collect(),
             stop_words: phrases(STOP_WORDS),
             is_stop_token: Vec::new(),
@@ -74,11 +74,11 @@ impl Index {
     }
 
     fn add(&mut self, passage: Passage) {
-        let (place, mut sequence) = (self.passages.len(), Vec::new());
-        self.append(&passage.text.en, place, &mut sequence);
+        let (position, mut sequence) = (self.passages.len(), Vec::new());
+        self.append(&passage.text.en, position, &mut sequence);
         if passage.text.zh != passage.text.en {
             sequence.push(UNKNOWN);
-            self.append(&passage.text.zh, place, &mut sequence);
+            self.append(&passage.text.zh, position, &mut sequence);
         }
         self.sequences.push(sequence);
         self.passages.push(passage);

@@ -25,7 +25,7 @@ pub struct Lookup {
     index: Index,
 }
 
-/// What a search found.
+/// The results of a search.
 pub struct Results<'a> {
     pub coverage: Coverage,
     /// The scenarios that match every word, best first.

@@ -91,16 +91,16 @@ pub struct Passage {
 /// All passages; `scenarios` are those of the catalogue.
 pub fn passages(catalogue: Catalogue, scenarios: &[Listed]) -> Vec<Passage> {
     let mut passages = Passages { scenarios, all: Vec::new() };
-    for (place, Listed { entry, .. }) in scenarios.iter().enumerate() {
-        passages.add(Field::Question, entry.question.clone(), vec![(place, 10)]);
-        passages.add(Field::Answer, entry.answer.clone(), vec![(place, 6)]);
-        passages.add(Field::Id, Text::same(entry.id), vec![(place, 7)]);
+    for (position, Listed { entry, .. }) in scenarios.iter().enumerate() {
+        passages.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
+        passages.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
+        passages.add(Field::Id, Text::same(entry.id), vec![(position, 7)]);
     }
     for protocol in catalogue.protocols() {
         passages.add_protocol(protocol);
     }
     for topic in topics() {
-        let named: Vec<_> = topic.scenarios.iter().filter_map(|id| Some((passages.place(id)?, 6))).collect();
+        let named: Vec<_> = topic.scenarios.iter().filter_map(|id| Some((passages.index_of(id)?, 6))).collect();
         for word in topic.words {
             passages.add(Field::Keyword, Text::same(word), named.clone());
         }
@@ -108,8 +108,8 @@ pub fn passages(catalogue: Catalogue, scenarios: &[Listed]) -> Vec<Passage> {
     let chapters: Vec<_> = numbered().filter_map(|(_, subject)| Some((subject.chapter()?, subject))).collect();
     for Paragraph { chapter, scenario, en, zh } in PARAGRAPHS {
         let subject = chapters.iter().find(|(id, _)| id == chapter);
-        if let (Some((_, subject)), Some(place)) = (subject, passages.place(scenario)) {
-            passages.add(Field::Chapter(subject), Text::new(en, zh), vec![(place, 5)]);
+        if let (Some((_, subject)), Some(position)) = (subject, passages.index_of(scenario)) {
+            passages.add(Field::Chapter(subject), Text::new(en, zh), vec![(position, 5)]);
         }
     }
     passages.all
@@ -128,7 +128,7 @@ impl Passages<'_> {
     }
 
     /// The index of a scenario, or of a protocol's first one.
-    fn place(&self, id: &str) -> Option<usize> {
+    fn index_of(&self, id: &str) -> Option<usize> {
         let scenario = self.scenarios.iter().position(|listed| listed.entry.id == id);
         scenario.or_else(|| self.scenarios.iter().position(|listed| listed.protocol.id() == id))
     }
@@ -137,10 +137,10 @@ impl Passages<'_> {
         let own: Vec<(usize, Listed)> =
             self.scenarios.iter().copied().enumerate().filter(|(_, it)| it.protocol.id() == protocol.id()).collect();
         let Some(&(first, _)) = own.first() else { return };
-        let those = |weight: u32, applies: &dyn Fn(&Listed) -> bool| -> Vec<(usize, u32)> {
-            own.iter().filter(|(_, listed)| applies(listed)).map(|(place, _)| (*place, weight)).collect()
+        let weighted = |weight: u32, applies: &dyn Fn(&Listed) -> bool| -> Vec<(usize, u32)> {
+            own.iter().filter(|(_, listed)| applies(listed)).map(|(position, _)| (*position, weight)).collect()
         };
-        self.add(Field::Protocol, protocol.name(), those(8, &|_| true));
+        self.add(Field::Protocol, protocol.name(), weighted(8, &|_| true));
         self.add(Field::Description, protocol.summary(), vec![(first, 4)]);
         for term in protocol.terms() {
             self.add(Field::Description, explained(&term.label, &term.gloss), vec![(first, 2)]);
@@ -149,25 +149,25 @@ impl Passages<'_> {
             self.add(Field::NotModelled, text.clone(), vec![(first, INHERITED)]);
         }
         for property in protocol.properties() {
-            self.add(Field::Property, property.title.clone(), those(4, &|it| it.entry.about == property.id));
+            self.add(Field::Property, property.title.clone(), weighted(4, &|it| it.entry.about == property.id));
         }
         for fault in protocol.interventions() {
             let has_key = |written: &&str| written.split([':', '.']).any(|part| part == fault.key);
             let injects = |it: &Listed| it.entry.faults.iter().any(has_key);
-            self.add(Field::Fault, explained(&fault.name, &fault.help), those(4, &injects));
+            self.add(Field::Fault, explained(&fault.name, &fault.help), weighted(4, &injects));
         }
         for parameter in protocol.parameters() {
             let Parameter { key, name, help, source, kind } = parameter;
             let value = |it: &Listed| it.entry.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
             let text = say!("{name} ({key}): {source}. {help}", "{}（{key}）：{}。{}", name.zh, source.zh, help.zh);
-            let scenarios = [those(3, &|it| value(it).is_some()), those(INHERITED, &|it| value(it).is_none())];
+            let scenarios = [weighted(3, &|it| value(it).is_some()), weighted(INHERITED, &|it| value(it).is_none())];
             self.add(Field::Setting, text, scenarios.concat());
             let ParameterKind::Choice(choices) = kind else { continue };
             for choice in *choices {
                 let text = explained(name, &choice.name);
-                let choosing = those(5, &|it| value(it) == Some(choice.key));
+                let choosing = weighted(5, &|it| value(it) == Some(choice.key));
                 if choosing.is_empty() {
-                    self.add(Field::Setting, text, those(INHERITED, &|it| value(it).is_none()));
+                    self.add(Field::Setting, text, weighted(INHERITED, &|it| value(it).is_none()));
                 } else {
                     self.add(Field::Choice, text, choosing);
                 }

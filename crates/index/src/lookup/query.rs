@@ -5,7 +5,7 @@ use super::tokens::{HAN, joined, stem, tokenize};
 use super::vocabulary::PARTICLES;
 use std::ops::Range;
 
-/// A longer query is truncated: nobody types one, but a paste may hold anything.
+/// A longer query is truncated: pasted text can be of any length.
 const CHARACTERS_MAX: usize = 200;
 /// Shorter words have too many neighbours to correct their spelling.
 const MISSPELT_MIN: usize = 5;
@@ -66,17 +66,17 @@ impl Query {
 
     /// The terms for which `test` is true.
     pub fn select(&self, test: impl Fn(&Term) -> bool) -> Terms {
-        self.terms.iter().enumerate().filter(|(_, term)| test(term)).map(|(place, _)| 1 << place).sum()
+        self.terms.iter().enumerate().filter(|(_, term)| test(term)).map(|(position, _)| 1 << position).sum()
     }
 
     /// For each token of a sequence, the terms that it is part of.
     pub fn locate(&self, sequence: &[Token]) -> Vec<Terms> {
         let mut located = vec![0; sequence.len()];
-        for (place, term) in self.terms.iter().enumerate() {
+        for (position, term) in self.terms.iter().enumerate() {
             for form in term.forms.iter().chain(&term.synonyms) {
                 for (start, token) in sequence.iter().enumerate() {
                     if *token == form[0] && sequence[start..].starts_with(form) {
-                        located[start..start + form.len()].iter_mut().for_each(|terms| *terms |= 1 << place);
+                        located[start..start + form.len()].iter_mut().for_each(|terms| *terms |= 1 << position);
                     }
                 }
             }

@@ -1,4 +1,4 @@
-//! Scores the scenarios for a query, and tells matches from scenarios that are only related.
+//! Scores the scenarios for a query, and separates matches from related scenarios.
 
 use super::index::Index;
 use super::passages::{Field, INHERITED};
@@ -13,12 +13,12 @@ const FILLED_TO: usize = 5;
 const PARTIAL_MIN: u32 = 40;
 /// The rarity of a word that at most one passage in 128 has.
 const RARE: u32 = 8;
-/// How many scenarios a setting leads to that none of them changes.
+/// The most results for a setting that no scenario overrides.
 const INHERITING_MAX: usize = 3;
-/// What a keyword that is the whole query adds for its topic's first scenario. A match in a question is worth 40.
+/// The bonus for a topic's first scenario when a keyword is the whole query. A match in a question is worth 40.
 const KEYWORD_BONUS: u32 = 300;
 
-/// What a passage has of the query.
+/// How a passage matches the query.
 #[derive(Clone, Copy, Default)]
 struct Evidence {
     terms: Terms,
@@ -189,7 +189,7 @@ impl<'a> Ranker<'a> {
         passages.filter_map(|(place, passage)| Some(self.hit(passage.scenarios.first()?.0, vec![place]))).collect()
     }
 
-    /// The scenarios that have enough of the query, best first.
+    /// The scenarios that match enough of the query, best first.
     fn candidates(&self) -> Vec<Candidate> {
         let mut links = vec![Vec::new(); self.index.scenarios.len()];
         for (place, passage) in self.index.passages.iter().enumerate() {
@@ -228,7 +228,7 @@ impl<'a> Ranker<'a> {
         let own = usable.iter().fold(0, |terms, link| terms | evidence(link).terms);
         let name = usable.iter().find(|link| matches!(self.field(link.passage), Field::Protocol));
         let beyond_name = self.required & !name.map_or(0, |link| evidence(link).terms);
-        // Some setting or other has almost any common word, so a single one proves nothing.
+        // Almost any common word occurs in some setting, so a single one is not a match.
         others.retain(|link| {
             let terms = evidence(link).terms & self.required;
             !matches!(self.field(link.passage), Field::Setting | Field::Description)
@@ -280,13 +280,13 @@ impl<'a> Ranker<'a> {
     fn reasons(&self, links: &[Link]) -> Vec<Link> {
         let (mut reasons, mut unexplained) = (Vec::new(), Terms::MAX);
         loop {
-            let merit = |link: &&Link| {
+            let relevance = |link: &&Link| {
                 let Evidence { terms, is_phrase, .. } = self.evidence[link.passage];
                 let is_prose = !matches!(self.field(link.passage), Field::Keyword | Field::Id);
                 (self.weigh(terms & unexplained & self.required), is_phrase, is_prose, link.weight)
             };
             let useful = links.iter().filter(|link| self.evidence[link.passage].terms & unexplained != 0);
-            let Some(best) = useful.max_by_key(merit) else { return reasons };
+            let Some(best) = useful.max_by_key(relevance) else { return reasons };
             reasons.push(*best);
             unexplained &= self.required & !self.evidence[best.passage].terms;
         }

@@ -32,22 +32,22 @@ impl Search {
 }
 
 /// The result in one sentence.
-pub(super) fn sentence(standing: Standing, walks: u64, is_nothing: bool) -> Text {
+pub(super) fn sentence(standing: Standing, walks: u64, found_none: bool) -> Text {
     let (walks, counted) = (grouped(walks), counted(walks, "random walk"));
-    match (standing, is_nothing) {
+    match (standing, found_none) {
         (Standing::Searching, _) => {
             say!("Searching: {counted} so far", "正在搜索：已随机游走 {walks} 次")
         }
         (Standing::Found, _) => say!("Found in {counted}", "随机游走 {walks} 次后找到"),
-        (_, is_nothing) => {
-            let (what, what_zh) = if is_nothing {
+        (_, found_none) => {
+            let (result, result_zh) = if found_none {
                 ("No violation", "未发现违反")
             } else {
                 ("No further violation", "未发现其他违反")
             };
             say!(
-                "{what} in {counted}; not a proof for other runs",
-                "随机游走 {walks} 次，{what_zh}；对其他运行不作保证"
+                "{result} in {counted}; not a proof for other runs",
+                "随机游走 {walks} 次，{result_zh}；对其他运行不作保证"
             )
         }
     }

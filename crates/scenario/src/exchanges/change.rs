@@ -10,7 +10,7 @@ enum Mutation {
     Remove,
     Replace,
     Insert,
-    /// A few steps come sooner or later.
+    /// Moves a few steps earlier or later.
     Move,
     /// Two nodes swap roles, for a few steps or to the end.
     Swap,
@@ -51,28 +51,28 @@ pub(super) fn replay_mutated(walk: &mut Walk, steps: &[Step], context: &Context,
             Extend => steps[place].extent = draws.among("extent", &[Extent::Begun, Extent::Durable, Extent::Answered]),
         }
     }
-    // A change may leave the run one step short of its end.
+    // A mutation may leave the run one step short of its end.
     gaps.push(steps.len());
     gaps.sort_unstable();
-    let mut followed = 0;
+    let mut replayed = 0;
     for (number, gap) in (last + 1..).zip(gaps) {
         let gap = gap.min(steps.len());
-        walk.follow(&steps[followed..gap]);
-        followed = gap;
+        walk.follow(&steps[replayed..gap]);
+        replayed = gap;
         take_any(walk, number, context, draws);
     }
 }
 
-/// Takes any step that can be taken.
+/// Takes a random enabled step.
 fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) {
-    if walk.breaks() {
+    if walk.has_violation() {
         return;
     }
     let mut causes: Vec<Cause> = match draws.place("kind of step", 10) {
         0 => vec![Cause::LosesPower(draws.among("whose power", &context.nodes))],
         1 if !context.requests.is_empty() => {
             let request = draws.among("request", &context.requests);
-            draws.asking(request, &context.nodes)
+            draws.request_causes(request, &context.nodes)
         }
         2..5 => timers(walk).into_iter().map(|(_, timer)| timer).collect(),
         _ => walk.in_flight().filter_map(|message| walk.arrival(message)).collect(),
@@ -86,12 +86,12 @@ fn take_any(walk: &mut Walk, number: u32, context: &Context, draws: &mut Draws) 
 /// Merges the response at this index into the step of its request.
 pub(super) fn merge_response(steps: &mut Vec<Step>, place: usize) {
     let Some(&Step { number, cause: Cause::Arrives { by, name }, .. }) = steps.get(place) else { return };
-    let asks = |step: &&mut Step| {
-        let is_question = matches!(step.cause, Cause::Arrives { name: question, .. } if question.from == name.to);
-        is_question && step.number == by && step.extent != Extent::Answered
+    let is_open_request = |step: &&mut Step| {
+        let is_request = matches!(step.cause, Cause::Arrives { name: request, .. } if request.from == name.to);
+        is_request && step.number == by && step.extent != Extent::Answered
     };
-    let Some(question) = steps.iter_mut().find(asks) else { return };
-    question.extent = Extent::Answered;
+    let Some(request) = steps.iter_mut().find(is_open_request) else { return };
+    request.extent = Extent::Answered;
     steps.remove(place);
     for step in steps {
         match &mut step.cause {

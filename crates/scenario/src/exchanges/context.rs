@@ -27,7 +27,7 @@ impl Context {
         Context { topology, seed: scenario.seed, nodes, requests: requests(scenario) }
     }
 
-    /// Where every walk begins.
+    /// A walk in the initial state.
     pub fn start(&self, properties: &[&'static Property]) -> Walk {
         Walk::new(&self.topology, self.seed, properties)
     }
@@ -44,12 +44,13 @@ pub(super) fn mistakes(scenario: &Scenario) -> impl Iterator<Item = (&'static st
 /// slot just as a client command does, and would look like part of the mistake.
 fn requests(scenario: &Scenario) -> Vec<&'static Intervention> {
     let protocol = scenario.protocol;
-    let shows = |entry: &&Entry| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
-    let shown = protocol.entries().iter().filter(shows).map(|entry| Listed { protocol, entry }.scenario());
-    let shown: Vec<Scenario> = shown.collect();
+    let demonstrates =
+        |entry: &&Entry| mistakes(scenario).any(|(key, choice)| entry.parameters.contains(&(key, choice.key)));
+    let examples = protocol.entries().iter().filter(demonstrates).map(|entry| Listed { protocol, entry }.scenario());
+    let examples: Vec<Scenario> = examples.collect();
     let is_offered = |request: &&Intervention| {
-        let asks = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if *key == request.key);
-        let is_wanted = shown.is_empty() || shown.iter().any(|scenario| scenario.faults.iter().any(asks));
+        let uses_request = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if *key == request.key);
+        let is_wanted = examples.is_empty() || examples.iter().any(|scenario| scenario.faults.iter().any(uses_request));
         is_wanted && protocol.requests().contains(&request.key)
     };
     protocol.interventions().iter().filter(is_offered).collect()
@@ -94,14 +95,14 @@ impl Draws {
     }
 
     /// The same request for every node, starting at a random one. The first that accepts it executes it.
-    pub fn asking(&mut self, request: &Intervention, nodes: &[NodeId]) -> Vec<Cause> {
+    pub fn request_causes(&mut self, request: &Intervention, nodes: &[NodeId]) -> Vec<Cause> {
         let first = self.place("who is asked", nodes.len());
         let arguments = request.arguments.iter().map(|argument| {
             let choices = argument.maximum - argument.minimum + 1;
             argument.minimum + self.place("argument", choices as usize) as u32
         });
         let arguments: Vec<u32> = arguments.collect();
-        let ask = |node: &NodeId| Cause::Requested { node: *node, key: request.key, arguments: arguments.clone() };
-        nodes[first..].iter().chain(&nodes[..first]).map(ask).collect()
+        let cause_at = |node: &NodeId| Cause::Requested { node: *node, key: request.key, arguments: arguments.clone() };
+        nodes[first..].iter().chain(&nodes[..first]).map(cause_at).collect()
     }
 }

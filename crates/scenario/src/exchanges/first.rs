@@ -17,7 +17,7 @@ const WALKS_FOR_MISTAKE: u64 = 11_000;
 const WALKS_OTHERWISE: u64 = 200;
 
 pub struct Exploring {
-    /// None where walks are not asked for, do not suit, or have found nothing.
+    /// `None` if walks are disabled, do not apply, or found no violation.
     walks: Option<Search>,
     faults: fault_search::Search,
 }
@@ -65,12 +65,12 @@ fn walks_for(
     aim: Aim,
     share: Share,
 ) -> Option<Search> {
-    let is_untouched = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
+    let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
     let is_checked =
         |id| scenario.property(id).is_ok_and(|it| scenario.protocol.holds_without_timing(&scenario.values, it));
     let has_mistake = mistakes(scenario).any(|(_, mistake)| mistake.breaks.is_some_and(is_checked));
     let (scenario, properties) = (scenario.clone(), properties.to_vec());
     let ask = Ask { scenario, properties, aim, steps_max: u64::MAX, share }.judged();
-    let suits = is_untouched && !ask.properties.is_empty();
-    suits.then(|| Search::new(ask).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
+    let applies = is_initial && !ask.properties.is_empty();
+    applies.then(|| Search::new(ask).up_to_walk(if has_mistake { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE }))
 }

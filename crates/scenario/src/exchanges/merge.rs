@@ -9,18 +9,18 @@ impl Exploring {
     /// so the result equals a single worker's.
     pub fn together(parts: &[(&Account, bool)], ask: &Ask) -> (Account, bool) {
         let breaks = first_counterexamples(parts, ask.aim);
-        let is_enough = ask.aim == Aim::First && breaks.iter().any(|(_, found)| found.is_new());
+        let can_stop = ask.aim == Aim::First && breaks.iter().any(|(_, found)| found.is_new());
         let is_past = |at: (u8, u64)| parts.iter().all(|(part, done)| *done || part.at > at);
         let is_found =
-            (is_enough || breaks.len() == ask.properties.len()) && breaks.last().is_some_and(|(at, _)| is_past(*at));
+            (can_stop || breaks.len() == ask.properties.len()) && breaks.last().is_some_and(|(at, _)| is_past(*at));
         let is_over = is_found || parts.iter().all(|(_, done)| *done);
-        let given_up = parts.iter().map(|(part, _)| part.standing);
-        let given_up =
-            given_up.filter(|standing| matches!(standing, Standing::OutOfRuns | Standing::OutOfMemory)).min();
-        let standing = match (is_over, is_found, given_up) {
+        let limit_reached = parts.iter().map(|(part, _)| part.standing);
+        let limit_reached =
+            limit_reached.filter(|standing| matches!(standing, Standing::OutOfRuns | Standing::OutOfMemory)).min();
+        let standing = match (is_over, is_found, limit_reached) {
             (false, ..) => Standing::Searching,
             (_, true, _) => Standing::Found,
-            (_, _, Some(given_up)) => given_up,
+            (_, _, Some(limit_reached)) => limit_reached,
             _ => Standing::Covered,
         };
         // Report on the walks while any worker is still walking, or if they found the counterexample.
@@ -51,12 +51,12 @@ impl Exploring {
         };
         let (found_at, breaks): (Vec<_>, Vec<Break>) =
             breaks.into_iter().map(|(at, found)| (at, found.clone())).unzip();
-        let is_nothing = breaks.is_empty();
+        let found_none = breaks.is_empty();
         let mut account = Account { found_at, ..Account::new(&progress, ask, breaks) };
         account.trying =
             reported.iter().map(|part| part.trying.clone()).find(|trying| !trying.is_empty()).unwrap_or_default();
         if walks {
-            account.sentence = sentence(standing, progress.runs, is_nothing);
+            account.sentence = sentence(standing, progress.runs, found_none);
         }
         (account, is_over)
     }
@@ -70,8 +70,8 @@ fn first_counterexamples<'a>(parts: &[(&'a Account, bool)], aim: Aim) -> Vec<((u
     let mut breaks: Vec<((u8, u64), &Break)> = Vec::new();
     for one in found {
         let is_known = breaks.iter().any(|(_, other)| other.property == one.1.property);
-        let is_enough = aim == Aim::First && breaks.iter().any(|(_, other)| other.is_new());
-        if !is_known && !is_enough {
+        let can_stop = aim == Aim::First && breaks.iter().any(|(_, other)| other.is_new());
+        if !is_known && !can_stop {
             breaks.push(one);
         }
     }

@@ -111,12 +111,12 @@ impl Search {
         &self.found
     }
 
-    /// How many walks it has taken.
+    /// The number of walks so far.
     pub fn walks(&self) -> u64 {
         self.walks
     }
 
-    /// How many events its walks had so far.
+    /// The total number of events in its walks.
     pub fn steps(&self) -> u64 {
         self.steps
     }
@@ -133,10 +133,10 @@ impl Search {
                 Aim::First => !self.found.is_empty(),
                 Aim::Each => self.open.is_empty(),
             };
-            let is_used_up = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
+            let is_exhausted = self.steps >= self.ask.steps_max || self.last >= self.walks_max;
             if is_met {
                 self.standing = Standing::Found;
-            } else if is_used_up && self.shrinker.is_none() {
+            } else if is_exhausted && self.shrinker.is_none() {
                 self.standing = Standing::OutOfRuns;
             }
         }
@@ -153,7 +153,7 @@ impl Search {
         let walk = walker::walk_on(self.context.start(&self.open), &self.context, draws.branch(), u32::MAX);
         self.exchanges += walk.steps.last().map_or(0, |step| step.exchange.into());
         self.steps += walk.events();
-        if let Some(property) = walk.broken.first().map(|place| self.open[*place]) {
+        if let Some(property) = walk.violated.first().map(|index| self.open[*index]) {
             let shrinker = Shrinker::new(walk, property, draws, &self.context);
             self.steps += shrinker.events;
             self.shrinker = Some(shrinker);

@@ -19,17 +19,17 @@ const SLACK: u32 = 12;
 pub(super) struct Shrinker {
     pub property: &'static Property,
     draws: Draws,
-    /// The run that is being changed, and its weight.
+    /// The current run and its weight.
     steps: Vec<Step>,
     weight: u32,
     /// The shortest so far.
     pub best: Walk,
-    /// Events in all runs so far, and until the length of the shortest was reached.
+    /// The total number of events so far, and that total at the last improvement.
     pub events: u64,
     improved_at: u64,
 }
 
-/// Steps that do not count weigh a little, so that they do not pile up.
+/// Steps excluded from the length still have a small weight, so that they do not accumulate.
 fn weight(walk: &Walk) -> u32 {
     3 * walk.length + walk.steps.len() as u32
 }
@@ -47,7 +47,7 @@ impl Shrinker {
         self.events >= EVENTS_MAX || self.events - self.improved_at >= STALL_EVENTS * u64::from(self.best.length).pow(2)
     }
 
-    /// Tries one change, and says whether it was the last.
+    /// Tries one mutation. Returns whether shrinking is done.
     pub fn go_on(&mut self, context: &Context) -> bool {
         let mut walk = context.start(&[self.property]);
         if self.draws.chance("walks anew", 30) {
@@ -68,14 +68,14 @@ impl Shrinker {
         weight(&self.best) + SLACK
     }
 
-    /// Keeps the first steps, or none, and walks on at random.
+    /// Keeps a random prefix, possibly empty, and continues at random.
     fn restart_walk(&mut self, mut walk: Walk, context: &Context) {
         if !self.draws.chance("from the start", 15) {
             walk.follow(&self.steps[..self.draws.place("kept", self.steps.len().max(1))]);
         }
         let walk = walk_on(walk, context, self.draws.branch(), 2 * self.best.length);
         self.events += walk.events();
-        if walk.breaks() {
+        if walk.has_violation() {
             let before = (std::mem::take(&mut self.steps), self.weight);
             (self.weight, self.steps) = (weight(&walk), walk.steps);
             self.trim(context);
@@ -89,9 +89,9 @@ impl Shrinker {
     fn finish(&mut self, context: &Context) {
         (self.steps, self.weight) = (self.best.steps.clone(), weight(&self.best));
         self.trim(context);
-        for place in 0..self.steps.len() {
-            self.try_with(context, |steps| change::drop_response(steps, place));
-            while self.try_with(context, |steps| change::lower_argument(steps, place, context)) {}
+        for index in 0..self.steps.len() {
+            self.try_with(context, |steps| change::drop_response(steps, index));
+            while self.try_with(context, |steps| change::lower_argument(steps, index, context)) {}
         }
     }
 
@@ -107,8 +107,8 @@ impl Shrinker {
             for number in self.steps.iter().rev().map(|step| step.number).collect::<Vec<_>>() {
                 self.try_with(context, |steps| steps.retain(|step| step.number != number));
             }
-            for place in (0..self.steps.len()).rev() {
-                self.try_with(context, |steps| change::merge_response(steps, place));
+            for index in (0..self.steps.len()).rev() {
+                self.try_with(context, |steps| change::merge_response(steps, index));
             }
             if self.weight == before {
                 return;
@@ -116,7 +116,7 @@ impl Shrinker {
         }
     }
 
-    /// Says whether the change is kept.
+    /// Returns whether the change is kept.
     fn try_with(&mut self, context: &Context, change: impl FnOnce(&mut Vec<Step>)) -> bool {
         let mut steps = self.steps.clone();
         change(&mut steps);
@@ -130,7 +130,7 @@ impl Shrinker {
 
     fn consider(&mut self, walk: Walk, weight_max: u32) -> bool {
         self.events += walk.events();
-        if !walk.breaks() || weight(&walk) > weight_max {
+        if !walk.has_violation() || weight(&walk) > weight_max {
             return false;
         }
         (self.steps, self.weight) = (walk.steps.clone(), weight(&walk));

@@ -34,14 +34,14 @@ pub(super) enum Cause {
 pub(super) enum Extent {
     /// The node still waits for its disk.
     Begun,
-    /// What it has written is durable.
+    /// Its writes are durable.
     Durable,
     /// The requester has also received the response.
     Answered,
 }
 
 impl Cause {
-    /// Where it happens.
+    /// The node at which the event occurs.
     pub fn node(&self) -> NodeId {
         match *self {
             Cause::Requested { node, .. } | Cause::Fires { node, .. } => node,

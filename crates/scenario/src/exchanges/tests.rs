@@ -15,8 +15,8 @@ use length::length;
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];
 
-/// A mistake's key with its parameter's, unless that is `mistake`; the steps of the shortest run that an exhaustive search of a
-/// model has found; and how many more are allowed here.
+/// A mistake's key (prefixed by its parameter, unless that is `mistake`), the length of its shortest counterexample in
+/// an exhaustively checked model, and the extra steps allowed here.
 type Shortest = (&'static str, usize, usize);
 
 /// In the model any proposal may use any promise and have any value. Here a promise goes to one proposer, which has one value
@@ -47,8 +47,9 @@ const MULTI_PAXOS: &[Shortest] = &[
     ("old-number-kept", 9, 0),
 ];
 
-/// In the model a new leader sends an entry at once. Here it first asks where the logs are equal, which is one exchange more for
-/// each follower that gets an entry. The scenarios of reads and of `change=at-once` have pre-votes too: one more for each election.
+/// In the model a new leader sends an entry immediately. Here it first probes for the matching index, which adds one
+/// exchange per follower that gets an entry. The read and `change=at-once` scenarios also use PreVote, which adds one
+/// per election.
 const RAFT: &[Shortest] = &[
     ("votes-twice", 4, 0),
     ("vote-not-on-disk", 5, 0),
@@ -74,13 +75,13 @@ const RAFT: &[Shortest] = &[
     ("own-entry-first=off", 12, 1),
 ];
 
-/// It takes five servers and 21 steps, and no walk comes to it.
+/// This mistake needs five servers and 21 steps, which no walk reaches.
 const RECORDED: &str = "old-answers-counted";
 
-/// How many steps a protocol without a mistake must stand in each of its settings.
+/// The step budget for checking the correct protocol in each configuration.
 const CORRECT_STEPS: u64 = 10_000;
 
-/// A mistake that walks can look for, and the question that the page asks.
+/// A mistake that walks can find, and the page's search request for it.
 struct Case {
     name: String,
     parameter: &'static Parameter,
@@ -106,13 +107,13 @@ fn link(text: &str) -> Link {
     Link::read(text, KNOWN).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()))
 }
 
-/// What the button beside a run asks.
-fn pressed(text: &str) -> Question {
+/// The default search request for a link.
+fn default_request(text: &str) -> Question {
     Question { walks_first: true, ..Question::of(&link(text)) }
 }
 
-/// What a share of the walks comes to; none if the search for faults begins at once.
-fn walked(question: &Question, share: Share) -> Option<Account> {
+/// The report of one worker's walks; `None` if walks do not apply.
+fn run_walks(question: &Question, share: Share) -> Option<Account> {
     let ask = question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let mut walks = first::walks(&ask, share).filter(|_| question.walks_first)?;
     walks.go_on(u64::MAX);
@@ -122,16 +123,16 @@ fn walked(question: &Question, share: Share) -> Option<Account> {
 fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
     let mut too_long = Vec::new();
     for Case { name, question, .. } in cases(protocol).filter(|case| case.name != RECORDED) {
-        let account = walked(&question, Share::WHOLE).expect("walks");
+        let account = run_walks(&question, Share::WHOLE).expect("walks");
         let [found] = &account.breaks[..] else { panic!("{name}: {}", account.sentence) };
         assert!(account.steps <= STEPS_MAX, "{name}: {} steps", account.steps);
         let Link { scenario, digest, .. } = link(&found.link);
         assert_eq!(question.properties, [found.property.as_str()], "{name}");
-        let is_about_members = question.link.contains("servers=");
-        assert!(is_about_members || !found.link.contains(":members"), "{name}: {}", found.link);
+        let changes_membership = question.link.contains("servers=");
+        assert!(changes_membership || !found.link.contains(":members"), "{name}: {}", found.link);
         let steps = length(&scenario);
         println!("{protocol} {name}: {steps} steps long, after {} steps of the search", account.steps);
-        if shortest.iter().any(|(other, published, more)| *other == name && steps > published + more) {
+        if shortest.iter().any(|(other, published, slack)| *other == name && steps > published + slack) {
             too_long.push(format!("{name}, {steps} steps: {}", found.link));
         }
         let run = Run::of(scenario);
@@ -142,12 +143,12 @@ fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
     assert!(too_long.is_empty(), "{too_long:#?}");
     let names: Vec<String> = cases(protocol).map(|case| case.name).collect();
     for (name, ..) in shortest {
-        assert!(names.iter().any(|other| other == name), "{name} is no mistake of {protocol}");
+        assert!(names.iter().any(|other| other == name), "{name} is not a mistake of {protocol}");
     }
 }
 
 #[test]
-fn a_recorded_run_says_when_it_takes_five_servers() {
+fn a_recorded_run_states_that_it_needs_five_servers() {
     for Case { name, parameter, mistake, scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
         let (words, _) = Question::recorded(KNOWN, scenario.protocol, parameter, mistake).expect("a scenario");
         assert_eq!(words.en.contains("five servers"), name == RECORDED, "{name}");
@@ -155,20 +156,20 @@ fn a_recorded_run_says_when_it_takes_five_servers() {
 }
 
 #[test]
-fn the_button_beside_a_run_begins_with_walks_where_they_suit() {
-    let account = walked(&pressed("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
+fn a_search_starts_with_random_walks_where_they_apply() {
+    let account = run_walks(&default_request("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
     assert_eq!(account.standing, Standing::Found);
-    let account = walked(&pressed("1/raft"), Share::WHOLE).expect("walks");
+    let account = run_walks(&default_request("1/raft"), Share::WHOLE).expect("walks");
     assert!(account.breaks.is_empty() && account.steps < STEPS_MAX / 50, "{} steps", account.steps);
     for text in ["1/raft?mistake=length-only&t=200ms", "1/raft?mistake=length-only&crash=s1@200ms", "1/2pc"] {
-        assert_eq!(walked(&pressed(text), Share::WHOLE), None, "{text}");
+        assert_eq!(run_walks(&default_request(text), Share::WHOLE), None, "{text}");
     }
 }
 
 #[test]
 fn any_number_of_workers_takes_the_same_walks() {
     let total = |workers| {
-        let parts = Share::among(workers).filter_map(|share| walked(&pressed("1/paxos"), share));
+        let parts = Share::among(workers).filter_map(|share| run_walks(&default_request("1/paxos"), share));
         parts.fold((0, 0), |(walks, steps), part| (walks + part.runs, steps + part.steps))
     };
     assert_eq!([total(2), total(7)], [total(1); 2]);
@@ -179,7 +180,7 @@ fn any_number_of_workers_finds_the_same_short_run() {
     let Case { question, .. } = cases("raft").find(|case| case.name == "cuts-always").expect("a mistake");
     let ask = question.ask(KNOWN).expect("a question");
     let breaks = |workers| {
-        let parts: Vec<Account> = Share::among(workers).filter_map(|share| walked(&question, share)).collect();
+        let parts: Vec<Account> = Share::among(workers).filter_map(|share| run_walks(&question, share)).collect();
         let parts: Vec<(&Account, bool)> = parts.iter().map(|part| (part, true)).collect();
         Exploring::together(&parts, &ask).0.breaks
     };
@@ -212,8 +213,8 @@ mod full {
             let ask = Ask { scenario, properties, aim: Aim::First, steps_max: CORRECT_STEPS, share: Share::WHOLE };
             let mut search = Search::new(ask.judged());
             search.go_on(u64::MAX);
-            let accused = search.found().first().map(|found| found.link().to_string());
-            assert_eq!(accused, None, "{name} put right");
+            let counterexample = search.found().first().map(|found| found.link().to_string());
+            assert_eq!(counterexample, None, "{name} switched off");
         }
     }
 }

@@ -14,7 +14,7 @@ use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_sim::world::{Action, World};
 use std::ops::Range;
 
-/// Where a message comes from.
+/// The origin of a message.
 #[derive(Clone, Copy)]
 struct Origin {
     /// The number of the step that sent it.
@@ -25,13 +25,13 @@ struct Origin {
 
 pub(super) struct Walk {
     pub world: World,
-    /// How long each action takes in an order.
+    /// Maps actions to instants, `pace` apart.
     schedule: Schedule,
     pace: Span,
     record: Record,
     watch: Watch,
-    /// The properties that were violated, by their places among those that are watched.
-    pub broken: Vec<usize>,
+    /// The indices of the violated properties.
+    pub violated: Vec<usize>,
     pub steps: Vec<Step>,
     /// The number of steps that count: a timeout that writes to disk, an operation, a power loss, a request with its
     /// response, a late response. A timer that only sends belongs to its request, an fsync to its write, and a client's
@@ -41,7 +41,7 @@ pub(super) struct Walk {
     origins: Vec<Origin>,
     /// The interleaving so far, as links name it.
     pub order: Vec<Ordered>,
-    /// How many of those are actions, and how many instants were used since the last.
+    /// The number of actions in `order`, and of instants used by faults since the last action.
     actions: usize,
     in_gap: u64,
 }
@@ -54,7 +54,7 @@ impl Walk {
             pace: pace(topology),
             record: Record::default(),
             watch: Watch::new(properties),
-            broken: Vec::new(),
+            violated: Vec::new(),
             steps: Vec::new(),
             length: 0,
             origins: Vec::new(),
@@ -67,31 +67,31 @@ impl Walk {
         walk
     }
 
-    pub fn breaks(&self) -> bool {
-        !self.broken.is_empty()
+    pub fn has_violation(&self) -> bool {
+        !self.violated.is_empty()
     }
 
-    /// How many events it took, and at least one: even a walk in which nothing can happen takes its turn.
+    /// The number of events; at least 1, so that an empty walk still uses up budget.
     pub fn events(&self) -> u64 {
         self.order.len().max(1) as u64
     }
 
-    /// Takes these steps, without those that cannot happen, until a property is violated.
+    /// Replays these steps, skipping disabled ones, until a property is violated.
     pub fn follow(&mut self, steps: &[Step]) {
         for step in steps {
             self.take(step.clone());
         }
     }
 
-    /// Takes a step, if it can be taken and nothing is violated yet. Gives the messages that leave.
+    /// Takes a step if it is enabled and no property is violated yet. Returns the messages sent.
     pub fn take(&mut self, mut step: Step) -> Option<Range<MessageIndex>> {
         let first = self.record.messages();
-        if self.breaks() {
+        if self.has_violation() {
             return None;
         }
         let mut requester = None;
         let has_happened = match &mut step.cause {
-            Cause::Requested { node, key, arguments } => self.ask(*node, key, arguments),
+            Cause::Requested { node, key, arguments } => self.request(*node, key, arguments),
             Cause::Fires { node, kind, subject } => self.act(Action::Fire { node: *node, kind, subject: *subject }),
             Cause::Syncs(node) => self.act(Action::Sync(*node)),
             Cause::LosesPower(node) => self.lose_power(*node),
@@ -119,7 +119,9 @@ impl Walk {
             step.extent = step.extent.max(Extent::Durable);
         }
         self.note_origins(step.number, requester);
-        if step.extent == Extent::Answered && !requester.is_some_and(|requester| self.answer(requester, first)) {
+        if step.extent == Extent::Answered
+            && !requester.is_some_and(|requester| self.deliver_response(requester, first))
+        {
             step.extent = Extent::Durable;
         }
         self.note_origins(step.number, None);
@@ -145,16 +147,16 @@ impl Walk {
     /// The closest in-flight match between the same two nodes: same kind or same sending step, preferably both, then
     /// the newest.
     fn closest_match(&self, by: u32, name: MessageName) -> Option<MessageIndex> {
-        let likeness = |message: MessageIndex| {
+        let similarity = |message: MessageIndex| {
             let other = Some(self.record.message(message)).filter(|it| (it.from, it.to) == (name.from, name.to))?;
             let (has_kind, has_step) = (other.kind == name.kind, self.origins[message as usize].by == by);
-            let is_like = (has_kind || has_step) && self.world.message_under_way(message).is_some();
-            is_like.then_some((has_kind, has_step, other.subject == name.subject, other == name, message))
+            let is_similar = (has_kind || has_step) && self.world.message_under_way(message).is_some();
+            is_similar.then_some((has_kind, has_step, other.subject == name.subject, other == name, message))
         };
-        (0..self.record.messages()).filter_map(likeness).max().map(|(.., message)| message)
+        (0..self.record.messages()).filter_map(similarity).max().map(|(.., message)| message)
     }
 
-    /// Attributes new messages to step `by`. Those sent to `asker` are responses.
+    /// Attributes new messages to step `by`. Those sent to `requester` are responses.
     fn note_origins(&mut self, by: u32, requester: Option<NodeId>) {
         for message in self.origins.len() as MessageIndex..self.record.messages() {
             self.origins.push(Origin { by, is_response: Some(self.record.message(message).to) == requester });
@@ -162,23 +164,24 @@ impl Walk {
     }
 
     /// Delivers the first response from index `first` on. Returns whether there was one.
-    fn answer(&mut self, requester: NodeId, first: MessageIndex) -> bool {
-        let answer = (first..self.record.messages()).find(|message| self.is_response(*message));
-        let is_heard = !self.breaks() && answer.is_some_and(|answer| self.act(Action::Deliver(answer)));
-        if is_heard {
+    fn deliver_response(&mut self, requester: NodeId, first: MessageIndex) -> bool {
+        let response = (first..self.record.messages()).find(|message| self.is_response(*message));
+        let is_delivered =
+            !self.has_violation() && response.is_some_and(|response| self.act(Action::Deliver(response)));
+        if is_delivered {
             self.end_fsyncs(requester);
         }
-        is_heard
+        is_delivered
     }
 
     fn end_fsyncs(&mut self, node: NodeId) {
-        while self.world.is_syncing(node) && !self.breaks() && self.act(Action::Sync(node)) {}
+        while self.world.is_syncing(node) && !self.has_violation() && self.act(Action::Sync(node)) {}
     }
 
     fn act(&mut self, action: Action) -> bool {
         let named = self.world.name_in_order(action);
         self.world.pass_until(self.schedule.instant(self.actions, self.pace));
-        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.broken };
+        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         let has_happened = self.world.happen_now(action, &mut tape);
         if has_happened && let Some(named) = named {
             self.order.push(Ordered::Action(named));
@@ -195,9 +198,9 @@ impl Walk {
         at
     }
 
-    fn ask(&mut self, node: NodeId, key: &'static str, arguments: &[u32]) -> bool {
+    fn request(&mut self, node: NodeId, key: &'static str, arguments: &[u32]) -> bool {
         let place = Place::At(self.next_in_gap());
-        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.broken };
+        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         let has_happened = self.world.intervene_now(node, key, arguments, &mut tape);
         if has_happened {
             let arguments = arguments.to_vec();
@@ -208,10 +211,10 @@ impl Walk {
 
     fn lose_power(&mut self, node: NodeId) -> bool {
         let at = self.next_in_gap();
-        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.broken };
+        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.crash_now(node, Some(0), &mut tape);
         let after = self.next_in_gap();
-        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.broken };
+        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.restart_now(node, &mut tape);
         self.order.push(Ordered::Fault(Fault::PowerLoss { node, place: Place::At(at), kept: 0 }));
         self.order.push(Ordered::Fault(Fault::Restart { node, place: Place::At(after) }));
@@ -219,9 +222,9 @@ impl Walk {
         true
     }
 
-    /// Nodes that are about to start do so by themselves.
+    /// Runs all pending node starts.
     fn start(&mut self) {
-        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.broken };
+        let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         let starts = |action: &Action| matches!(action, Action::Start(_));
         while let Some(action) = self.world.enabled().into_iter().find(starts) {
             self.world.happen_now(action, &mut tape);

@@ -10,7 +10,7 @@ use faultline_sim::recorder::Silent;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_sim::world::Action;
 
-/// Rounds of an exchange at most.
+/// The maximum number of rounds per exchange.
 const ROUNDS_MAX: u32 = 12;
 /// The event limit of a walk, in case nodes never stop sending.
 const EVENTS_MAX: u64 = 2_000;
@@ -22,17 +22,17 @@ struct Probabilities {
     /// … another node is reached by an exchange;
     reached: u64,
     /// … instead, exactly half of the recipients are reached, or one fewer;
-    barely: u64,
+    bare_quorum: u64,
     /// … an undelivered message is delayed rather than dropped;
     late: u64,
     /// … a response is delayed;
     late_response: u64,
     /// … the exchange continues for another round;
-    goes_on: u64,
+    continues: u64,
     /// … and other nodes are reached then;
-    turns: u64,
-    /// … a timer is not that of the node that began the exchange before;
-    another: u64,
+    retargets: u64,
+    /// … a different node initiates than in the previous exchange;
+    other_initiator: u64,
     /// … a node loses power before an exchange;
     power_loss: u64,
     /// … or during an fsync;
@@ -45,7 +45,7 @@ struct Walker<'a> {
     walk: Walk,
     context: &'a Context,
     draws: Draws,
-    odds: Probabilities,
+    probabilities: Probabilities,
     /// The numbers of the latest step and of the exchange in flight.
     step: u32,
     exchange: u32,
@@ -57,16 +57,16 @@ struct Walker<'a> {
     length_max: u32,
 }
 
-/// A walk goes on from where it is: for some exchanges, until it has that length, or until a property is violated.
+/// Extends a walk by a random number of exchanges, stopping early at `length_max` or at a violation.
 pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_max: u32) -> Walk {
-    let odds = Probabilities {
+    let probabilities = Probabilities {
         reached: draws.among("reached", &[40, 50, 60, 80]),
-        barely: draws.among("barely", &[0, 60, 100]),
+        bare_quorum: draws.among("barely", &[0, 60, 100]),
         late: draws.among("late", &[0, 0, 10, 30]),
         late_response: draws.among("late answer", &[0, 0, 0, 0, 20, 50]),
-        goes_on: draws.among("goes on", &[50, 80, 95]),
-        turns: draws.among("turns", &[30, 100, 100]),
-        another: draws.among("another", &[0, 80]),
+        continues: draws.among("goes on", &[50, 80, 95]),
+        retargets: draws.among("turns", &[30, 100, 100]),
+        other_initiator: draws.among("another", &[0, 80]),
         power_loss: draws.among("power loss", &[0, 0, 10, 30]),
         power_loss_in_fsync: draws.among("power loss in an fsync", &[0, 0, 0, 0, 0, 10]),
         slow_disk: draws.among("slow disk", &[0, 0, 0, 25]),
@@ -74,8 +74,18 @@ pub(super) fn walk_on(walk: Walk, context: &Context, mut draws: Draws, length_ma
     let exchanges = draws.among("exchanges", &[8, 20, 40, 60]);
     let step = walk.steps.iter().map(|step| step.number).max().unwrap_or(0);
     let late = walk.in_flight().filter(|_| draws.chance("is still to come", 30)).collect();
-    let mut walker =
-        Walker { walk, context, draws, odds, step, exchange: step, late, latest: None, power_losses: 0, length_max };
+    let mut walker = Walker {
+        walk,
+        context,
+        draws,
+        probabilities,
+        step,
+        exchange: step,
+        late,
+        latest: None,
+        power_losses: 0,
+        length_max,
+    };
     walker.end_fsyncs();
     while walker.exchange < step + exchanges && !walker.is_over() {
         walker.exchange += 1;
@@ -95,7 +105,7 @@ pub(super) fn timers(walk: &Walk) -> Vec<(&'static str, Cause)> {
 
 impl Walker<'_> {
     fn is_over(&self) -> bool {
-        self.walk.breaks() || self.walk.events() > EVENTS_MAX || self.walk.length >= self.length_max
+        self.walk.has_violation() || self.walk.events() > EVENTS_MAX || self.walk.length >= self.length_max
     }
 
     fn take_exchange(&mut self) {
@@ -116,7 +126,7 @@ impl Walker<'_> {
 
     /// The node that loses power now, if any. Before the third exchange there is too little state to lose.
     fn power_loss_target(&mut self) -> Option<NodeId> {
-        if self.exchange <= 2 || !self.loses_power("power loss", self.odds.power_loss) {
+        if self.exchange <= 2 || !self.loses_power("power loss", self.probabilities.power_loss) {
             return None;
         }
         let writers = self.context.nodes.iter().copied().filter(|node| self.walk.world.has_written(*node));
@@ -144,13 +154,13 @@ impl Walker<'_> {
         if missed.len() == 1 {
             // Dropping a request to a single node would waste the exchange.
             missed.clear();
-        } else if self.draws.chance("is barely enough", self.odds.barely) {
+        } else if self.draws.chance("is barely enough", self.probabilities.bare_quorum) {
             let is_too_few = self.draws.chance("is too few", 25);
             for _ in usize::from(is_too_few)..missed.len().div_ceil(2) {
                 missed.swap_remove(self.draws.place("who is reached", missed.len()));
             }
         } else {
-            missed.retain(|_| !self.draws.chance("is reached", self.odds.reached));
+            missed.retain(|_| !self.draws.chance("is reached", self.probabilities.reached));
         }
         missed.into_iter().fold(NodeSet::MAX, |reached, node| reached & !(1 << node.0))
     }
@@ -172,13 +182,15 @@ impl Walker<'_> {
         let causes: Vec<Cause> = match self.context.requests.iter().find(|request| request.key == kind) {
             // Many arguments are invalid in this state, so try three sets.
             Some(request) => {
-                [(); 3].into_iter().flat_map(|()| self.draws.asking(request, &self.context.nodes)).collect()
+                [(); 3].into_iter().flat_map(|()| self.draws.request_causes(request, &self.context.nodes)).collect()
             }
             None => {
                 timers.retain(|(other, _)| *other == kind);
-                let is_another = |(_, timer): &(&str, Cause)| Some(timer.node()) != self.latest;
-                if timers.iter().any(is_another) && self.draws.chance("is another's", self.odds.another) {
-                    timers.retain(is_another);
+                let is_other_node = |(_, timer): &(&str, Cause)| Some(timer.node()) != self.latest;
+                if timers.iter().any(is_other_node)
+                    && self.draws.chance("is another's", self.probabilities.other_initiator)
+                {
+                    timers.retain(is_other_node);
                 }
                 vec![timers.swap_remove(self.draws.place("whose timer", timers.len())).1]
             }
@@ -190,21 +202,23 @@ impl Walker<'_> {
     fn run_rounds(&mut self, mut sent: Vec<MessageIndex>, mut reached: NodeSet) {
         for round in 0..ROUNDS_MAX {
             // A response is always awaited; a further request only sometimes.
-            let goes_on = round < 2 || round % 2 == 1 || self.draws.chance("goes on", self.odds.goes_on);
+            let continues = round < 2 || round % 2 == 1 || self.draws.chance("goes on", self.probabilities.continues);
             // The next request may reach different nodes.
-            let asks = sent.iter().all(|message| !self.walk.is_response(*message));
-            if round > 0 && asks && self.draws.chance("turns to others", self.odds.turns) {
+            let are_requests = sent.iter().all(|message| !self.walk.is_response(*message));
+            if round > 0 && are_requests && self.draws.chance("turns to others", self.probabilities.retargets) {
                 reached = self.reached(&sent);
             }
-            let mut answers = Vec::new();
+            let mut responses = Vec::new();
             for message in sent {
                 let Some(name) = self.walk.world.message_under_way(message) else { continue };
                 let both: NodeSet = 1 << name.from.0 | 1 << name.to.0;
-                if self.walk.is_response(message) && self.draws.chance("answer is late", self.odds.late_response) {
+                if self.walk.is_response(message)
+                    && self.draws.chance("answer is late", self.probabilities.late_response)
+                {
                     self.late.push(message);
-                } else if goes_on && reached & both == both && !self.draws.chance("is lost", 3) {
-                    answers.extend(self.deliver(message));
-                } else if self.draws.chance("will be late", self.odds.late) {
+                } else if continues && reached & both == both && !self.draws.chance("is lost", 3) {
+                    responses.extend(self.deliver(message));
+                } else if self.draws.chance("will be late", self.probabilities.late) {
                     self.late.push(message);
                 } else {
                     self.walk.world.lose_now(message, &mut Silent);
@@ -213,10 +227,10 @@ impl Walker<'_> {
                     return;
                 }
             }
-            if answers.is_empty() {
+            if responses.is_empty() {
                 return;
             }
-            sent = answers;
+            sent = responses;
         }
     }
 
@@ -227,8 +241,8 @@ impl Walker<'_> {
     /// Takes a step, possibly with a slow fsync or a power loss. Returns the messages sent.
     fn happen(&mut self, cause: Cause) -> Option<Vec<MessageIndex>> {
         let node = cause.node();
-        let loses_power = self.loses_power("power loss during an fsync", self.odds.power_loss_in_fsync);
-        let is_slow = loses_power || self.draws.chance("slow disk", self.odds.slow_disk);
+        let loses_power = self.loses_power("power loss during an fsync", self.probabilities.power_loss_in_fsync);
+        let is_slow = loses_power || self.draws.chance("slow disk", self.probabilities.slow_disk);
         let sent = self.take(cause, if is_slow { Extent::Begun } else { Extent::Durable })?;
         if loses_power && self.walk.world.is_syncing(node) {
             self.lose_power(node);

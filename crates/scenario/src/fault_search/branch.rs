@@ -64,8 +64,8 @@ pub(super) struct Branch {
     /// Nodes with no fault tried since their last step.
     gaps: NodeSet,
     lasting: Vec<OpenFault>,
-    /// Whether the instant after which faults may be added has passed.
-    live: bool,
+    /// Whether the injection window has opened.
+    can_inject: bool,
 }
 
 fn bit(node: NodeId) -> NodeSet {
@@ -73,7 +73,7 @@ fn bit(node: NodeId) -> NodeSet {
 }
 
 /// Hashes an open fault's effect, ignoring when it began.
-fn hash_lasting(fault: &Fault, hasher: &mut Hasher) {
+fn hash_open_fault(fault: &Fault, hasher: &mut Hasher) {
     match fault {
         Fault::Pause { node, .. } => hash_into(&(1, node), hasher),
         Fault::Partition { groups, one_way, .. } => hash_into(&(2, groups, one_way), hasher),
@@ -82,7 +82,7 @@ fn hash_lasting(fault: &Fault, hasher: &mut Hasher) {
 }
 
 impl Branch {
-    /// The scenario's own run, before anything has happened.
+    /// The base run in its initial state.
     pub fn root(driver: Driver, watch: Watch, left: Remaining) -> Branch {
         Branch {
             next: driver.next(),
@@ -95,7 +95,7 @@ impl Branch {
             stage: Stage::Between,
             gaps: 0,
             lasting: Vec::new(),
-            live: false,
+            can_inject: false,
         }
     }
 
@@ -116,11 +116,11 @@ impl Branch {
                 lasting.retain(|other| other.fault != fault);
             }
             Candidate::Inject(fault) => {
-                let begun = |due| OpenFault { fault: driver.faults().len() as FaultIndex, due };
+                let open_fault = |due| OpenFault { fault: driver.faults().len() as FaultIndex, due };
                 match &fault {
-                    Fault::Pause { .. } | Fault::Partition { .. } => lasting.push(begun(None)),
+                    Fault::Pause { .. } | Fault::Partition { .. } => lasting.push(open_fault(None)),
                     Fault::Delay { by: span, .. } | Fault::Duplicate { after: span, .. } if *span == places.forever => {
-                        lasting.push(begun(Some(Instant::START)));
+                        lasting.push(open_fault(Some(Instant::START)));
                     }
                     _ => {}
                 }
@@ -141,7 +141,7 @@ impl Branch {
             stage,
             gaps: self.gaps,
             lasting,
-            live: self.live,
+            can_inject: self.can_inject,
         })
     }
 
@@ -219,14 +219,14 @@ impl Branch {
 
     /// Enables fault injection, starting with each node's current gap.
     fn enable_injection(&mut self) {
-        if !std::mem::replace(&mut self.live, true) {
+        if !std::mem::replace(&mut self.can_inject, true) {
             self.gaps = NodeSet::MAX;
         }
     }
 
     /// Queues the candidates between two instants.
     pub fn between_instants(&mut self, places: &Places, from: Option<Instant>, record: &Record) {
-        if !self.live || self.is_closed() {
+        if !self.can_inject || self.is_closed() {
             return;
         }
         let now = self.driver.now();
@@ -263,7 +263,7 @@ impl Branch {
 
     /// Queues the candidates just before an action.
     fn before(&mut self, act: Act, places: &Places, record: &Record) {
-        if !self.live || self.left.in_all == 0 {
+        if !self.can_inject || self.left.in_all == 0 {
             return;
         }
         let Some(moment) = act.moment else { return };
@@ -281,7 +281,7 @@ impl Branch {
 
     /// Queues the candidates just after an action.
     fn after(&mut self, act: Act, places: &Places, record: &Record) {
-        let Some(moment) = act.moment.filter(|_| self.live) else {
+        let Some(moment) = act.moment.filter(|_| self.can_inject) else {
             self.gaps |= bit(act.node);
             return;
         };
@@ -300,10 +300,10 @@ impl Branch {
             let Some(Instant::START) = lasting.due else { return true };
             let fault = &driver.faults()[usize::from(lasting.fault)];
             let Some(due) = fault.message().and_then(|message| driver.world().due_of(&message)) else { return false };
-            // A duplicated message's first copy is due as usual.
-            let ahead = if matches!(fault, Fault::Delay { .. }) { places.forever } else { Span::ZERO };
-            let plain = due.since(Instant::START) - ahead;
-            lasting.due = Some(Instant::START + plain);
+            // The original of a duplicated message arrives on time.
+            let delay = if matches!(fault, Fault::Delay { .. }) { places.forever } else { Span::ZERO };
+            let normal = due.since(Instant::START) - delay;
+            lasting.due = Some(Instant::START + normal);
             true
         });
     }
@@ -319,10 +319,10 @@ impl Branch {
         for number in self.left.numbers() {
             hasher.bytes(&[number]);
         }
-        hasher.number(self.gaps).number(u64::from(self.live));
+        hasher.number(self.gaps).number(u64::from(self.can_inject));
         for lasting in &self.lasting {
             let fault = &self.driver.faults()[usize::from(lasting.fault)];
-            hash_lasting(fault, &mut hasher);
+            hash_open_fault(fault, &mut hasher);
         }
         hasher.finish()
     }

@@ -26,11 +26,11 @@ pub enum Kind {
 
 /// The names of a kind.
 struct Words {
-    /// As links write it.
+    /// The key in links.
     key: &'static str,
-    /// Of one: "crash".
+    /// The singular: "crash".
     one: Text,
-    /// Of several: "crashes".
+    /// The plural: "crashes".
     several: Text,
 }
 
@@ -71,18 +71,18 @@ impl Kind {
         Words { key, one: Text::new(one, zh), several: Text::new(several, zh) }
     }
 
-    /// As links and budgets write it.
+    /// The key in links and budgets.
     pub fn key(self) -> &'static str {
         self.words().key
     }
 
-    /// "crash", or of several "crashes".
+    /// The singular or plural name, to suit `number`.
     pub fn name(self, number: u8) -> Text {
         let Words { one, several, .. } = self.words();
         if number == 1 { one } else { several }
     }
 
-    /// The kind of that key, or of that standard term.
+    /// Parses a key or its alias.
     pub fn of_key(key: &str) -> Option<Kind> {
         match key {
             "partition" => Some(Kind::Partition),
@@ -179,7 +179,7 @@ impl Budget {
         Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, in_all)).collect(), in_all)
     }
 
-    /// Exactly as many of each kind as there are in a list of faults; none if a search does not inject one of them.
+    /// A budget that matches a fault list exactly; `None` if the search cannot inject one of its kinds.
     pub fn of_faults(faults: &[Fault]) -> Option<Budget> {
         let kinds: Vec<Kind> = faults.iter().map(Kind::of).collect::<Option<_>>()?;
         let many =
@@ -284,7 +284,7 @@ impl Remaining {
         self.in_all > 0 && budget.allowances.iter().zip(&self.each).any(some)
     }
 
-    /// What is left after this fault; none if it may not be used.
+    /// The budget after this fault; `None` if it does not allow the fault.
     pub fn after(&self, fault: &Fault, budget: &Budget) -> Option<Remaining> {
         let kind = Kind::of(fault)?;
         let in_all = self.in_all.checked_sub(1)?;
@@ -294,9 +294,9 @@ impl Remaining {
                 allowance.intervention.is_none_or(is)
             }
         };
-        let place = budget.allowances.iter().zip(&self.each).position(fits)?;
+        let index = budget.allowances.iter().zip(&self.each).position(fits)?;
         let mut each = self.each.clone();
-        each[place] -= 1;
+        each[index] -= 1;
         Some(Remaining { each, in_all })
     }
 

@@ -32,7 +32,7 @@ pub(super) fn can_repeat(driver: &Driver) -> bool {
     !driver.draws() && !driver.is_awaiting_faults()
 }
 
-/// Whether nothing more happens at the instant that a run has come to.
+/// Whether no event remains at the current instant.
 pub(super) fn is_between_instants(driver: &Driver) -> bool {
     match driver.next() {
         Next::Act(act) => act.at > driver.now(),

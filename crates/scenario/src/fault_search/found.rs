@@ -21,9 +21,9 @@ use faultline_text::Text;
 #[derive(Clone)]
 pub struct Found {
     pub property: &'static Property,
-    /// The scenario asked about, with the faults that violate the property behind its own.
+    /// The original scenario, with the added faults appended to its own.
     pub scenario: Scenario,
-    /// Those that were added; none if the scenario violates the property by itself.
+    /// The added faults; empty if the scenario violates the property by itself.
     pub added: Vec<Fault>,
     /// When the first added fault was injected.
     pub begins: Option<Instant>,
@@ -45,8 +45,8 @@ impl Found {
             _ => return None,
         };
         let instant = run.trace.event(at).at;
-        let struck = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
-        let begins = struck.min().map(|step| run.trace.steps[*step as usize].at);
+        let triggered = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
+        let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
         Some(Found { property, added, begins, at, instant, why, digest: run.digest, scenario: run.scenario })
     }
 
@@ -55,7 +55,7 @@ impl Found {
         self.scenario.schedule.is_some()
     }
 
-    /// The link that opens it paused where the property is violated.
+    /// Its link, paused at the violation.
     pub fn link(&self) -> Link {
         Link { at: Some(self.instant), digest: Some(self.digest.short()), ..Link::of(self.scenario.clone()) }
     }
@@ -76,7 +76,7 @@ pub(crate) struct Trial {
     is_allowed: Box<Filter>,
 }
 
-/// Says whether shrinking may use a list of faults.
+/// Whether shrinking may use a list of faults.
 type Filter = dyn Fn(&[Fault]) -> bool + Send + Sync;
 
 impl Trial {
@@ -110,8 +110,8 @@ impl Trial {
         Instant::START + self.scenario.until
     }
 
-    /// Whether these faults besides the scenario's own violate the property.
-    fn breaks(&self, added: &[Fault], property: &'static Property) -> bool {
+    /// Whether adding these faults to the scenario violates the property.
+    fn violates(&self, added: &[Fault], property: &'static Property) -> bool {
         if !(self.is_allowed)(added) {
             return false;
         }
@@ -140,7 +140,7 @@ impl Trial {
 
     /// The shrunk counterexample; `None` if these faults do not violate the property.
     pub fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
-        if !self.breaks(&added, property) {
+        if !self.violates(&added, property) {
             return None;
         }
         let mut best = added;
@@ -164,7 +164,7 @@ impl Trial {
         while place < best.len() {
             let mut fewer = best.clone();
             fewer.remove(place);
-            if self.breaks(&fewer, property) {
+            if self.violates(&fewer, property) {
                 *best = fewer;
             } else {
                 place += 1;
@@ -178,7 +178,7 @@ impl Trial {
             return false;
         }
         let before = std::mem::replace(&mut best[place], fault);
-        let fits = self.breaks(best, property);
+        let fits = self.violates(best, property);
         if !fits {
             best[place] = before;
         }
@@ -197,8 +197,8 @@ impl Trial {
         let [last, next] = moments_around(&trace, node, at);
         let late_enough = |(when, _): &(Instant, Moment)| self.from.is_none_or(|from| *when > from);
         let named = last.filter(late_enough).map(|(_, moment)| Place::After(moment));
-        for place_named in named.into_iter().chain(next.map(|(_, moment)| Place::Before(moment))) {
-            if let Some(fault) = fault.at_place(place_named)
+        for anchor in named.into_iter().chain(next.map(|(_, moment)| Place::Before(moment))) {
+            if let Some(fault) = fault.at_place(anchor)
                 && self.replace(best, place, fault, property)
             {
                 return;
@@ -227,12 +227,12 @@ impl Trial {
                 let down = micros / unit * unit;
                 [down, down + unit * micros.signum()]
             });
-            for rounder in rounded {
-                if rounder == micros {
+            for candidate in rounded {
+                if candidate == micros {
                     break;
                 }
                 let mut fault = best[place].clone();
-                write(&mut fault, rounder);
+                write(&mut fault, candidate);
                 let too_early =
                     |from: Instant| fault.place().is_some_and(|place| matches!(place, Place::At(at) if at <= from));
                 if !self.from.is_some_and(too_early) && self.replace(best, place, fault, property) {
@@ -243,7 +243,7 @@ impl Trial {
     }
 }
 
-/// The times in a fault, to be read and written in microseconds.
+/// A getter and a setter for one of a fault's times, in microseconds.
 type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
 
 const TIMES: [Time; 2] = [(read_instant, write_instant), (read_span, write_span)];

@@ -46,7 +46,7 @@ use std::collections::BTreeSet;
 pub struct Ask {
     /// Its own faults stay; the search adds others.
     pub scenario: Scenario,
-    /// Faults are added only after this instant; without it anywhere.
+    /// Faults are added only after this instant, if set.
     pub from: Option<Instant>,
     /// The last instant at which faults are added; by default, the end of the run.
     pub to: Option<Instant>,

@@ -29,7 +29,7 @@ pub(super) struct Places {
     pub budget: Budget,
     cuts: Vec<Sides>,
     one_way_cuts: Vec<Sides>,
-    /// After this instant no fault begins.
+    /// The end of the injection window.
     pub to: Instant,
     /// Longer than any run: the placeholder duration of an open fault.
     pub forever: Span,
@@ -57,38 +57,38 @@ impl Places {
         left: &Remaining,
         subjects: &Subjects,
     ) -> Vec<Fault> {
-        let may = |kind| left.has(kind, &self.budget);
+        let allows = |kind| left.has(kind, &self.budget);
         let world = driver.world();
         let status = world.status(node);
         let mut faults = Vec::new();
         if status != Status::Down {
-            if may(Kind::Crash) {
+            if allows(Kind::Crash) {
                 faults.push(Fault::Crash { node, place });
             }
-            if may(Kind::PowerLoss) {
+            if allows(Kind::PowerLoss) {
                 let unsynced = world.unsynced(node) as u32;
                 faults.extend((0..unsynced.max(1)).map(|kept| Fault::PowerLoss { node, place, kept }));
             }
         }
-        if status == Status::Running && may(Kind::Pause) {
+        if status == Status::Running && allows(Kind::Pause) {
             faults.push(Fault::Pause { node, place, lasting: self.forever });
         }
-        if status == Status::Running && may(Kind::ClockJump) {
+        if status == Status::Running && allows(Kind::ClockJump) {
             faults.extend(jumps(driver).into_iter().map(|by_micros| Fault::ClockJump { node, place, by_micros }));
         }
-        if status != Status::Paused && may(Kind::Intervention) {
+        if status != Status::Paused && allows(Kind::Intervention) {
             let all = interventions(self.protocol, &self.topology, node, subjects);
-            let strike = |(key, arguments)| Fault::Intervention { node, place, key, arguments };
-            faults.extend(all.into_iter().map(strike));
+            let fault = |(key, arguments)| Fault::Intervention { node, place, key, arguments };
+            faults.extend(all.into_iter().map(fault));
         }
         faults
     }
 
     /// Partitions and restarts between two instants: `early` is just after the first, `late` just before the second.
     pub fn between(&self, early: Instant, late: Option<Instant>, driver: &Driver, left: &Remaining) -> Vec<Fault> {
-        let may = |kind| left.has(kind, &self.budget);
+        let allows = |kind| left.has(kind, &self.budget);
         let mut faults = Vec::new();
-        if may(Kind::Restart) {
+        if allows(Kind::Restart) {
             let down = |node: &NodeId| driver.world().status(*node) == Status::Down;
             for node in (0..self.topology.nodes.len() as u8).map(NodeId).filter(down) {
                 let instants = [Some(early), late].into_iter().flatten();
@@ -96,7 +96,7 @@ impl Places {
             }
         }
         for (kind, cuts) in [(Kind::Partition, &self.cuts), (Kind::OneWayPartition, &self.one_way_cuts)] {
-            if may(kind) {
+            if allows(kind) {
                 let one_way = kind == Kind::OneWayPartition;
                 let cut =
                     |groups: &Sides| Fault::Partition { groups: groups.clone(), one_way, at: early, lasting: None };
@@ -108,19 +108,19 @@ impl Places {
 
     /// The faults for a message that is about to be sent.
     pub fn on_message(&self, message: MessageName, connected: bool, driver: &Driver, left: &Remaining) -> Vec<Fault> {
-        let may = |kind| left.has(kind, &self.budget);
+        let allows = |kind| left.has(kind, &self.budget);
         let mut faults = Vec::new();
-        if may(Kind::Drop) && !connected {
+        if allows(Kind::Drop) && !connected {
             faults.push(Fault::Drop { message });
         }
-        if may(Kind::Duplicate) && !connected {
+        if allows(Kind::Duplicate) && !connected {
             faults.push(Fault::Duplicate { message, after: self.forever });
         }
-        if may(Kind::Delay) {
+        if allows(Kind::Delay) {
             if connected {
                 // Later messages on the connection queue behind it, so the delay must be fixed at send time.
                 let past = |at: &Instant| Fault::Delay { message, by: at.since(driver.now()) + TICK };
-                faults.extend(dues(driver).iter().map(past));
+                faults.extend(deadlines(driver).iter().map(past));
             } else {
                 faults.push(Fault::Delay { message, by: self.forever });
             }
@@ -151,17 +151,17 @@ pub(crate) fn interventions(
 }
 
 /// Upcoming deadlines, nearest first.
-fn dues(driver: &Driver) -> Vec<Instant> {
-    let mut dues: Vec<Instant> = driver.world().dues().filter(|at| *at > driver.now()).collect();
-    dues.dedup();
-    dues.truncate(DEADLINES_MAX);
-    dues
+fn deadlines(driver: &Driver) -> Vec<Instant> {
+    let mut deadlines: Vec<Instant> = driver.world().dues().filter(|at| *at > driver.now()).collect();
+    deadlines.dedup();
+    deadlines.truncate(DEADLINES_MAX);
+    deadlines
 }
 
 /// Clock jumps to just before and after each deadline, as far backwards, and far in both directions.
 fn jumps(driver: &Driver) -> Vec<i64> {
     let mut jumps: Vec<i64> = vec![FAR_JUMP_MICROS, -FAR_JUMP_MICROS];
-    for due in dues(driver) {
+    for due in deadlines(driver) {
         let ahead = due.since(driver.now()).as_micros() as i64;
         jumps.extend([ahead + 1, ahead - 1, -ahead]);
     }

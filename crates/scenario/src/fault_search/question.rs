@@ -69,7 +69,7 @@ impl Question {
     }
 }
 
-/// Reads the link of a run in which faults can be placed in time.
+/// Parses the link of a timed run; rejects an untimed interleaving.
 pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
     let link = Link::read(link, catalogue)?;
     if link.scenario.schedule.is_some() {
@@ -106,7 +106,7 @@ pub struct Account {
     pub depth: u8,
     pub covered: Option<u8>,
     pub memory_bytes: u64,
-    /// The faults being tried, as links write them.
+    /// The faults being tried, in link syntax.
     pub trying: Vec<String>,
     /// Coverage or progress, in one sentence.
     pub sentence: Text,
@@ -123,7 +123,7 @@ pub struct Break {
     pub property: String,
     /// The run, paused where the property is violated; its last faults are those that were added.
     pub link: String,
-    /// The faults that were added, as links write them; none if the scenario violates the property by itself.
+    /// The faults that were added, in link syntax; empty if the scenario violates the property by itself.
     pub added: Vec<String>,
     /// The length of its schedule, if it is an untimed interleaving.
     pub order: Option<u32>,

@@ -43,10 +43,10 @@ impl Reach {
         self.instants.iter().copied().zip(self.reached.iter().copied())
     }
 
-    /// Advances by about this many steps of runs; returns whether everything is known.
+    /// Advances by about this many steps of runs; returns whether it is done.
     pub fn go_on(&mut self, steps: u32) -> bool {
-        let Some(place) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
-        let from = self.instants[place];
+        let Some(index) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
+        let from = self.instants[index];
         let ask = || Ask { from: Some(from), aim: Aim::First, ..self.ask.clone() };
         let search = self.search.get_or_insert_with(|| Search::new(ask()));
         let standing = search.go_on(steps);
@@ -58,15 +58,15 @@ impl Reach {
         self.search = None;
         match (standing, found) {
             (_, Some((faults, begins))) => {
-                for (instant, reached) in self.instants.iter().zip(&mut self.reached).skip(place) {
+                for (instant, reached) in self.instants.iter().zip(&mut self.reached).skip(index) {
                     if *instant == from || begins.is_none_or(|begins| *instant < begins) {
                         *reached = Reached::Breaks(faults);
                     }
                 }
             }
             // Later instants have a subset of these injection points.
-            (Standing::Covered, None) => self.reached[place..].fill(Reached::Stands),
-            (_, None) => self.reached[place] = Reached::NotJudged,
+            (Standing::Covered, None) => self.reached[index..].fill(Reached::Stands),
+            (_, None) => self.reached[index] = Reached::NotJudged,
         }
         !self.reached.contains(&Reached::NotYet)
     }

@@ -25,7 +25,7 @@ impl Hasher for IdentityHasher {
     }
 }
 
-/// About how much memory a branch takes, in bytes.
+/// The estimated size of a branch, in bytes.
 const BRANCH_BYTES: u64 = 16 * 1024;
 
 /// A search in progress. [`Search::go_on`] advances it in slices, so that its caller can report and cancel.
@@ -101,7 +101,7 @@ impl Search {
         &self.found_at
     }
 
-    /// How many runs were begun.
+    /// The number of runs started.
     pub fn runs(&self) -> u64 {
         self.progress.runs
     }
@@ -245,11 +245,11 @@ impl Search {
             None => self.progress.not_replayed += 1,
             Some(found) => {
                 // A violation that needs no added fault does not end the search.
-                let content = self.ask.aim == Aim::First && !found.added.is_empty();
+                let can_stop = self.ask.aim == Aim::First && !found.added.is_empty();
                 self.found.push(found);
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
                 self.unsettled[place] = false;
-                if content || !self.unsettled.contains(&true) {
+                if can_stop || !self.unsettled.contains(&true) {
                     self.progress.standing = Standing::Found;
                 }
             }
@@ -281,7 +281,7 @@ mod tests {
 
     /// A forked run equals a fresh run of the same fault list, step for step.
     #[test]
-    fn every_run_is_the_run_of_its_faults() {
+    fn a_forked_run_equals_a_fresh_run_of_its_faults() {
         for (link, kinds, in_all) in [
             ("1/2pc?participants=2&until=3s", &Kind::ALL[..], 1),
             ("1/2pc?participants=1&until=2s&latency-model=uniform", &Kind::ALL[..6], 2),
@@ -296,12 +296,12 @@ mod tests {
             while search.progress.standing == Standing::Searching && search.progress.runs < 1_500 {
                 let depth = search.branches.len();
                 search.step();
-                let Some(begun) = search.branches.last().filter(|_| search.branches.len() > depth) else { continue };
-                let mut branch = begun.driver.clone();
+                let Some(forked) = search.branches.last().filter(|_| search.branches.len() > depth) else { continue };
+                let mut branch = forked.driver.clone();
                 while branch.advance(&mut Silent).is_none() {}
-                let mut plain = Driver::new(&topology, seed, begun.driver.faults(), until, Limits::default());
-                while plain.advance(&mut Silent).is_none() {}
-                assert_eq!((plain.steps(), plain.digest()), (branch.steps(), branch.digest()), "{:?}", plain.faults());
+                let mut fresh = Driver::new(&topology, seed, forked.driver.faults(), until, Limits::default());
+                while fresh.advance(&mut Silent).is_none() {}
+                assert_eq!((fresh.steps(), fresh.digest()), (branch.steps(), branch.digest()), "{:?}", fresh.faults());
                 runs += 1;
             }
             assert!(runs > 300, "{runs}");

@@ -107,7 +107,7 @@ impl Question {
         Some((words, listed))
     }
 
-    /// The same question with up to this many faults of these kinds together.
+    /// The same request with at most this many faults of these kinds per run.
     pub fn with_kinds(self, kinds: impl IntoIterator<Item = Kind>, at_most: u8) -> Question {
         let keys: Vec<&str> = kinds.into_iter().map(Kind::key).collect();
         Question { faults: keys.join(","), at_most: Some(at_most), ..self }
@@ -115,7 +115,7 @@ impl Question {
 }
 
 impl Break {
-    /// The link that opens the run where it breaks, its faults listed as editable lines.
+    /// The counterexample's link, paused at the violation, with the fault list open.
     pub fn opening(&self, catalogue: Catalogue) -> Option<Link> {
         let link = Link::read(&self.link, catalogue).ok()?;
         Some(Link { view: vec!["faults".to_owned()], ..link })
@@ -203,9 +203,9 @@ mod tests {
     use std::collections::BTreeSet;
 
     const KNOWN: Catalogue = Catalogue(CATALOGUE);
-    /// The longest search, in steps: long runs have this many places for faults that some would take minutes.
+    /// The step limit per search: long runs have so many injection points that some searches would take minutes.
     const SEARCHED_STEPS_MAX: u32 = 200_000;
-    /// Mistakes whose searches are longer than that; each is shown by its own scenario.
+    /// Mistakes whose searches exceed that limit; each is shown by its own scenario.
     const LONGER: [&str; 10] = [
         "2pc mistake=acknowledge-unknown",
         "3pc mistake=ready-decides-alone",
@@ -219,7 +219,7 @@ mod tests {
         "quorum-store mistake=pending-ignored",
     ];
 
-    fn answer(question: &Question) -> Account {
+    fn run_search(question: &Question) -> Account {
         let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
         while search.go_on(10_000) == Standing::Searching {}
         Account::of(&search)
@@ -232,11 +232,11 @@ mod tests {
     #[test]
     fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
         let asked = link("1/2pc?mistake=prepared-timeout-commit");
-        let account = answer(&Question::of(&asked));
+        let account = run_search(&Question::of(&asked));
         let [found] = &account.breaks[..] else { panic!("{:?}", account.breaks) };
         assert!(!found.added.is_empty());
         assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
-        let opened = found.opening(KNOWN).expect("a link that can be read");
+        let opened = found.opening(KNOWN).expect("a valid link");
         assert_eq!(opened.view, ["faults"]);
         let run = Run::of(opened.scenario);
         assert_eq!(opened.at, Some(run.trace.event(found.at).at));
@@ -247,7 +247,7 @@ mod tests {
         use super::*;
 
         #[test]
-        fn every_mistake_breaks_what_it_says_by_no_more_faults_than_the_catalogue_shows() {
+        fn every_mistake_violates_its_property_within_its_scenarios_budget() {
             let (mut longer, mut wrong) = (Vec::new(), Vec::new());
             for protocol in CATALOGUE {
                 for parameter in protocol.parameters() {
@@ -273,7 +273,8 @@ mod tests {
                         }
                         let account = Account::of(&search);
                         let broken = account.breaks.first().map(|found| &found.property[..]);
-                        let expected = mistake.breaks.filter(|_| !needs_more(*protocol, parameter.key, mistake.key));
+                        let expected =
+                            mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake.key));
                         if broken != expected {
                             wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, account.sentence));
                         }
@@ -286,15 +287,19 @@ mod tests {
 
     /// Whether a mistake's scenario needs faults that this search never injects (slow links, clock drift), or only
     /// leaves a liveness property pending.
-    fn needs_more(protocol: &dyn faultline_protocol::Protocol, parameter: &'static str, mistake: &'static str) -> bool {
-        let stays_open = |listed: Listed| {
+    fn is_out_of_scope(
+        protocol: &dyn faultline_protocol::Protocol,
+        parameter: &'static str,
+        mistake: &'static str,
+    ) -> bool {
+        let stays_pending = |listed: Listed| {
             let run = Run::of(listed.scenario());
             let asked = run.verdicts.iter().find(|judged| judged.property.id == listed.entry.about);
             asked.is_some_and(|asked| matches!(asked.verdict, faultline_check::Verdict::NotYet { .. }))
         };
         KNOWN.entries().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
             listed.entry.parameters.contains(&(parameter, mistake))
-                && (Budget::of_faults(&listed.scenario().faults).is_none() || stays_open(listed))
+                && (Budget::of_faults(&listed.scenario().faults).is_none() || stays_pending(listed))
         })
     }
 

@@ -16,7 +16,7 @@ use faultline_text::Text;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
-/// Asks whether a property (any safety property, if none is named) of a link's scenario can be broken.
+/// A search for a violation of one property, or of any safety property if `property` is empty.
 fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> Ask {
     let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let scenario = link.scenario;
@@ -31,7 +31,7 @@ fn ask(link: &str, property: &str, faults: &str, at_most: u8) -> Ask {
 }
 
 /// Where and why a run violates a property. A pending liveness property counts as violated at the end.
-fn broken(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
+fn violation(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
     match &run.verdicts.iter().find(|judged| judged.property.id == property.id).expect("a property").verdict {
         Verdict::Violated { at, why } => Some((*at, why.clone())),
         Verdict::NotYet { why } => Some((run.len() - 1, why.clone())),
@@ -40,45 +40,45 @@ fn broken(run: &Run, property: &Property) -> Option<(EventIndex, Text)> {
 }
 
 /// Checks that a counterexample replays from its link and is minimal.
-fn holds_what_it_says(found: &Found) {
+fn assert_minimal_and_replayable(found: &Found) {
     let link = Link::read(&found.link().to_string(), KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     assert_eq!(link.scenario, found.scenario);
     let run = Run::of(link.scenario);
-    assert_eq!(broken(&run, found.property), Some((found.at, found.why.clone())), "{}", found.link());
+    assert_eq!(violation(&run, found.property), Some((found.at, found.why.clone())), "{}", found.link());
     assert_eq!(Some(run.digest.short()), link.digest);
     let own = found.scenario.faults.len() - found.added.len();
-    for place in own..found.scenario.faults.len() {
-        assert!(run.trace.applied(place as u16), "{} has a fault that meets nothing", found.link());
+    for index in own..found.scenario.faults.len() {
+        assert!(run.trace.applied(index as u16), "{} has a fault that never triggers", found.link());
         let mut fewer = found.scenario.clone();
-        fewer.faults.remove(place);
-        assert_eq!(broken(&Run::of(fewer), found.property), None, "{} has a fault too many", found.link());
+        fewer.faults.remove(index);
+        assert_eq!(violation(&Run::of(fewer), found.property), None, "{} has a redundant fault", found.link());
     }
 }
 
-/// The search violates the property, with exactly this many faults.
-fn breaks(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
+/// Asserts that the minimal counterexample has exactly `needed` faults.
+fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, needed: usize) -> Found {
     let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
     assert_eq!(progress.not_replayed, 0);
     let [found] = &found[..] else { panic!("{link}, {faults} at most {at_most}: {progress:?}") };
     assert_eq!(found.added.len(), needed, "{}", found.link());
-    holds_what_it_says(found);
+    assert_minimal_and_replayable(found);
     found.clone()
 }
 
 /// Asserts that there is no violation within the fault budget.
-fn stands(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
+fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     let (progress, found) = Search::new(ask(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
     assert_eq!((progress.standing, progress.covered), (Standing::Covered, Some(at_most)));
     progress
 }
 
-/// The longest search for what the catalogue shows, in steps: the heartbeats of an ensemble and the polls of a lock
-/// make this many places for faults that some would take minutes. What is left open is not checked.
+/// The step limit per search: heartbeats and lock polling create so many injection points that some searches would take
+/// minutes. Unfinished searches are skipped.
 const SEARCHED_STEPS_MAX: u32 = 200_000;
 
-/// What a search gives, without what it cost.
-fn answer(found: &[Found]) -> Vec<(&'static str, String)> {
+/// A search's results, without its statistics.
+fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
     found.iter().map(|found| (found.property.id, found.link().to_string())).collect()
 }
 
@@ -90,7 +90,7 @@ fn the_result_is_independent_of_slice_size() {
         let mut search = Search::new(ask());
         while search.go_on(slice) == Standing::Searching {}
         let progress = search.progress();
-        assert_eq!(answer(search.found()), answer(&found));
+        assert_eq!(links_by_property(search.found()), links_by_property(&found));
         assert_eq!((progress.runs, progress.states, progress.steps), (whole.runs, whole.states, whole.steps));
     }
 }
@@ -109,7 +109,7 @@ fn merging_changes_no_verdict() {
         let with = Ask { aim: Aim::Each, ..ask(link, "", faults, at_most) };
         let (merged, found) = Search::new(with.clone()).finish();
         let (whole, found_without) = Search::new(Ask { merging: false, ..with }).finish();
-        assert_eq!(answer(&found), answer(&found_without), "{link} {faults}");
+        assert_eq!(links_by_property(&found), links_by_property(&found_without), "{link} {faults}");
         assert_eq!((merged.standing, merged.covered), (whole.standing, whole.covered));
         assert!(merged.merged > 0 && merged.steps < whole.steps && whole.merged == 0, "{link}: {merged:?}");
         assert_eq!((merged.not_replayed, whole.not_replayed), (0, 0));
@@ -117,14 +117,14 @@ fn merging_changes_no_verdict() {
 }
 
 #[test]
-fn from_an_instant_faults_come_only_after_it() {
-    let found = breaks("1/3pc?t=3ms", "agreement", "crash:c=1", 1, 1);
+fn faults_are_injected_only_after_the_start_instant() {
+    let found = assert_violated("1/3pc?t=3ms", "agreement", "crash:c=1", 1, 1);
     assert!(found.instant > Instant::from_micros(3_000));
-    // Once every pre-commit has left, the coordinator may die.
-    stands("1/3pc?t=5ms", "agreement", "crash:c=1", 1);
-    stands("1/3pc?t=5.1ms", "agreement", "drop:p1,crash:p1", 1);
-    // What was violated before that instant is violated without more faults.
-    breaks("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
+    // Once every preCommit is sent, a coordinator crash is harmless.
+    assert_safe("1/3pc?t=5ms", "agreement", "crash:c=1", 1);
+    assert_safe("1/3pc?t=5.1ms", "agreement", "drop:p1,crash:p1", 1);
+    // A violation before that instant needs no added fault.
+    assert_violated("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
     // Nothing can be added after the run's end.
     let (progress, found) = Search::new(ask("1/3pc?t=200s", "agreement", "crash", 2)).finish();
     assert!(found.is_empty() && progress.candidates == 0 && progress.standing == Standing::Covered);
@@ -132,7 +132,7 @@ fn from_an_instant_faults_come_only_after_it() {
 
 #[test]
 fn the_scenarios_own_faults_are_kept() {
-    let found = breaks("1/3pc?decision-retry=10s&drop=c:pre-commit.1:p2", "agreement", "drop", 1, 1);
+    let found = assert_violated("1/3pc?decision-retry=10s&drop=c:pre-commit.1:p2", "agreement", "drop", 1, 1);
     assert_eq!(found.scenario.faults.len(), 2);
     assert!(found.link().to_string().contains("drop=c:pre-commit.1:p2&drop=c:abort.1:p"), "{}", found.link());
 }
@@ -154,7 +154,7 @@ fn a_search_keeps_within_its_bounds() {
 }
 
 #[test]
-fn budgets_read_as_they_are_written() {
+fn budgets_round_trip_and_reject_invalid_text() {
     let scenario = Scenario::of(KNOWN.protocols().next().expect("a protocol"));
     let topology = scenario.protocol.topology(&scenario.values);
     let read = |text: &str, in_all| Budget::read(text, in_all, scenario.protocol, &topology);
@@ -181,7 +181,7 @@ fn budgets_read_as_they_are_written() {
 }
 
 #[test]
-fn what_a_run_is_about_is_tried_without_being_chosen() {
+fn default_kinds_include_the_scenarios_own_faults() {
     let usual = |link: &str| {
         Kind::usual(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario.faults)
     };
@@ -194,20 +194,20 @@ fn what_a_run_is_about_is_tried_without_being_chosen() {
 fn requests_and_reports_survive_serialisation() {
     let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let question = Question { faults: "crash:c=1".to_owned(), ..Question::of(&link) };
-    let bytes = postcard::to_allocvec(&question).expect("plain data");
-    let question: Question = postcard::from_bytes(&bytes).expect("what was written");
+    let bytes = postcard::to_allocvec(&question).expect("serialisable");
+    let question: Question = postcard::from_bytes(&bytes).expect("deserialisable");
     let mut search = Search::new(question.ask(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     search.go_on(100);
     let early = Account::of(&search);
     assert_eq!((early.standing, early.breaks.len()), (Standing::Searching, 0));
     assert!(early.sentence.en.starts_with("Searching with ") && early.trying.len() <= 1, "{early:?}");
     while search.go_on(1_000) == Standing::Searching {}
-    let bytes = postcard::to_allocvec(&Account::of(&search)).expect("plain data");
-    let account: Account = postcard::from_bytes(&bytes).expect("what was written");
+    let bytes = postcard::to_allocvec(&Account::of(&search)).expect("serialisable");
+    let account: Account = postcard::from_bytes(&bytes).expect("deserialisable");
     assert_eq!(account.standing, Standing::Found);
     assert_eq!(account.breaks[0].property, "agreement");
     assert_eq!(account.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
-    holds_what_it_says(&search.found()[0]);
+    assert_minimal_and_replayable(&search.found()[0]);
     for (question, part) in [
         (Question { link: "1/4pc".to_owned(), ..question.clone() }, "4pc"),
         (Question { properties: vec!["agreeable".to_owned()], ..question.clone() }, "agreeable"),
@@ -221,9 +221,8 @@ fn requests_and_reports_survive_serialisation() {
     assert_eq!((ask.budget.in_all(), ask.budget.allowances().len()), (1, 2));
 }
 
-/// The strip under the scrubber gives what a search from each of its instants gives.
 #[test]
-fn the_reach_of_faults_is_that_of_a_search_from_each_instant() {
+fn the_strip_matches_a_separate_search_from_each_instant() {
     for (link, faults, at_most) in
         [("1/3pc?until=10s&decision-retry=10s", "crash:c,drop", 2), ("1/2pc?until=3s", "drop", 1)]
     {
@@ -238,15 +237,15 @@ fn the_reach_of_faults_is_that_of_a_search_from_each_instant() {
             let expected = found.first().map(|found| Reached::Breaks(found.added.len() as u8));
             assert_eq!(reached, expected.unwrap_or(Reached::Stands), "{link} from {from}: {progress:?}");
             let fewest = found.first().map_or(usize::MAX, |found| found.added.len());
-            assert!(fewest >= last, "later needs as many faults or more");
+            assert!(fewest >= last, "a later start never needs fewer faults");
             last = fewest;
         }
     }
 }
 
 #[test]
-fn a_late_message_reaches_a_node_that_has_done_nothing_meanwhile() {
-    breaks("1/idempotent-request?on-timeout=query-give-up", "unpaid-means-uncharged", "delay", 1, 1);
+fn a_delayed_message_can_reach_an_idle_node() {
+    assert_violated("1/idempotent-request?on-timeout=query-give-up", "unpaid-means-uncharged", "delay", 1, 1);
 }
 
 mod full {
@@ -254,7 +253,7 @@ mod full {
 
     /// Every safety violation of the catalogue is found again, with as many faults of the same kinds or fewer.
     #[test]
-    fn it_finds_what_the_catalogue_shows() {
+    fn finds_the_catalogues_safety_violations() {
         let mut tried = 0;
         for listed in KNOWN.entries() {
             let shown = listed.scenario();
@@ -263,7 +262,7 @@ mod full {
             for judged in run.verdicts.iter().filter(|judged| judged.property.kind == PropertyKind::Always) {
                 // The tests of `exchanges` cover these.
                 let has_walks = listed.protocol.holds_without_timing(&shown.values, judged.property);
-                if has_walks || shown.faults.len() > 3 || broken(&run, judged.property).is_none() {
+                if has_walks || shown.faults.len() > 3 || violation(&run, judged.property).is_none() {
                     continue;
                 }
                 let scenario = Scenario { faults: Vec::new(), ..shown.clone() };
@@ -276,7 +275,7 @@ mod full {
                 let (progress, found) = search.finish();
                 let [found] = &found[..] else { panic!("{}: {} {progress:?}", listed.entry.id, judged.property.id) };
                 assert!(found.added.len() <= shown.faults.len(), "{}", found.link());
-                holds_what_it_says(found);
+                assert_minimal_and_replayable(found);
             }
         }
         assert!(tried > 20, "{tried}");

@@ -21,7 +21,7 @@ struct Watched {
     pending: Option<usize>,
 }
 
-/// The monitors at work on one run.
+/// The active monitors of one run.
 pub(crate) struct Watch(Vec<Watched>);
 
 impl Watch {
@@ -35,16 +35,16 @@ impl Watch {
         Watch(properties.iter().enumerate().map(watch).collect())
     }
 
-    /// The same monitors with the same memory, without those whose property is settled.
+    /// Clones the monitors of the unsettled properties.
     pub fn branch(&self, unsettled: &[bool]) -> Watch {
         let wanted = self.0.iter().filter(|watched| unsettled[watched.place]);
-        let again = |watched: &Watched| Watched {
+        let fork = |watched: &Watched| Watched {
             place: watched.place,
             kind: watched.kind,
             monitor: watched.monitor.cloned(),
             pending: watched.pending,
         };
-        Watch(wanted.map(again).collect())
+        Watch(wanted.map(fork).collect())
     }
 
     /// Stops checking a property on this run.
@@ -137,18 +137,18 @@ impl Record {
         self.0.messages.len() as MessageIndex
     }
 
-    /// A message by its name.
+    /// The name of a message.
     pub fn message(&self, index: MessageIndex) -> MessageName {
         self.0.messages[index as usize].name
     }
 
-    /// About how much memory it takes.
+    /// Its estimated size in memory.
     pub fn bytes(&self) -> u64 {
         (self.0.messages.capacity() * 200 + self.0.locals.capacity() * 120 + self.0.steps.capacity() * 24) as u64
     }
 }
 
-/// Writes the record and shows it to the monitors.
+/// Records steps and feeds them to the monitors.
 pub(crate) struct Tape<'a> {
     pub record: &'a mut Record,
     pub watch: &'a mut Watch,

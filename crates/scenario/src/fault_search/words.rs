@@ -11,8 +11,8 @@ use faultline_text::say;
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);
@@ -27,7 +27,7 @@ pub fn counted(number: u64, one: &str) -> String {
 }
 
 impl Standing {
-    /// The word for it on the command line.
+    /// Its name in command-line output.
     pub fn word(self) -> &'static str {
         match self {
             Standing::Searching => "searching",
@@ -65,9 +65,9 @@ impl Budget {
 
 fn listed<'a>(names: &'a [Text], language: fn(&'a Text) -> &'a str, comma: &str, last: &str) -> String {
     let mut list = String::new();
-    for (place, name) in names.iter().enumerate() {
-        if place > 0 {
-            list.push_str(if place + 1 == names.len() { last } else { comma });
+    for (index, name) in names.iter().enumerate() {
+        if index > 0 {
+            list.push_str(if index + 1 == names.len() { last } else { comma });
         }
         list.push_str(language(name));
     }
@@ -79,7 +79,7 @@ impl Progress {
     fn watched(&self, ask: &Ask) -> Text {
         let until = ask.scenario.until;
         let window = span(until);
-        let open = self.open.first().and_then(|place| ask.properties.get(*place)).map(|property| &property.title);
+        let open = self.open.first().and_then(|index| ask.properties.get(*index)).map(|property| &property.title);
         let (each, each_zh) = match (self.cut, open) {
             (0, _) => (", each run to completion".to_owned(), "，每次都运行到结束".to_owned()),
             (_, None) => (format!(", each simulated for {window}"), format!("，每次模拟 {window}")),

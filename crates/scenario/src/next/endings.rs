@@ -20,30 +20,30 @@ pub struct Endings {
     scenario: Scenario,
     faults: Vec<Option<Fault>>,
     ends: Vec<End>,
-    making: Option<Making>,
+    simulation: Option<Making>,
 }
 
 impl Endings {
     pub fn new(run: &Run, prospects: &[Prospect]) -> Endings {
         let faults = prospects.iter().map(|prospect| prospect.fault.clone()).collect();
-        Endings { scenario: run.scenario.clone(), faults, ends: Vec::new(), making: None }
+        Endings { scenario: run.scenario.clone(), faults, ends: Vec::new(), simulation: None }
     }
 
-    /// Advances by this many actions of a run; returns whether all ends are known.
+    /// Advances by this many actions of a run; returns whether all outcomes are known.
     pub fn go_on(&mut self, actions: u32) -> bool {
         let Some(fault) = self.faults.get(self.ends.len()) else { return true };
         let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
-        let making = self.making.get_or_insert_with(|| {
+        let simulation = self.simulation.get_or_insert_with(|| {
             let mut scenario = self.scenario.clone();
             scenario.faults.extend(fault.clone());
             Making::new(long_enough(scenario), limits)
         });
-        if making.go_on(actions)
-            && let Some(making) = self.making.take()
+        if simulation.go_on(actions)
+            && let Some(simulation) = self.simulation.take()
         {
-            let run = making.finish();
-            let is_whole = !matches!(run.ending, Ending::TooManyEvents | Ending::TooManyAtOneInstant);
-            let asked = run.asked().filter(|_| is_whole);
+            let run = simulation.finish();
+            let is_complete = !matches!(run.ending, Ending::TooManyEvents | Ending::TooManyAtOneInstant);
+            let asked = run.asked().filter(|_| is_complete);
             self.ends.push(asked.map(|judged| (judged.clone(), run.says(judged, run.len().saturating_sub(1)))));
         }
         self.ends.len() == self.faults.len()

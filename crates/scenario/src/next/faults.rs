@@ -9,7 +9,7 @@ use faultline_sim::schedule::{Scheduled, pace};
 use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
 
-/// How many of a kind are listed.
+/// The most faults of each kind to list.
 const DROPS_MAX: usize = 2;
 const NODES_MAX: usize = 2;
 

@@ -42,7 +42,7 @@ pub struct Prospect {
 /// The possible next events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
-    /// The first is what the run itself does next, if it does anything. A group stands together.
+    /// The first is the run's default next event, if any. Each group is contiguous.
     pub prospects: Vec<Prospect>,
     /// The number of later events omitted.
     pub left_out: usize,

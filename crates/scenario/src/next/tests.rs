@@ -12,17 +12,17 @@ fn scenario(link: &str) -> Scenario {
     Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario
 }
 
-/// The run in which a prospect comes next, opened from its link.
+/// The run with this choice applied, replayed from its link.
 fn chosen(run: &Run, fault: &Fault) -> Run {
     let mut scenario = run.scenario.clone();
     scenario.faults.push(fault.clone());
     let link = Link::of(scenario.clone()).to_string();
-    let (straight, opened) = (Run::of(scenario), Run::of(self::scenario(&link)));
-    assert_eq!(straight.digest, opened.digest, "{link}");
+    let (direct, opened) = (Run::of(scenario), Run::of(self::scenario(&link)));
+    assert_eq!(direct.digest, opened.digest, "{link}");
     opened
 }
 
-fn is(run: &Run, step: Step, action: &Scheduled) -> bool {
+fn performs(run: &Run, step: Step, action: &Scheduled) -> bool {
     let trace = &run.trace;
     match (action, step.kind) {
         (Scheduled::Arrives(name), StepKind::Deliver(index) | StepKind::Lose(index, _)) => {
@@ -39,7 +39,7 @@ fn is(run: &Run, step: Step, action: &Scheduled) -> bool {
     }
 }
 
-/// Runs with crashes, pauses, cuts, disks, connections and timers.
+/// Runs with crashes, pauses, partitions, disks, connections and timers.
 const RUNS: [&str; 6] = [
     "1/2pc",
     "1/2pc?participants=3&crash=c@after:prepare.1:p1&restart=c@40ms",
@@ -49,8 +49,8 @@ const RUNS: [&str; 6] = [
     "1/3pc-quorum-commits",
 ];
 
-/// The events of a run that are looked at: all of a short one.
-fn looked_at(run: &Run) -> impl Iterator<Item = EventIndex> {
+/// Evenly spaced events of a run; all of them if it is short.
+fn sampled_events(run: &Run) -> impl Iterator<Item = EventIndex> {
     (0..run.len()).step_by((run.len() as usize / 12).max(1))
 }
 
@@ -58,7 +58,7 @@ fn looked_at(run: &Run) -> impl Iterator<Item = EventIndex> {
 fn a_choice_happens_next_and_preserves_the_prefix() {
     for link in RUNS {
         let run = Run::of(scenario(link));
-        for event in looked_at(&run) {
+        for event in sampled_events(&run) {
             for prospect in Next::after(&run, event).unwrap().prospects {
                 let Some(fault) = prospect.fault else { continue };
                 let other = chosen(&run, &fault);
@@ -69,7 +69,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
                 match &fault {
                     Fault::First { action, .. } => {
                         assert!(
-                            next.is_some_and(|next| is(&other, next, action)),
+                            next.is_some_and(|next| performs(&other, next, action)),
                             "{link} after {event}: {what}: {next:?}"
                         );
                     }
@@ -88,7 +88,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
 fn the_first_choice_is_the_default_event() {
     for link in RUNS {
         let run = Run::of(scenario(link));
-        for event in looked_at(&run).filter(|event| event + 1 < run.len()) {
+        for event in sampled_events(&run).filter(|event| event + 1 < run.len()) {
             let next = Next::after(&run, event).unwrap();
             let first = &next.prospects[0];
             if let Some(fault) = &first.fault {
@@ -100,10 +100,10 @@ fn the_first_choice_is_the_default_event() {
     }
 }
 
-/// Two clients hold a lock by their own belief, and what each has written is in flight to the same store.
+/// Two clients both believe that they hold the lock, and both have a write in flight to the same store.
 const TWO_WRITES: &str = "1/redis-lock-pause?seed=18&retry=45s&pause=c1@before:write.1:r+31807ms";
 
-/// The run, the first event after which both writes are in flight, and the two.
+/// The run, the first event after which both writes are in flight, and the choice that delivers each.
 fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
     let run = Run::of(scenario(TWO_WRITES));
     let is_write = |prospect: &Prospect| matches!(&prospect.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
@@ -113,7 +113,7 @@ fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
             next.prospects.into_iter().filter(is_write).filter_map(|prospect| prospect.fault).collect();
         Some((event, <[Fault; 2]>::try_from(writes).ok()?))
     });
-    let (event, writes) = found.expect("two writes under way");
+    let (event, writes) = found.expect("two writes in flight");
     (run, event, writes)
 }
 
@@ -135,7 +135,7 @@ fn write_order_decides_the_final_value() {
 fn undoing_a_choice_restores_the_run() {
     let (run, event, [_, second]) = two_writes();
     let mut other = chosen(&run, &second);
-    // A second choice on top of the first, and both taken back.
+    // Make a second choice, then undo both.
     let then = Next::after(&other, event + 1).unwrap();
     let then = then.prospects.iter().filter_map(|prospect| prospect.fault.clone()).nth(1).unwrap();
     let before = Before::of(&run.scenario);

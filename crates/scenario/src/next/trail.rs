@@ -11,7 +11,7 @@ use faultline_sim::trace::{EventIndex, FaultIndex};
 /// The scenario's extent before any choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Before {
-    /// How many faults its list had.
+    /// The number of faults.
     faults: usize,
     /// Its window.
     until: Span,
@@ -38,8 +38,8 @@ impl<'a> Trail<'a> {
     pub fn chosen(&self) -> impl DoubleEndedIterator<Item = (EventIndex, &'a Fault)> {
         let Trail { run, before, event } = *self;
         let later = run.scenario.faults.iter().enumerate().skip(before.faults);
-        let struck = later.filter_map(move |(index, fault)| Some((struck_at(run, index as FaultIndex)?, fault)));
-        struck.filter(move |(struck, _)| *struck <= event)
+        let triggered = later.filter_map(move |(index, fault)| Some((struck_at(run, index as FaultIndex)?, fault)));
+        triggered.filter(move |(triggered, _)| *triggered <= event)
     }
 
     /// The scenario in which this fault comes next. Later choices are discarded.
@@ -48,12 +48,12 @@ impl<'a> Trail<'a> {
         self.with(chosen.collect())
     }
 
-    /// The scenario without the last choice, and the event before it; none if there is no choice.
+    /// The scenario without the last choice, and the event before it; `None` if there is no choice.
     pub fn without_last(&self) -> Option<(Scenario, EventIndex)> {
         let mut chosen: Vec<(EventIndex, &Fault)> = self.chosen().collect();
-        let (struck, _) = chosen.pop()?;
+        let (triggered, _) = chosen.pop()?;
         let faults = chosen.into_iter().map(|(_, fault)| fault.clone()).collect();
-        Some((self.with(faults), struck.saturating_sub(1)))
+        Some((self.with(faults), triggered.saturating_sub(1)))
     }
 
     fn with(&self, chosen: Vec<Fault>) -> Scenario {

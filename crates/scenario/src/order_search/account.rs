@@ -19,7 +19,7 @@ pub struct Account {
     pub generated: u64,
     /// Levels; the initial states are level 1.
     pub depth: u32,
-    /// States that are seen and not expanded.
+    /// States discovered but not yet expanded.
     pub frontier: u64,
     pub memory_bytes: u64,
     /// Coverage or progress, in one sentence.
@@ -49,17 +49,17 @@ pub enum Judged {
     /// A reachability property, with its witness's length in steps.
     Seen(u32),
     NotSeen,
-    /// The search ended before it could tell.
+    /// Undecided: the search ended early.
     NotJudged,
 }
 
 impl Account {
     /// The search's current report.
-    pub fn of(checking: &OrderSearch) -> Account {
-        let progress = checking.progress;
-        let report = checking.report.as_ref().filter(|report| checking.found.len() >= report.findings.len());
+    pub fn of(search: &OrderSearch) -> Account {
+        let progress = search.progress;
+        let report = search.report.as_ref().filter(|report| search.found.len() >= report.findings.len());
         let verdicts: Vec<Verdict> = report.map_or_else(Vec::new, |report| {
-            let findings = report.findings.iter().zip(&checking.found);
+            let findings = report.findings.iter().zip(&search.found);
             findings
                 .map(|(finding, found)| Verdict {
                     property: finding.id.to_owned(),
@@ -86,11 +86,11 @@ impl Account {
             identity,
             verdicts,
         };
-        let topology = checking.scenario.protocol.topology(&checking.scenario.values);
+        let topology = search.scenario.protocol.topology(&search.scenario.values);
         account.sentence = match account.end {
-            None if checking.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
+            None if search.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
             None => account.progress_sentence(),
-            Some(end) => account.covered(end, topology.nodes.len(), &checking.budget),
+            Some(end) => account.covered(end, topology.nodes.len(), &search.budget),
         };
         account
     }
@@ -131,14 +131,14 @@ impl Account {
         };
         let all = format!("all interleavings of {nodes} nodes {with}");
         let all_zh = format!("{nodes} 个节点、{with_zh}时的所有交错");
-        let cut_off = match end {
+        let limit = match end {
             End::Complete | End::Decided => None,
             End::States => Some(("state", "状态数")),
             End::Depth => Some(("depth", "深度")),
             End::Memory => Some(("memory", "内存")),
             End::Time | End::Cancelled => Some(("time", "时间")),
         };
-        match (cut_off, self.broken()) {
+        match (limit, self.broken()) {
             (_, Some(Verdict { judged: Judged::Violated(steps), .. })) => {
                 let (found, shortest) = (counted(self.states, "state"), counted((*steps).into(), "step"));
                 say!(

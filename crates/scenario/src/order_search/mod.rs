@@ -41,7 +41,7 @@ pub fn worlds(scenario: &Scenario, properties: Vec<&'static Property>, rule: Tim
 
 /// Every protocol-specific fault at every node, on the subjects of the fault-free run.
 fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervention> {
-    let run = Run::of(plain(scenario));
+    let run = Run::of(fault_free(scenario));
     let messages = run.trace.messages.iter().map(|message| message.name.subject.0);
     let subjects = Subjects(messages.chain(run.trace.locals.iter().map(|local| local.name.subject.0)).collect());
     let nodes = (0..topology.nodes.len() as u8).map(NodeId);
@@ -54,7 +54,7 @@ fn every_intervention(scenario: &Scenario, topology: &Topology) -> Vec<Intervent
 }
 
 /// The scenario without its faults.
-fn plain(scenario: &Scenario) -> Scenario {
+fn fault_free(scenario: &Scenario) -> Scenario {
     Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() }
 }
 
@@ -116,18 +116,23 @@ pub fn shown(scenario: &Scenario, worlds: &Worlds, finding: &Finding<WorldState>
     let Outcome::Violated { path, trapped_among } = &finding.outcome else { return None };
     let property = worlds.properties().iter().find(|property| property.id == finding.id)?;
     let order = worlds.ordered(path)?;
-    let plain = plain(scenario);
+    let fault_free = fault_free(scenario);
     let has_cycle = trapped_among.is_some_and(|size| size > 1);
-    as_timed_run(&plain, &order, property, has_cycle).or_else(|| in_order(&plain, &order, property))
+    as_timed_run(&fault_free, &order, property, has_cycle).or_else(|| in_order(&fault_free, &order, property))
 }
 
 /// Reproduces an interleaving as a timed run, using only faults.
-fn as_timed_run(plain: &Scenario, order: &[Ordered], property: &'static Property, has_cycle: bool) -> Option<Found> {
-    let ask = Ask { properties: vec![property], ..Ask::of(plain.clone()) };
-    let topology = plain.protocol.topology(&plain.values);
+fn as_timed_run(
+    fault_free: &Scenario,
+    order: &[Ordered],
+    property: &'static Property,
+    has_cycle: bool,
+) -> Option<Found> {
+    let ask = Ask { properties: vec![property], ..Ask::of(fault_free.clone()) };
+    let topology = fault_free.protocol.topology(&fault_free.values);
     let trial = Trial::new(&ask, topology.clone()).content_with_never(has_cycle);
     let (faults, _) = apart(order);
-    let steered = steering::steered(plain, &topology, order);
+    let steered = steering::steered(fault_free, &topology, order);
     let found =
         steered.filter(|faults| faults.len() <= FAULTS_MAX).and_then(|faults| trial.minimised(faults, property));
     found.or_else(|| {
@@ -139,14 +144,15 @@ fn as_timed_run(plain: &Scenario, order: &[Ordered], property: &'static Property
 }
 
 /// Replays an interleaving as a schedule.
-pub(crate) fn in_order(plain: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
+pub(crate) fn in_order(fault_free: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
     let (faults, schedule) = apart(order);
     if faults.len() > FAULTS_MAX || schedule.actions.len() > SCHEDULE_MAX {
         return None;
     }
-    let pace = pace(&plain.protocol.topology(&plain.values));
+    let pace = pace(&fault_free.protocol.topology(&fault_free.values));
     let end = schedule.instant(schedule.actions.len() + 1, pace).since(Instant::START);
     let added = faults.clone();
-    let run = Run::of(Scenario { faults, schedule: Some(schedule), until: plain.until.max(end), ..plain.clone() });
+    let run =
+        Run::of(Scenario { faults, schedule: Some(schedule), until: fault_free.until.max(end), ..fault_free.clone() });
     Found::of(run, property, added)
 }

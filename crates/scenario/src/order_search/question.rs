@@ -54,7 +54,7 @@ pub struct Ask {
 }
 
 impl Question {
-    /// Whether any safety property can be broken without faults, with patient timers.
+    /// Checks all safety properties without faults, under [`TimerRule::Patient`].
     pub fn of(link: &Link) -> Question {
         Question {
             link: link.to_string(),

@@ -14,7 +14,7 @@ pub struct OrderSearch {
     pub(super) scenario: Scenario,
     pub(super) worlds: Arc<Worlds>,
     pub(super) budget: Budget,
-    /// None once it is over.
+    /// `None` once the search is over.
     search: Option<Search<'static, Worlds>>,
     pub(super) progress: Progress,
     /// The result, once the search is over.
@@ -38,7 +38,7 @@ impl OrderSearch {
         }
     }
 
-    /// Goes on by one batch of states, or one finding; returns whether everything is known.
+    /// Advances by one batch of states or one finding; returns whether it is done.
     pub fn go_on(&mut self) -> bool {
         if let Some(search) = &mut self.search {
             let searches = search.advance() && !search.has_broken();

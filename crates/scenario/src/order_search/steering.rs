@@ -36,12 +36,12 @@ struct Held {
     by: FaultIndex,
     duplicated: Option<FaultIndex>,
     /// When it would have arrived.
-    plain: Instant,
+    normal_arrival: Instant,
     /// When it and its duplicate, if any, were released.
     released: Vec<Instant>,
 }
 
-/// What each node has still to do, in order.
+/// Each node's remaining tasks, in order.
 struct Plan {
     nodes: Vec<VecDeque<Task>>,
     /// How often each message has arrived in its turn.
@@ -56,7 +56,7 @@ struct Steering {
     plan: Plan,
     /// The interleaving's faults, and the driver's index of each once it is added.
     faults: Vec<Fault>,
-    known: Vec<Option<FaultIndex>>,
+    driver_indices: Vec<Option<FaultIndex>>,
     held: BTreeMap<MessageName, Held>,
     /// Longer than the run.
     forever: Span,
@@ -89,16 +89,17 @@ impl Steering {
             }
         }
         // Faults tied to an event or a message trigger by themselves.
-        let by_themselves = |fault: &Fault| !matches!(fault.place(), Some(Place::At(_)));
+        let is_self_triggering = |fault: &Fault| !matches!(fault.place(), Some(Place::At(_)));
         let mut places = 0..;
-        let known = faults.iter().map(|fault| by_themselves(fault).then(|| places.next().unwrap_or(0))).collect();
-        let named: Vec<Fault> = faults.iter().filter(|fault| by_themselves(fault)).cloned().collect();
+        let driver_indices =
+            faults.iter().map(|fault| is_self_triggering(fault).then(|| places.next().unwrap_or(0))).collect();
+        let named: Vec<Fault> = faults.iter().filter(|fault| is_self_triggering(fault)).cloned().collect();
         let until = Instant::START + scenario.until;
         Steering {
             driver: Driver::new(topology, scenario.seed, &named, until, Limits::default()),
             plan: Plan::new(order, &faults, topology.nodes.len()),
             faults,
-            known,
+            driver_indices,
             held: BTreeMap::new(),
             forever,
         }
@@ -112,17 +113,17 @@ impl Steering {
                 Some(Task::Action(Scheduled::Arrives(message))) => self.release(message, at),
                 Some(Task::Fault(place)) if self.plan.all_reached(Task::Fault(place), &self.faults[place]) => {
                     self.plan.pass(Task::Fault(place));
-                    if self.known[place].is_none() {
+                    if self.driver_indices[place].is_none() {
                         let fault = &self.faults[place];
                         // A message fault keeps its own trigger.
                         let fault = fault.at_place(Place::At(at)).unwrap_or_else(|| fault.clone());
-                        self.known[place] = Some(self.driver.add(fault));
+                        self.driver_indices[place] = Some(self.driver.add(fault));
                     }
                 }
-                // A fault that waits for its place has not begun: its end waits too.
+                // A fault cannot end before it has triggered.
                 Some(Task::End(place))
                     if self.plan.all_reached(Task::End(place), &self.faults[place])
-                        && self.known[place].is_some_and(|fault| self.driver.conclude(fault, at)) =>
+                        && self.driver_indices[place].is_some_and(|fault| self.driver.conclude(fault, at)) =>
                 {
                     self.plan.pass(Task::End(place));
                 }
@@ -133,12 +134,12 @@ impl Steering {
 
     fn release(&mut self, message: MessageName, at: Instant) {
         let Some(held) = self.held.get_mut(&message) else { return };
-        let copy = held.released.len();
-        if self.plan.arrived.get(&message).copied().unwrap_or(0) < copy {
+        let deliveries = held.released.len();
+        if self.plan.arrived.get(&message).copied().unwrap_or(0) < deliveries {
             return;
         }
-        let fault = if copy == 0 { Some(held.by) } else { held.duplicated };
-        let at = held.plain.max(at);
+        let fault = if deliveries == 0 { Some(held.by) } else { held.duplicated };
+        let at = held.normal_arrival.max(at);
         if fault.is_some_and(|fault| self.driver.conclude(fault, at)) {
             held.released.push(at);
         }
@@ -146,23 +147,23 @@ impl Steering {
 
     /// Advances the driver by one action, holding any datagram that it sends. Returns whether the run continues.
     fn advance(&mut self) -> bool {
-        let mut leaves = None;
+        let mut sent = None;
         if let Next::Act(act) = self.driver.next()
             && let Some(Moment::Sends(message)) = act.moment
             && !act.connected
             && !self.faults.contains(&Fault::Drop { message })
         {
-            leaves = Some((message, self.driver.add(Fault::Delay { message, by: self.forever })));
+            sent = Some((message, self.driver.add(Fault::Delay { message, by: self.forever })));
         }
         let ending = self.driver.advance(&mut self.plan);
-        if let Some((message, by)) = leaves
+        if let Some((message, by)) = sent
             && let Some(due) = self.driver.world().due_of(&message)
         {
-            let plain = Instant::START + (due.since(Instant::START) - self.forever);
+            let normal_arrival = Instant::START + (due.since(Instant::START) - self.forever);
             let duplicates =
                 |fault: &Fault| matches!(fault, Fault::Duplicate { message: other, .. } if *other == message);
-            let duplicated = self.faults.iter().position(duplicates).and_then(|place| self.known[place]);
-            self.held.insert(message, Held { by, duplicated, plain, released: Vec::new() });
+            let duplicated = self.faults.iter().position(duplicates).and_then(|place| self.driver_indices[place]);
+            self.held.insert(message, Held { by, duplicated, normal_arrival, released: Vec::new() });
         }
         ending.is_none()
     }
@@ -170,12 +171,16 @@ impl Steering {
     /// The added delays, then the interleaving's faults, so that shrinking removes delays first.
     fn faults(self) -> Vec<Fault> {
         let end = self.driver.now();
-        let mut faults: Vec<Fault> =
-            self.known.iter().flatten().map(|place| self.driver.faults()[usize::from(*place)].clone()).collect();
+        let mut faults: Vec<Fault> = self
+            .driver_indices
+            .iter()
+            .flatten()
+            .map(|place| self.driver.faults()[usize::from(*place)].clone())
+            .collect();
         let mut delays = Vec::new();
-        for (message, Held { plain, released, .. }) in self.held {
+        for (message, Held { normal_arrival, released, .. }) in self.held {
             // A message that was never released is delayed past the end.
-            let by = released.first().map_or(end.since(plain) + TICK, |at| at.since(plain));
+            let by = released.first().map_or(end.since(normal_arrival) + TICK, |at| at.since(normal_arrival));
             if by > Span::ZERO {
                 delays.push(Fault::Delay { message, by });
             }
@@ -195,15 +200,15 @@ impl Steering {
 impl Plan {
     fn new(order: &[Ordered], faults: &[Fault], nodes: usize) -> Plan {
         let mut plan = Plan { nodes: vec![VecDeque::new(); nodes], arrived: BTreeMap::new(), names: Trace::default() };
-        let mut struck = 0;
+        let mut fault_count = 0;
         for step in order {
             match step {
                 Ordered::Action(action) => plan.nodes[node_of(action).index()].push_back(Task::Action(*action)),
                 Ordered::Fault(fault) => {
                     if matches!(fault.place(), Some(Place::At(_))) {
-                        plan.add(Task::Fault(struck), fault);
+                        plan.add(Task::Fault(fault_count), fault);
                     }
-                    struck += 1;
+                    fault_count += 1;
                 }
                 Ordered::End(place) => plan.add(Task::End(*place), &faults[*place]),
             }

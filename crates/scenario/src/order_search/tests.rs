@@ -10,7 +10,7 @@ use faultline_sim::trace::Ending;
 const SAFE: &str = "agreement";
 const LIVE: &str = "nobody-stays-in-doubt";
 
-/// A link, a property, a rule, and faults that break it.
+/// A link, a property, a timer rule, and a fault budget that violates the property.
 type Case = (&'static str, &'static str, TimerRule, &'static [(Allowed, u8)]);
 
 const CASES: [Case; 12] = [
@@ -57,7 +57,7 @@ fn worlds_of((link, property, rule, faults): Case) -> (Scenario, Worlds) {
 
 /// The link opens the run that was found, and that run violates the property.
 #[track_caller]
-fn opens(found: &Found) -> Run {
+fn assert_replays(found: &Found) -> Run {
     let text = found.link().to_string();
     let link = read(&text);
     assert_eq!(link.scenario, found.scenario, "{text}");
@@ -75,11 +75,11 @@ fn counterexamples_replay_as_timed_runs() {
         let (scenario, worlds) = worlds_of(case);
         let found = shown(&scenario, &worlds, &finding(&worlds)).unwrap_or_else(|| panic!("{case:?}"));
         assert!(!found.is_order_only(), "{case:?}: {}", found.link());
-        opens(&found);
-        // Without any of its faults nothing breaks.
-        for place in 0..found.added.len() {
+        assert_replays(&found);
+        // Every fault is needed for the violation.
+        for index in 0..found.added.len() {
             let mut fewer = found.scenario.clone();
-            fewer.faults.remove(place);
+            fewer.faults.remove(index);
             let verdict =
                 Run::of(fewer).verdicts.iter().find(|judged| judged.property.id == case.1).unwrap().verdict.word();
             assert_eq!(verdict, "holds", "{case:?}, {}", found.link());
@@ -96,10 +96,10 @@ fn counterexamples_replay_as_schedules() {
         let order = worlds.ordered(path).unwrap();
         let found = in_order(&scenario, &order, worlds.properties()[0]).unwrap_or_else(|| panic!("{case:?}"));
         assert!(found.is_order_only());
-        let run = opens(&found);
+        let run = assert_replays(&found);
         assert!(matches!(run.ending, Ending::Order | Ending::Quiescent), "{case:?}");
         assert!(found.link().to_string().len() < 1_000, "{}", found.link());
-        // The run says what the search said.
+        // The replay gives the same reason as the model checker.
         if case.1 == SAFE {
             assert_eq!(Some(found.why.en.to_string()), finding.why, "{case:?}");
         }
@@ -114,27 +114,32 @@ fn only_violations_have_counterexamples() {
     assert!(shown(&scenario, &worlds, &finding).is_none());
 }
 
-/// Goes through with what is asked, in slices.
+/// Runs a request to completion, in slices.
 fn account(question: &Question) -> Account {
-    let mut checking =
+    let mut search =
         OrderSearch::new(question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     let mut slices = 1;
-    while !checking.go_on() {
-        let account = Account::of(&checking);
-        assert_eq!((account.end, account.verdicts.len()), (None, 0), "it has not ended: {}", account.sentence);
+    while !search.go_on() {
+        let account = Account::of(&search);
+        assert_eq!(
+            (account.end, account.verdicts.len()),
+            (None, 0),
+            "the search is still running: {}",
+            account.sentence
+        );
         slices += 1;
     }
-    assert!(slices > 2, "it went on at once");
-    Account::of(&checking)
+    assert!(slices > 2, "the search should take several slices");
+    Account::of(&search)
 }
 
-fn asked(link: &str, faults: &str) -> Question {
+fn request(link: &str, faults: &str) -> Question {
     Question { faults: faults.to_owned(), ..Question::of(&read(link)) }
 }
 
 #[test]
 fn a_sliced_search_has_the_same_coverage_and_reports_it() {
-    let question = asked("1/2pc?participants=2", "crash=1");
+    let question = request("1/2pc?participants=2", "crash=1");
     let account = account(&question);
     let ask = question.ask(Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let report = faultline_check::search::Search::new(&ask.worlds, ask.options).run();
@@ -154,9 +159,9 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
 
 #[test]
 fn a_sliced_search_links_to_its_counterexample() {
-    let account = account(&asked("1/3pc?participants=2", "crash=1"));
-    let broken = account.broken().expect("a broken property");
-    let opens = broken.opens.as_ref().expect("a run that shows it");
+    let account = account(&request("1/3pc?participants=2", "crash=1"));
+    let broken = account.broken().expect("a violated property");
+    let opens = broken.opens.as_ref().expect("a counterexample");
     let link = read(&opens.link);
     assert_eq!(opens.added.len(), link.scenario.faults.len());
     let run = Run::of(link.scenario);
@@ -167,7 +172,7 @@ fn a_sliced_search_links_to_its_counterexample() {
 #[test]
 fn the_report_names_the_limit_reached() {
     let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
-    let account = account(&Question { bounds, ..asked("1/2pc?participants=2", "crash=2,drop=2") });
+    let account = account(&Question { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
     assert_eq!(account.end, Some(End::States));
     assert!(
         account.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
@@ -180,8 +185,8 @@ fn the_report_names_the_limit_reached() {
 #[test]
 fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
-        assert!(asked("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
+        assert!(request("1/2pc", faults).ask(Catalogue(CATALOGUE)).is_err(), "{faults}");
     }
-    let unknown = Question { properties: vec!["nonsense".to_owned()], ..asked("1/2pc", "") };
+    let unknown = Question { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
     assert!(unknown.ask(Catalogue(CATALOGUE)).is_err());
 }

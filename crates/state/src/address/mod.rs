@@ -71,12 +71,12 @@ pub fn visit(state: &State, text: &str) -> State {
     let text = text.trim_start_matches('#');
     let mut next = state.clone();
     (next.help, next.shares, next.stage) = (false, false, None);
-    // The live region must not keep a sentence about the page that is left.
+    // The live region must not keep an announcement from the previous page.
     next.say(Text::NONE);
     let (path, query) = text.split_once('?').unwrap_or((text, ""));
     if matches!(path, "" | "1" | FRONT) {
-        if stays_embedded(state) || asks_for_frame(query) {
-            // A frame shows a run and no table of contents.
+        if stays_embedded(state) || has_embed_flag(query) {
+            // An embed shows a run, never the table of contents.
             return visit(state, &format!("{FRONT}{}?{query}", opening().entry.id));
         }
         front(&mut next, query);
@@ -107,29 +107,29 @@ pub fn visit(state: &State, text: &str) -> State {
 
 /// Shows the error page for an invalid address.
 fn show_error(next: &mut State, state: &State, text: &str, problem: ParseError) {
-    if let Some(plain) = without_additions(text) {
-        *next = visit(state, &plain);
+    if let Some(stripped) = without_additions(text) {
+        *next = visit(state, &stripped);
         return;
     }
     let query = text.split_once('?').map_or("", |(_, query)| query);
     next.bench.playing = false;
-    next.frame.embedded = stays_embedded(state) || asks_for_frame(query);
+    next.frame.embedded = stays_embedded(state) || has_embed_flag(query);
     next.place = Place::Trouble { text: text.into(), problem: Rc::new(problem) };
 }
 
 /// Strips what other sites appended to the address of a page without a run. Run links handle that themselves.
 fn without_additions(text: &str) -> Option<String> {
-    let plain = link::without_additions(text, CATALOGUE);
-    let path = plain.split('?').next().unwrap_or_default();
-    let compares = path.strip_prefix(COMPARISON).is_some_and(|id| comparison::find(&plain, id).is_ok());
-    (plain != text && (compares || Talk::is_named_by(&plain) || matches!(path, "1" | FRONT | shop::PATH)))
-        .then_some(plain)
+    let stripped = link::without_additions(text, CATALOGUE);
+    let path = stripped.split('?').next().unwrap_or_default();
+    let compares = path.strip_prefix(COMPARISON).is_some_and(|id| comparison::find(&stripped, id).is_ok());
+    (stripped != text && (compares || Talk::is_named_by(&stripped) || matches!(path, "1" | FRONT | shop::PATH)))
+        .then_some(stripped)
 }
 
 /// Presents a talk from its first scene.
 fn talk(next: &mut State, text: &str) {
-    let plain = link::without_additions(text, CATALOGUE);
-    match Talk::read(&plain, CATALOGUE) {
+    let stripped = link::without_additions(text, CATALOGUE);
+    match Talk::read(&stripped, CATALOGUE) {
         Ok(talk) => {
             next.frame = Default::default();
             set_appearance(next, talk.language, talk.theme);
@@ -138,7 +138,7 @@ fn talk(next: &mut State, text: &str) {
         }
         Err(problem) => {
             next.bench.playing = false;
-            next.place = Place::Trouble { text: plain.into(), problem: Rc::new(*problem) };
+            next.place = Place::Trouble { text: stripped.into(), problem: Rc::new(*problem) };
         }
     }
 }
@@ -180,7 +180,7 @@ fn of_design(design: &Design, embed: &str) -> String {
 fn show(state: &mut State, query: &str, place: Place) {
     read_appearance(state, query);
     state.bench.playing = false;
-    state.frame.embedded = stays_embedded(state) || asks_for_frame(query);
+    state.frame.embedded = stays_embedded(state) || has_embed_flag(query);
     state.place = place;
 }
 
@@ -204,7 +204,7 @@ fn stays_embedded(state: &State) -> bool {
 }
 
 /// Whether a query has the embed flag, even if the link is invalid.
-fn asks_for_frame(query: &str) -> bool {
+fn has_embed_flag(query: &str) -> bool {
     query.split('&').any(|part| matches!(part, "embed" | "embed=1"))
 }
 
@@ -250,15 +250,15 @@ fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<l
 
 fn open(state: &mut State, link: Link) {
     let same_run = state.place == Place::Scenario && state.bench.run.scenario == link.scenario;
-    let held = stays_embedded(state);
+    let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
-    if held && same_run {
+    if is_embed && same_run {
         return seek_embed(state, &link);
     }
-    state.frame.embedded = held || link.embed;
-    state.frame.repeats = link.repeats || held && state.frame.repeats;
-    state.frame.only = link.only.or(state.frame.only.filter(|_| held)).filter(|_| state.frame.embedded);
-    state.frame.read_only = link.readonly || held && state.frame.read_only;
+    state.frame.embedded = is_embed || link.embed;
+    state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
+    state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
+    state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
     let warning = link.warning();
     let mut bench = Bench::open(link.scenario.clone(), link.entry.map(EntryHandle));
     bench.as_written = link.is_as_written(CATALOGUE);

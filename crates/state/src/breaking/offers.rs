@@ -146,14 +146,14 @@ fn next_to_arrive(bench: &Bench) -> Option<&Message> {
 /// The next node to act, or else any that is up. Clients come last: a fault there only stops the workload.
 fn next_to_act(bench: &Bench) -> Option<NodeId> {
     let trace = &bench.run.trace;
-    let serves = |node: &NodeId| bench.run.topology.nodes[node.index()].position != Position::Initiator;
+    let is_server = |node: &NodeId| bench.run.topology.nodes[node.index()].position != Position::Initiator;
     let acts = |event: &EventIndex| {
         let step = trace.event(*event);
-        matches!(step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Durable(_)) && serves(&step.node)
+        matches!(step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Durable(_)) && is_server(&step.node)
     };
     let here = bench.run.len().checked_sub(1).map(|last| bench.cursor.min(last))?;
     let next = (here + 1..bench.run.len()).find(acts).unwrap_or(here);
-    let runs = |node: &NodeId| bench.scene.nodes[node.index()].status != Status::Down;
+    let is_up = |node: &NodeId| bench.scene.nodes[node.index()].status != Status::Down;
     let others = (0..bench.run.topology.nodes.len() as u8).rev().map(NodeId);
-    [trace.event(next).node].into_iter().chain(others).filter(runs).min_by_key(|node| !serves(node))
+    [trace.event(next).node].into_iter().chain(others).filter(is_up).min_by_key(|node| !is_server(node))
 }

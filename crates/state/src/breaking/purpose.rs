@@ -43,8 +43,8 @@ impl Purpose {
     }
 }
 
-/// The purposes of an entry's suggestions, and the scenario that they were tried on.
-struct Known {
+/// The purposes of an entry's suggestions, and the scenario that they were computed for.
+struct Cached {
     entry: EntryHandle,
     scenario: Scenario,
     purposes: Rc<[Purpose]>,
@@ -52,28 +52,28 @@ struct Known {
 
 thread_local! {
     /// The latest result: each suggestion takes a run.
-    static KNOWN: RefCell<Option<Known>> = const { RefCell::new(None) };
+    static CACHE: RefCell<Option<Cached>> = const { RefCell::new(None) };
 }
 
 /// The purposes of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
 /// [`is_current`].
 pub fn known(bench: &Bench) -> Option<Rc<[Purpose]>> {
     let Some(entry) = bench.entry else { return Some(Rc::from([])) };
-    let known = KNOWN.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == entry)?.purposes.clone()));
+    let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == entry)?.purposes.clone()));
     // A restart is nearly always a fix. Presuming so lets the list appear with the page instead of moving it later.
     let presumed = |suggestion: &Suggestion| match suggestion.change {
         Suggested::Fault(fault) if fault.starts_with("restart=") => Some(Purpose::Fix),
-        _ => evident(suggestion),
+        _ => static_purpose(suggestion),
     };
     known.or_else(|| entry.0.suggestions.iter().map(presumed).collect())
 }
 
-/// Whether [`known`] is true of the run on screen.
+/// Whether [`known`] is up to date for the run on screen.
 pub fn is_current(bench: &Bench) -> bool {
     let Some(entry) = bench.entry else { return true };
-    let fits = |known: &Known| known.entry == entry && known.scenario == bench.run.scenario;
-    KNOWN.with_borrow(|known| known.as_ref().is_some_and(fits))
-        || entry.0.suggestions.iter().all(|suggestion| evident(suggestion).is_some())
+    let fits = |known: &Cached| known.entry == entry && known.scenario == bench.run.scenario;
+    CACHE.with_borrow(|known| known.as_ref().is_some_and(fits))
+        || entry.0.suggestions.iter().all(|suggestion| static_purpose(suggestion).is_some())
 }
 
 /// Tries the suggestions on the run on screen. One that was applied stays in its group.
@@ -82,13 +82,13 @@ pub fn find_out(bench: &Bench) {
     let earlier = known(bench);
     let purposes = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {
         Some(earlier) if bench.history.has(&suggestion.name) => earlier[index],
-        _ => evident(suggestion).unwrap_or_else(|| tried(&bench.run, suggestion)),
+        _ => static_purpose(suggestion).unwrap_or_else(|| simulated_purpose(&bench.run, suggestion)),
     });
-    KNOWN.set(Some(Known { entry, scenario: bench.run.scenario.clone(), purposes: purposes.collect() }));
+    CACHE.set(Some(Cached { entry, scenario: bench.run.scenario.clone(), purposes: purposes.collect() }));
 }
 
-/// The purpose of a suggestion that needs no run to tell.
-fn evident(suggestion: &Suggestion) -> Option<Purpose> {
+/// A suggestion's purpose, if it is clear without a simulation.
+fn static_purpose(suggestion: &Suggestion) -> Option<Purpose> {
     match suggestion.change {
         Suggested::Protocol(_) => Some(Purpose::Compare),
         // A restart or an operator's action may help or harm.
@@ -97,15 +97,15 @@ fn evident(suggestion: &Suggestion) -> Option<Purpose> {
     }
 }
 
-/// What a suggestion does when it is applied where playback comes to rest.
-fn tried(run: &Run, suggestion: &Suggestion) -> Purpose {
+/// A suggestion's purpose, found by applying it at the decisive event.
+fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
     let at = suggested_at(run, moving::resting_place(run));
     let edited = read(run, at, suggestion).and_then(|change| edit(run, &change).ok());
     edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &beginning::begin(edited.scenario)))
 }
 
-/// What an edit did to the verdicts of a protocol. Making the asked property hold is a fix even at the cost of another,
-/// which the headline then names; removing, weakening or avoiding a fault is none.
+/// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of another,
+/// which the headline then names; removing, weakening or avoiding a fault is not.
 pub fn by_effect(before: &Run, after: &Run) -> Purpose {
     let earlier = |judged: &Judged| before.verdicts.iter().find(|was| was.property.id == judged.property.id);
     let is_worse = |is: &Judged| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
@@ -115,7 +115,7 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
         let counts = asked.map_or(!harms, |asked| asked.property.id == was.property.id);
         counts && fails(was) && at_end(is) == Standing::Holds
     };
-    if changes(before, after).iter().any(is_fixed) && faces_same_faults(before, after) {
+    if changes(before, after).iter().any(is_fixed) && has_same_faults(before, after) {
         Purpose::Fix
     } else if harms {
         Purpose::Break
@@ -125,7 +125,7 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
 }
 
 /// Whether an edited run is complete and was hit by every fault of the original.
-fn faces_same_faults(before: &Run, after: &Run) -> bool {
+fn has_same_faults(before: &Run, after: &Run) -> bool {
     let map = NodeMap { protocol: after.scenario.protocol, from: &before.topology, to: &after.topology };
     let is_kept = |fault| map.fault(fault).is_some_and(|fault| after.scenario.faults.contains(&fault));
     before.scenario.faults.iter().all(is_kept) && untriggered(after).next().is_none() && !beginning::is_begun(after)

@@ -32,15 +32,15 @@ fn with_messages(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Target> 
 }
 
 /// The places that a fault of `node` at an event can be anchored to: before the event, after it, after each of its
-/// effects, and its instant. The one that is usually meant comes first.
+/// effects, and its instant. The default comes first.
 pub fn places(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Place> {
     let trace = &bench.run.trace;
     let instant = trace.event(event).at;
     let at = Place::At(instant);
     if trace.event(event).node != node {
         // A timed fault would precede the node's events at this instant, which are already on screen.
-        let mut together = (0..event).rev().take_while(|earlier| trace.event(*earlier).at == instant);
-        let own = together.find(|earlier| trace.event(*earlier).node == node);
+        let mut simultaneous = (0..event).rev().take_while(|earlier| trace.event(*earlier).at == instant);
+        let own = simultaneous.find(|earlier| trace.event(*earlier).node == node);
         return own.map_or_else(|| vec![at], |own| places(bench, node, own));
     }
     let moments: Vec<(bool, Moment)> = trace
@@ -52,12 +52,12 @@ pub fn places(bench: &Bench, node: NodeId, event: EventIndex) -> Vec<Place> {
     let mut places: Vec<Place> = moments.first().map(|(_, first)| Place::Before(*first)).into_iter().collect();
     places.extend(moments.iter().map(|(_, moment)| Place::After(*moment)));
     places.push(at);
-    // Between two sends of one handler is where protocols break; else after everything that the event did.
-    let usual = match moments.iter().position(|(sends, _)| *sends) {
+    // Protocols tend to fail between two sends of one handler. Otherwise default to the end of the event.
+    let default = match moments.iter().position(|(sends, _)| *sends) {
         Some(first) if sends > 1 => Place::After(moments[first].1),
         _ => moments.last().map_or(at, |(_, last)| Place::After(*last)),
     };
-    places.retain(|place| *place != usual);
-    places.insert(0, usual);
+    places.retain(|place| *place != default);
+    places.insert(0, default);
     places
 }

@@ -137,7 +137,7 @@ pub fn leave(state: &mut State) {
     bench.entry = beside.entry;
     bench.history = beside.history.clone();
     bench.section = beside.section;
-    // The worker knows only the run that it made last.
+    // The worker keeps only its latest run.
     let elsewhere = beside.run.is_elsewhere();
     bench.replace_run(if elsewhere { beginning::begin(beside.run.scenario.clone()) } else { beside.run.clone() });
     bench.seek(beside.event);
@@ -149,29 +149,29 @@ pub fn is_new(beside: Option<&Beside>, run: &Run, index: usize) -> bool {
     let Some(beside) = beside else { return false };
     // A list may contain duplicates, so compare counts.
     let fault = &run.scenario.faults[index];
-    let theirs = beside.run.scenario.faults.iter().filter(|other| *other == fault).count();
-    run.scenario.faults[..index].iter().filter(|other| *other == fault).count() >= theirs
+    let original = beside.run.scenario.faults.iter().filter(|other| *other == fault).count();
+    run.scenario.faults[..index].iter().filter(|other| *other == fault).count() >= original
 }
 
 /// The settings, seed and faults that differ from the user's run, each fault with the event that it triggers at.
 pub fn differences(beside: &Beside, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
-    let (theirs, scenario) = (&beside.run.scenario, &run.scenario);
+    let (original, scenario) = (&beside.run.scenario, &run.scenario);
     let words = Words::new(scenario.protocol, &run.topology);
     let mut all = Vec::new();
     for parameter in scenario.protocol.parameters() {
         let value = scenario.values.get(parameter.key);
-        if let Some(value) = value.filter(|_| theirs.values.get(parameter.key) != value) {
+        if let Some(value) = value.filter(|_| original.values.get(parameter.key) != value) {
             let (name, value) = (&parameter.name, parameter.named(value));
             all.push((say!("{name}: {value}", "{}：{}", name.zh, value.zh), None));
         }
     }
-    if theirs.seed != scenario.seed {
+    if original.seed != scenario.seed {
         let seed = scenario.seed;
         all.push((say!("Seed {seed}", "种子 {seed}"), None));
     }
     for (index, fault) in scenario.faults.iter().enumerate().filter(|(index, _)| is_new(Some(beside), run, *index)) {
-        let strikes = run.trace.struck.get(index).and_then(|steps| steps.first());
-        all.push((words.fault(fault), strikes.map(|step| run.trace.event_of(*step))));
+        let trigger = run.trace.struck.get(index).and_then(|steps| steps.first());
+        all.push((words.fault(fault), trigger.map(|step| run.trace.event_of(*step))));
     }
     all
 }

@@ -67,7 +67,7 @@ impl Asked {
         Asked { task, scenario, from: None, entry: bench.entry, mistake: None }
     }
 
-    /// The default search of the run on the screen: of all of it, or after an instant.
+    /// The default search of the current run, optionally only after an instant.
     pub fn default_search(bench: &Bench, from: Option<Instant>) -> Asked {
         let task = |link: &Link| Task::DefaultSearch(Request { from, ..Request::of(link) });
         Asked { from, ..Asked::about(bench, task) }
@@ -116,7 +116,7 @@ impl Inquiry {
     pub fn said(&self) -> Option<Text> {
         Some(match (self.course, &self.answer) {
             (Course::UnderWay, _) => return None,
-            (Course::Answered, Some(answer)) => self.answered(answer),
+            (Course::Answered, Some(answer)) => self.describe_result(answer),
             (Course::Stopped, Some(Answer::Explored(account))) => {
                 let (already, stopped) = (self.broken_already(account), account.stopped());
                 say!("{already}{stopped}", "{}{}", already.zh, stopped.zh)
@@ -143,18 +143,18 @@ impl Inquiry {
         say!("Your run already violates “{en}”. ", "你的运行已经违反“{zh}”。")
     }
 
-    fn answered(&self, answer: &Answer) -> Text {
+    fn describe_result(&self, answer: &Answer) -> Text {
         let broken = self.broken().map(|property| &property.title);
         match (answer, broken) {
             (Answer::Explored(account), Some(title)) => {
                 let already = self.broken_already(account);
-                let little = self.little().unwrap_or(Text::same(""));
+                let size = self.little().unwrap_or(Text::same(""));
                 say!(
-                    "{already}Counterexample found: “{title}” is violated. {little}.",
+                    "{already}Counterexample found: “{title}” is violated. {size}.",
                     "{}找到反例：“{}”被违反。{}。",
                     already.zh,
                     title.zh,
-                    little.zh
+                    size.zh
                 )
             }
             (Answer::Checked(account), Some(title)) => {
@@ -178,7 +178,7 @@ impl Inquiry {
             (Answer::Reached(_), _) => {
                 Text::new("Found the minimum fault count for every key event", "已算出每个关键事件所需的最少故障数")
             }
-            // Their own pages ask for these.
+            // Only their own pages request these.
             (Answer::Table(_) | Answer::Studied(_), _) => Text::NONE,
         }
     }
