@@ -9,7 +9,7 @@ import { serve } from "./lib/server.mjs";
 /** The most bytes for the static front page, which is complete without the app. */
 const staticMax = { brotli: 40_000, gzip: 50_000 };
 /** The most bytes for that and the app's main module, which loads after the first paint and handles input. */
-const interactiveMax = { brotli: 440_000, gzip: 550_000 };
+const interactiveMax = { brotli: 340_000, gzip: 430_000 };
 
 /** The parts that the page loads later. */
 const laterParts = () => [...chunkFiles().values()];

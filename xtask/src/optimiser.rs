@@ -18,8 +18,9 @@ const VERSION_MIN: u32 = 132;
 const NODE_FLAG: &str = "--wasm-tiering-budget=100000000";
 const NPM_PACKAGE: &str = "binaryen@132.0.0";
 
-/// Rebuilding loops and branches makes the main module 1.7 KB smaller after compression. For chunks it would take minutes.
-const PAGE_PASSES: &[&str] = &["-Oz", "--flatten", "--rereloop", "-Oz", "-Oz"];
+/// Rebuilding loops and branches, and putting similar functions next to each other, make the main module 3 KB smaller after
+/// compression. For chunks it would take minutes.
+const PAGE_PASSES: &[&str] = &["-Oz", "--flatten", "--rereloop", "-Oz", "-Oz", "--reorder-functions-by-name"];
 const CHUNK_PASSES: &[&str] = &["-Oz"];
 /// LLVM has optimised the worker for speed already. `-O3` would make it 4 % smaller, and takes minutes.
 const WORKER_PASSES: &[&str] = &["-O1"];

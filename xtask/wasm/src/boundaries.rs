@@ -1,7 +1,7 @@
 //! Split points: functions that the initial load references but never calls. The main module ends at them.
 //!
 //! They are the functions of the modules listed in `modules.txt`, all `Debug` implementations, and all protocols except
-//! those on the front page. Everything reachable without crossing a boundary stays in the main module.
+//! what the front page shows of its own. Everything reachable without crossing a boundary stays in the main module.
 
 use crate::graph::Graph;
 use crate::names;
@@ -40,6 +40,7 @@ impl Boundaries {
         longest(&self.linked, name) + longest(&self.later, name) > 0
             || self.is_other_protocol(name)
             || names::is_debug(name)
+            || names::is_detail(name)
     }
 
     /// Whether no initial load needs this function.
@@ -80,6 +81,7 @@ mod tests {
             ("a::c::d::go", true, false),
             ("a::by::make", false, false),
             ("<a::by::B as core::fmt::Debug>::fmt", true, false),
+            ("<a::by::B as faultline_protocol::protocol::Protocol>::measures", true, false),
             ("core::ptr::drop_in_place::<a::c::C>", false, false),
         ] {
             assert_eq!((boundaries.has(name), boundaries.is_later(name)), (has, is_later), "{name}");

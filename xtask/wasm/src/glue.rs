@@ -4,15 +4,16 @@
 use std::collections::BTreeMap;
 use walrus::Module;
 
-/// The import module name of the glue script.
-const SCRIPT: &str = "./page_bg.js";
+/// How the glue script's import module name ends. It begins with the output's name, which has a hash.
+const SCRIPT: &str = "_bg.js";
 /// Names up to this length are not shortened.
 const LONG: usize = 12;
 
 /// Shortens the module's import and export names, and returns the map from old to new.
 pub fn shorten(module: &mut Module) -> BTreeMap<String, String> {
     let mut short = BTreeMap::new();
-    let imports = module.imports.iter_mut().filter(|import| import.module == SCRIPT).map(|import| &mut import.name);
+    let imports =
+        module.imports.iter_mut().filter(|import| import.module.ends_with(SCRIPT)).map(|import| &mut import.name);
     let exports = module.exports.iter_mut().map(|export| &mut export.name);
     for name in imports.chain(exports).filter(|name| name.len() > LONG) {
         let count = short.len();

@@ -5,6 +5,8 @@ pub const SHARED: &str = "components";
 /// The crates whose modules are protocols.
 const FAMILIES: [&str; 9] =
     ["balancing", "caching", "consensus", "locks", "replication", "requests", "scaling", "sessions", "transactions"];
+/// Precedes the method in the name of an implementation of `Protocol`.
+const PROTOCOL: &str = " as faultline_protocol::protocol::Protocol>::";
 const CRATE_PREFIX: &str = "faultline_";
 
 /// Strips the numeric suffix that disambiguates equal names, as in `decide[1]`.
@@ -71,6 +73,13 @@ pub fn is_debug(name: &str) -> bool {
     name.ends_with(" as core::fmt::Debug>::fmt")
 }
 
+/// Whether a function is a method of `Protocol` that only a scenario's page calls.
+pub fn is_detail(name: &str) -> bool {
+    const METHODS: [&str; 7] =
+        ["measures", "interventions", "timeline", "charting", "summary", "modelled", "not_modelled"];
+    name.split_once(PROTOCOL).is_some_and(|(_, method)| METHODS.contains(&method))
+}
+
 /// The crate and the modules that a function is in, outermost first.
 pub fn modules(name: &str) -> Vec<String> {
     let own_path = own_path(name);
@@ -90,7 +99,7 @@ pub fn protocol(name: &str) -> Option<String> {
 
 /// As [`protocol`], but only for methods of `Protocol`, which are a protocol's entry points.
 pub fn entry_point(name: &str) -> Option<String> {
-    protocol(name).filter(|_| name.contains(" as faultline_protocol::protocol::Protocol>::"))
+    protocol(name).filter(|_| name.contains(PROTOCOL))
 }
 
 /// The shared component that a function belongs to, such as `components/redis`.
