@@ -82,7 +82,11 @@ fn a_crash_between_two_sends_breaks_three_phase_commit() {
     for participants in [2, 3] {
         let link = format!("1/3pc?participants={participants}");
         let path = counterexample(&link, "agreement", TimerRule::Patient, &[(Allowed::Crash, 1)]);
-        assert_eq!(path.iter().filter(|step| step.contains("; c crashes after 1 effects")).count(), 1, "{path:?}");
+        assert_eq!(
+            path.iter().filter(|step| step.contains("; c crashes after 1 of its effects")).count(),
+            1,
+            "{path:?}"
+        );
     }
 }
 
@@ -119,7 +123,7 @@ fn two_lost_messages_break_three_phase_commit_and_one_does_not() {
     let link = "1/3pc?participants=2&decision-retry=10s";
     holds(link, "agreement", TimerRule::Patient, &[(Allowed::Drop, 1)]);
     let path = counterexample(link, "agreement", TimerRule::Patient, &[(Allowed::Drop, 2)]);
-    assert_eq!(path.iter().filter(|step| step.ends_with("is lost")).count(), 2, "{path:?}");
+    assert_eq!(path.iter().filter(|step| step.ends_with("is dropped")).count(), 2, "{path:?}");
 }
 
 #[test]
@@ -198,7 +202,7 @@ fn amnesia_breaks_agreement_and_crashes_with_restarts_do_not() {
     // A node loses a record while it is down: a participant its prepare record, or the coordinator its decision.
     let amnesia = [restarts[0], restarts[1], (Allowed::Intervention, 1)];
     let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &amnesia);
-    assert!(path.iter().any(|step| step.contains(" is done to ")), "{path:?}");
+    assert!(path.iter().any(|step| step.contains(" is injected at ")), "{path:?}");
 }
 
 #[test]

@@ -61,7 +61,7 @@ pub const LANE_GAP_PX_MAX: f64 = 168.0;
 pub struct Geometry {
     pub orientation: Orientation,
     pub lanes: usize,
-    /// The axis position of the sheet's zero. Tiles of long runs are drawn near zero, to preserve precision.
+    /// The axis position of the origin. Tiles of long runs are drawn near zero, to preserve precision.
     pub origin: f64,
     /// Sheet pixels per axis pixel: 1, unless a short run is fitted or the user zooms.
     pub zoom: f64,

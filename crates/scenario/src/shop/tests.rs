@@ -249,7 +249,7 @@ fn an_invalid_link_suggests_a_fix() {
     let bad = |query: &str| Design::read(&format!("{PATH}?{query}")).unwrap_err();
     assert_eq!(bad("on=index,cach").instead.as_deref(), Some("cache"));
     assert_eq!(bad("databse=5").instead.as_deref(), Some("database"));
-    assert_eq!(bad("load=100001").mend.en, "Write a number from 1 to 100000");
+    assert_eq!(bad("load=100001").mend.en, "Expected an integer from 1 to 100000");
     assert!(bad("searches=90").mend.en.ends_with("at most 100"));
     assert_eq!(design("lang=zh&on=cache,cache&embed=1&").to_string(), "1/shop?on=cache");
     assert_eq!(design("").with_typed("database", "２,500").unwrap().assumptions.database, 2_500);
