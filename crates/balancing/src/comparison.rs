@@ -8,20 +8,19 @@ pub static BALANCING: Comparison = Comparison {
     id: "balancing",
     family: Family::Balancing,
     question: Text::new(
-        "Round robin, random, least active, hashing: with which algorithm do requests wait longest?",
-        "轮询、随机、最少活跃、一致性哈希：用哪种算法，请求等得最久？",
+        "Round robin, random, least active, hashing: which algorithm has the highest latency?",
+        "轮询、随机、最少活跃、一致性哈希：哪种算法的延迟最高？",
     ),
     about: Text::new(
         "Three providers with two workers each, a mean arrival interval of 3.5 ms and a mean service time of 15 ms: \
          about 70% utilisation. Each number is the median over seeds and opens its run; p99 is over one run's 300 \
          requests.",
-        "三个提供者，每个两个工作线程；平均每 3.5 ms 来一个请求，处理一个平均要 15 ms，利用率约七成。每个数字都是多次运行（不同随机种子）的\
-         中位数，点击可打开对应的那次运行；p99 指一次运行的 300 个请求中的第 99 百分位。",
+        "三个提供者，各有两个工作线程；请求平均间隔 3.5 ms，平均处理耗时 15 ms，利用率约 70%。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行；p99 按单次运行的 300 个请求统计。",
     ),
     advice: Text::new(
         "For stateless providers, use least active or two choices: they avoid a slow one. For key affinity, use \
          consistent hashing with bounded loads.",
-        "任何提供者都能处理请求时，用最少活跃或随机二选一，它们会避开慢节点。同一个键要固定在同一个提供者时，用有界负载的哈希环。",
+        "提供者无状态时，用最少活跃或随机二选一，可以避开慢节点。同一个键要固定发往同一个提供者时，用有界负载的一致性哈希。",
     ),
     ways: &[
         way(Text::new("Round robin", "轮询"), &["algorithm=round-robin"]),
@@ -35,16 +34,16 @@ pub static BALANCING: Comparison = Comparison {
     searched: None,
     trials: &[
         Trial {
-            title: Text::new("Equally fast providers", "各提供者一样快"),
+            title: Text::new("Identical providers", "各提供者性能相同"),
             note: Text::new(
                 "Arrivals and service times are random. Load-aware algorithms keep queues short; hashing cannot.",
-                "请求随机到达，处理耗时也随机。看负载的算法能让队列保持较短，哈希类算法做不到。",
+                "请求随机到达，处理耗时也随机。感知负载的算法能减少排队，哈希类算法做不到。",
             ),
             loads: &[Load::of(Text::same(""), STEADY)],
             columns: LATENCIES,
         },
         Trial {
-            title: Text::new("One provider is five times as slow", "一个提供者慢了五倍"),
+            title: Text::new("One provider is five times slower", "一个提供者慢了五倍"),
             note: Text::new(
                 "Round robin, random and hashing keep sending it a third of all requests, though it works at a \
                  fifth of the others' speed.",
@@ -54,7 +53,7 @@ pub static BALANCING: Comparison = Comparison {
             columns: LATENCIES,
         },
         Trial {
-            title: Text::new("Half of all requests are for one key", "一半请求是同一个键"),
+            title: Text::new("Half of all requests are for one key", "一半请求访问同一个键"),
             note: Text::new(
                 "A hash sends all requests for a key to one provider, however even the ring is. With a bound, the \
                  excess spills to the next one.",
@@ -71,14 +70,13 @@ pub static HASHING: Comparison = Comparison {
     id: "hashing",
     family: Family::Balancing,
     question: Text::new(
-        "A provider leaves, another joins. How many keys move?",
+        "A provider leaves, another joins. How many keys are remapped?",
         "一个提供者下线，或新加入一个。多少键会迁移？",
     ),
     about: Text::new(
         "Four providers and 60 keys. Ideally a removal moves a quarter of the keys, about 15, and a fifth provider \
          takes a fifth, about 12. A key counts as moved when its next request goes elsewhere.",
-        "四个提供者，60 个键。理想情况下，只有下线者的键迁移，即四分之一，约 15 个；第五个加入时，迁给它的是五分之一，约 12 个。\
-         一个键的下一次请求发给了别的提供者，就算迁移。",
+        "四个提供者，60 个键。理想情况下，下线一个只迁移四分之一，约 15 个；加入第五个只迁移五分之一，约 12 个。某个键的下一次请求发往其他提供者，即计为迁移。",
     ),
     advice: Text::new(
         "Use ketama, Maglev or rendezvous when membership changes, jump hash when only the last provider does, and \
@@ -112,8 +110,7 @@ pub static HASHING: Comparison = Comparison {
                 "Modulo moves most keys. So does jump hash, which renumbers every later provider. Envoy's ring \
                  keeps its size, so the remaining providers gain virtual nodes and exchange some keys. nginx's \
                  ip_hash keeps the slot of a server marked down.",
-                "取模时大部分键都要迁移。跳跃哈希只有最后一个下线时迁移得少，否则后面的都要重新编号。Envoy 的环总点数固定，留下的提供者会增加\
-                 虚拟节点，彼此的键也会迁移一些。nginx 的 ip_hash 会为标记为 down 的服务器保留位置。",
+                "取模会迁移大部分键。跳跃哈希也一样，因为后面的提供者都要重新编号。Envoy 的虚拟节点总数固定，其余提供者的虚拟节点会增加，彼此之间也会迁移一些键。nginx 的 ip_hash 会为标记为 down 的服务器保留位置。",
             ),
             loads: &[Load::of(Text::same(""), LEFT)],
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
@@ -121,8 +118,7 @@ pub static HASHING: Comparison = Comparison {
         Trial {
             title: Text::new("A fifth joins", "第五个加入"),
             note: Text::new(
-                "All but modulo move keys to the new provider only; Maglev nearly so, Envoy's ring less so. With nginx's ip_hash that \
-                 is because the new server was listed before, as down.",
+                "All but modulo remap keys only to the new provider; Maglev nearly so, Envoy's ring less so. nginx's ip_hash does so because the new server was already listed as down.",
                 "除取模外，键都只迁给新加入的提供者；Maglev 基本如此，Envoy 的环差一些。nginx 的 ip_hash 能做到，是因为新服务器早已以 down 状态\
                  写在配置里。",
             ),

@@ -82,7 +82,7 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
         refusal: Text::new("the product is out of stock", "库存不足"),
     },
     Kind {
-        name: Text::new("Payments", "收款"),
+        name: Text::new("Payments", "支付"),
         column: Text::new("balance", "余额"),
         unit: Text::new("yuan", "元"),
         effect: Effect::ReceivesPrice,

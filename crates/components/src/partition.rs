@@ -58,8 +58,8 @@ pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, ending: 
             Unit::Micros,
             slowest(true, 50),
         ),
-        measure("read-time-p99", "Read latency, p99", "读延迟 P99", Unit::Micros, slowest(false, 99)),
-        measure("write-time-p99", "Write latency, p99", "写延迟 P99", Unit::Micros, slowest(true, 99)),
+        measure("read-time-p99", "Read latency, p99", "读延迟 p99", Unit::Micros, slowest(false, 99)),
+        measure("write-time-p99", "Write latency, p99", "写延迟 p99", Unit::Micros, slowest(true, 99)),
         measure("lost", "Acknowledged writes lost", "丢失的已确认写入", Unit::Count, Some(lost)),
     ];
     if let Some(timeline) = timeline {

@@ -6,25 +6,25 @@ use faultline_protocol::prelude::*;
 pub const LATENCY_MODEL: Setting<LatencyModel> = choice("latency-model")
     .named("Latency model", "延迟模型")
     .help(
-        "Every message takes the same time; or from half to one and a half times that; or now and then far longer.",
-        "每条消息耗时相同；或在半倍到一倍半之间均匀分布；或偶尔慢得多（长尾）。",
+        "The distribution of message latency: constant, uniform from 0.5 to 1.5 times the typical value, or long-tailed.",
+        "消息延迟的分布：固定值；在典型值的 0.5 到 1.5 倍之间均匀分布；或长尾分布。",
     )
     .source(
         "long-tailed: lognormal with sigma 1, typical of data-centre round trips",
-        "长尾：sigma 为 1 的对数正态分布，数据中心往返的典型情形",
+        "长尾：sigma 为 1 的对数正态分布，是数据中心内 RTT 的典型分布",
     );
 
 /// The typical latency.
 pub const LATENCY: Setting<Span> = time("latency", Span::micros(10)..=Span::seconds(10), Span::millis(1))
     .named("Latency", "网络延迟")
-    .help("How long a message typically takes, one way.", "一条消息通常的单程时间。")
+    .help("The typical one-way latency of a message.", "消息的典型单向延迟。")
     .source("two machines in one region: about 1 ms", "同一地域的两台机器：约 1 ms");
 
 /// How long a disk takes.
 pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=Span::seconds(10), Span::micros(500))
     .named("Disk write", "刷盘时间")
     .help("How long it takes to make a log record durable.", "把一条日志落盘所需的时间。")
-    .source("a data-centre SSD's flush: some 0.5 ms", "数据中心 SSD 的一次刷盘：约 0.5 ms");
+    .source("an fsync on a data-centre SSD: about 0.5 ms", "数据中心 SSD 的一次刷盘：约 0.5 ms");
 
 /// How latencies are distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]

@@ -21,7 +21,7 @@ pub static CONSENSUS: Comparison = Comparison {
     ),
     advice: Text::new(
         "In Raft, enable both PreVote and CheckQuorum. A partial partition then doesn't cause repeated elections.",
-        "用 Raft 时，同时开启 PreVote 和 CheckQuorum。这样部分网络分区就不会引起反复选举。",
+        "使用 Raft 时，应同时开启 PreVote 和 CheckQuorum，避免部分网络分区引起反复选举。",
     ),
     ways: &[
         replicated_log(Text::new("Raft, all extensions", "Raft，开启全部扩展"), "raft", &["commands=20"]),
@@ -60,14 +60,8 @@ pub static CONSENSUS: Comparison = Comparison {
         Trial {
             title: Text::new("Leader failure", "Leader 故障"),
             note: Text::new(
-                "In Raft and Multi-Paxos the leader fails after one second, and clients wait for the election. They \
-                 retry at another server after a 100 ms timeout. In Paxos, Proposer 1 fails in phase 1 and Proposer \
-                 2 gets a request at 100 ms. The wait ends when either learns the value, and each round counts as \
-                 an election.",
-                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；\
-                 请求 100 ms 超时后换一台重试。\
-                 Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；\
-                 任何一个得知结果，等待就结束，每一轮都算一次选举。",
+                "In Raft and Multi-Paxos the leader fails after one second, and clients wait for the election. They retry on another server after a 100 ms timeout. In Paxos, Proposer 1 fails in phase 1 and Proposer 2 gets a request at 100 ms. The wait ends when either proposer learns the value, and each round counts as an election.",
+                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；请求 100 ms 超时后换一台重试。Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；任一 Proposer 得知选定值即结束等待，每一轮计为一次选举。",
             ),
             loads: &[
                 load(Text::new("crash", "宕机"), 2),

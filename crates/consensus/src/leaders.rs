@@ -22,7 +22,7 @@ pub static LEADERS: Comparison = Comparison {
     advice: Text::new(
         "Any of these can have two nodes that both believe they are the leader (split brain). In Raft and Paxos the old leader can't \
          commit anything, because a majority rejects it. With a lock, the resource has to reject it: use fencing tokens.",
-        "哪种方案都可能出现两个节点同时自认为是 Leader（脑裂）。在 Raft 和 Paxos 里，旧 Leader 得不到多数派确认，无法提交；用锁时只能由资源方拒绝它：要加 fencing token。",
+        "任何方案都可能出现两个节点同时自认为是 Leader（脑裂）。在 Raft 和 Paxos 中，旧 Leader 得不到多数派确认，无法提交；使用锁时，只能由资源方通过 fencing token 拒绝旧 Leader。",
     ),
     ways: &[
         strategy(Text::new("Raft with CheckQuorum", "Raft，开启 CheckQuorum"), "raft", &[], SERVER_FAULTS),
@@ -55,11 +55,7 @@ pub static LEADERS: Comparison = Comparison {
     trials: &[Trial {
         title: Text::new("Crashes and partitions", "宕机与网络分区"),
         note: Text::new(
-            "Raft shows 0 for two leaders only with CheckQuorum: a leader that hears from no majority for an election timeout steps \
-             down, in these runs before its successor is elected. That depends on timing and is not a guarantee. Without CheckQuorum, \
-             as in the Raft chapter's stale read and in this Multi-Paxos, the old leader stays until the partition heals. A lock \
-             passes on only when its lease or session expires, and a partitioned holder may not notice. If the Redis master crashes \
-             before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
+            "Raft's time with two leaders is 0 only with CheckQuorum: a leader that doesn't hear from a majority within an election timeout steps down, in these runs before its successor is elected. That depends on timing and is not guaranteed. Without CheckQuorum, as in the Raft chapter's stale read and in this Multi-Paxos, the old leader remains until the partition heals. A lock changes hands only when its lease or session expires, and a partitioned holder may not notice. If the Redis primary crashes before it replicates the lock, Sentinel promotes a replica that grants the lock again.",
             "Raft 只有开启 CheckQuorum 时，两个 Leader 并存的时间才是 0：Leader 在一个选举超时内收不到多数派的响应就主动退位，在这些运行里都早于新 Leader 当选。\
              这取决于时序，并不是保证。没有 CheckQuorum 时（Raft 一章里读到旧值的例子和这里的 Multi-Paxos 都是如此），旧 Leader 要到分区恢复才退位。\
              锁要等租期或会话过期才会易主，被隔离的持锁者可能毫不知情。Redis 主库若在把锁复制到从库之前宕机，Sentinel 提升的新主库会再次授予这把锁。",

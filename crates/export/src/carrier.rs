@@ -58,7 +58,7 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     Err(wrong.unwrap_or_else(|| {
         say!(
             "This file contains no run. Use a file exported from this page: sites that recompress images strip the link",
-            "此文件不含运行信息：请使用从本页面下载的文件。某些网站在重新压缩图片时会将其删除"
+            "此文件不含运行信息：请使用从本页面导出的文件。某些网站重新压缩图片时会删除该信息"
         )
     }))
 }

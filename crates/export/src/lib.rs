@@ -144,7 +144,7 @@ impl<'a> Export<'a> {
 fn nothing_happens() -> Text {
     say!(
         "Nothing happens in this part of the run: choose a range with at least one event",
-        "这一段内没有任何事件：请选择至少包含一个事件的范围"
+        "所选范围内没有事件：请选择至少包含一个事件的范围"
     )
 }
 
@@ -152,6 +152,6 @@ fn nothing_happens() -> Text {
 fn too_long(form: &str, form_zh: &str, most: usize, of: &str, of_zh: &str) -> Text {
     say!(
         "This part of the run is too long for {form}, which is limited to {most} {of}: choose a shorter part",
-        "这一段对{form_zh}来说过长，最多容纳 {most} {of_zh}：请选择更短的范围"
+        "所选范围过长，{form_zh}最多容纳 {most} {of_zh}：请缩小范围"
     )
 }

@@ -9,8 +9,8 @@ pub static LOCKS: Comparison = Comparison {
     id: "locks",
     family: Family::Locks,
     question: Text::new(
-        "Redis or ZooKeeper, and what do memcached and RedLock cost?",
-        "Redis 还是 ZooKeeper？memcached 和 RedLock 的代价又是多少？",
+        "Redis or ZooKeeper, and how do memcached and RedLock compare?",
+        "Redis 还是 ZooKeeper？memcached 和 RedLock 的开销又如何？",
     ),
     about: Text::new(
         "Each client acquires the lock once, works for 1 s and writes. Latency is 1 ms; TTLs and \
@@ -55,8 +55,7 @@ pub static LOCKS: Comparison = Comparison {
         Trial {
             title: Text::new("A client crashes after 1.5 s", "客户端在 1.5 s 时宕机"),
             note: Text::new(
-                "Two clients arrive within 2 s. A crashed holder's lock is freed only when its TTL or session \
-                 expires. Only runs in which the crashed client held the lock have a value.",
+                "Two clients arrive within 2 s. A crashed holder's lock is freed only when its TTL or session expires. Only runs in which the crashed client held the lock are counted.",
                 "两个客户端在 2 s 内先后加锁。持有者宕机后，要等 TTL 或会话过期，锁才释放。\
                  只统计宕机时正持锁的运行。",
             ),

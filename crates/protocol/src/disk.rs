@@ -10,7 +10,7 @@ use faultline_text::Text;
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: STALL,
-        name: Text::new("The disk stalls", "磁盘卡住"),
+        name: Text::new("The disk stalls", "磁盘 I/O 挂起"),
         help: Text::new("No fsync completes; the process keeps running.", "fsync 不再返回，进程照常运行。"),
         applies: has_disk,
         arguments: &[],

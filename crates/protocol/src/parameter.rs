@@ -105,15 +105,15 @@ impl Parameter {
             ParameterKind::Number { minimum, maximum, .. } => match text.parse::<u32>() {
                 Ok(number) if (*minimum..=*maximum).contains(&number) => Ok(Value::Number(number)),
                 _ => Err(BadValue(say!(
-                    "{key} must be a whole number from {minimum} to {maximum}",
+                    "{key} must be an integer from {minimum} to {maximum}",
                     "{key} 必须是 {minimum} 到 {maximum} 的整数"
                 ))),
             },
             ParameterKind::Time { minimum, maximum, .. } => match text.parse::<Span>() {
                 Ok(span) if (*minimum..=*maximum).contains(&span) => Ok(Value::Time(span)),
                 _ => Err(BadValue(say!(
-                    "{key} must be a time from {minimum} to {maximum}, such as 250us, 12ms or 1.5s",
-                    "{key} 必须是 {minimum} 到 {maximum} 的时间，例如 250us、12ms、1.5s"
+                    "{key} must be a duration from {minimum} to {maximum}, such as 250us, 12ms or 1.5s",
+                    "{key} 必须是 {minimum} 到 {maximum} 的时长，例如 250us、12ms、1.5s"
                 ))),
             },
             ParameterKind::Choice(choices) => match choices.iter().find(|choice| choice.key == text) {

@@ -17,7 +17,7 @@ pub struct Setting<T> {
 }
 
 /// The source shown for a default that cites none.
-const DEFAULT_SOURCE: (&str, &str) = ("Faultline's default", "Faultline 自定");
+const DEFAULT_SOURCE: (&str, &str) = ("Faultline's default", "Faultline 默认值");
 
 const fn setting<T: Read>(key: &'static str, kind: ParameterKind) -> Setting<T> {
     Setting { key, kind, name: (key, key), help: (key, key), source: DEFAULT_SOURCE, read: T::read }
@@ -39,7 +39,7 @@ pub const fn choice<T: Choices>(key: &'static str) -> Setting<T> {
 /// The deliberate mistakes of a protocol.
 pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake")
-        .named("Mistake", "故意的错误")
+        .named("Mistake", "植入的错误")
         .help("A deliberate one-line bug in the protocol.", "在协议中故意引入一行 bug。")
         .source("each violates one property and has its own scenario", "每个错误违反一条性质，各有对应场景")
 }

@@ -15,7 +15,7 @@ const COLUMNS: &[Column] = &[
     Column::Failed(LINEARIZABLE.id),
 ];
 const TITLE: Text =
-    Text::new("Server 1 is partitioned from the other two for 600 ms", "服务器 1 与另外两台分区 600 ms");
+    Text::new("Server 1 is partitioned from the other two for 600 ms", "服务器 1 与另外两台发生网络分区，持续 600 ms");
 const PARTITION: &str = "cut=c1,s1/c2,s2,s3@300ms+600ms";
 
 pub static CAP: Comparison = Comparison {
@@ -32,14 +32,14 @@ pub static CAP: Comparison = Comparison {
         "If stale reads are unacceptable, choose CP: use quorums, and the minority side is unavailable. If \
          downtime is unacceptable, choose AP: serve on both sides and keep siblings, which the application must \
          merge.",
-        "不能容忍旧值就选 CP：读写都过多数派，代价是少数派一侧不可用。不能容忍停服就选 AP：两边都继续服务并保留并发版本，代价是应用要合并冲突。",
+        "不能容忍旧值就选 CP：读写都需多数派确认，代价是少数派一侧不可用。不能容忍停服就选 AP：两侧都继续服务并保留并发版本，代价是应用要合并冲突。",
     ),
     ways: &[
-        register(Text::new("Single copy on Server 2", "单副本，在服务器 2"), &["way=one-copy"]),
+        register(Text::new("Single copy on Server 2", "单副本（服务器 2）"), &["way=one-copy"]),
         register(Text::new("Leader on Server 2, follower reads", "Leader 在服务器 2，Follower 可读"), &["way=leader"]),
         register(Text::new("Quorum, no write-back", "多数派，读时不回写"), &["way=majority"]),
         register(Text::new("Quorum with write-back", "多数派，读时回写"), &["way=write-back"]),
-        register(Text::new("Leader lease on Server 1", "Leader 租约，在服务器 1"), &["way=lease"]),
+        register(Text::new("Leader lease on Server 1", "Leader 租约（服务器 1）"), &["way=lease"]),
         register(Text::new("Multi-leader, last write wins", "多主，最后写入者胜（LWW）"), &["way=last-write"]),
         register(Text::new("Multi-leader, keep siblings", "多主，保留并发版本"), &["way=versions"]),
     ],
@@ -48,8 +48,7 @@ pub static CAP: Comparison = Comparison {
         Trial {
             title: TITLE,
             note: Text::new(
-                "The lease is 200 ms. The lease and the quorum without write-back are linearizable here only by luck: the \
-         next table shows what breaks them.",
+                "The lease is 200 ms. Leader leases and quorums without write-back only happen to be linearizable here: the next table has counterexamples.",
                 "租约为 200 ms。租约和不回写的多数派在这里满足线性一致只是巧合，下一张表给出了反例。",
             ),
             loads: &[Load::of(
@@ -83,10 +82,7 @@ pub static CAP: Comparison = Comparison {
 pub static STORES: Comparison = Comparison {
     id: "stores",
     family: Family::Replication,
-    question: Text::new(
-        "The same partition under five stores. What does each give up?",
-        "同一次分区，五种存储各放弃了什么？",
-    ),
+    question: Text::new("Five stores, one partition. What does each give up?", "同一次分区，五种存储各放弃了什么？"),
     about: Text::new(
         "Three servers, about 2 ms apart. Server 1 is the initial leader or primary, if there is one. Client 1 is \
          on its side of the partition and Client 2 on the other, and both read and write one value. In Raft, \
@@ -95,9 +91,8 @@ pub static STORES: Comparison = Comparison {
         "三台服务器，彼此延迟约 2 ms，有主的方案都以服务器 1 为主。客户端 1 在它这一侧，客户端 2 在另一侧，读写同一个值；Raft 保存的是计数器，客户端 1 自增，客户端 2 读。每个数字都是多次运行的中位数，点击可打开对应的运行。",
     ),
     advice: Text::new(
-        "A store that accepts writes on the minority side can lose them later. To lose none, have a second server \
-         acknowledge each write, and fence the old leader before promoting a new one.",
-        "少数派一侧照常接受写入的存储，事后可能丢数据。要想不丢，每次写入都得有第二台服务器确认，并且先隔离旧主，再提升新主。",
+        "A store that accepts writes on the minority side can lose them later. To prevent this, have a second server acknowledge each write, and fence the old leader before promoting a new one.",
+        "如果少数派一侧仍接受写入，事后就可能丢数据。要避免丢失，每次写入都必须由第二台服务器确认，并且先隔离旧主，再提升新主。",
     ),
     ways: &[
         store(
@@ -130,8 +125,7 @@ pub static STORES: Comparison = Comparison {
     trials: &[Trial {
         title: TITLE,
         note: Text::new(
-            "Raft's clients retry until they get a response, so its majority side is delayed but doesn't fail. The \
-         other clients time out after 100 ms.",
+            "Raft clients retry until they get a response, so majority-side requests are delayed but don't fail. The other clients time out after 100 ms.",
             "Raft 的客户端会一直重试，所以多数派一侧只是变慢，不会失败。其他存储的客户端 100 ms 就超时。",
         ),
         loads: &[Load { name: Text::NONE, link: &["latency=2ms"], accident: Some(0) }],

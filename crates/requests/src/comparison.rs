@@ -10,20 +10,16 @@ pub static IDEMPOTENCY: Comparison = Comparison {
     family: Family::Requests,
     question: Text::new(
         "One payment, sent twice: which strategies charge exactly once?",
-        "一笔支付发了两次：哪些方案恰好扣一次款？",
+        "一笔支付提交了两次：哪些方案能保证恰好扣款一次？",
     ),
     about: Text::new(
-        "One customer, two instances, and messages that take 0.5 to 1.5 ms. Each number is the median over the seeds, \
-         and opens the run that it comes from.",
+        "One customer, two instances, and a message latency of 0.5 to 1.5 ms. Each number is the median over the seeds, and links to its run.",
         "一个用户，两个实例，消息耗时 0.5 到 1.5 \
          毫秒。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Commit the idempotency record with the charge: it is safe and costs no extra round trip. For \
-         long-running work, claim the key and fence the charge. For an external charge, pass a key downstream. A key \
-         in Redis shares no transaction with the charge, so it needs one of these behind it.",
-        "幂等记录和扣款放进同一个事务：可靠，也不多一次往返。处理较久就先占位，扣款时校验持有者。扣款在外部系统，\
-         就把幂等键传过去。Redis 里的键和扣款不在一个事务里，仍要用以上做法之一兜底。",
+        "Commit the idempotency record with the charge: it is safe and costs no extra round trip. For long-running work, claim the key and fence the charge. For an external charge, pass a key downstream. A Redis key isn't atomic with the charge, so it needs one of these as a backstop.",
+        "幂等记录和扣款放进同一个事务：既可靠，又没有额外的往返。处理耗时较长时先占位，扣款时校验持有者。由外部系统扣款时，把幂等键传给下游。Redis 中的键和扣款不在同一个事务里，仍要用以上做法之一兜底。",
     ),
     ways: &[
         payment(Text::new("In-memory map", "单机内存 Map"), &["way=memory"], FIRST_COMMIT),
@@ -40,7 +36,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         payment(Text::new("One transaction", "同一个事务"), &["way=transaction"], FIRST_COMMIT),
         payment(Text::new("Fenced claim", "占位并校验持有者"), &["way=fenced"], FIRST_COMMIT),
         payment(
-            Text::new("Provider key", "带幂等键调渠道"),
+            Text::new("Provider key", "渠道幂等键"),
             &["way=provider-key"],
             &[&["crash=s1@before:p:collected.1"], PAUSE],
         ),
@@ -55,13 +51,13 @@ pub static IDEMPOTENCY: Comparison = Comparison {
     trials: &[
         Trial {
             title: Text::new("No faults", "没有故障"),
-            note: Text::new("The overhead of every payment.", "每笔支付都要付出的开销。"),
+            note: Text::new("The baseline cost of each payment.", "每笔支付的固定开销。"),
             loads: &[Load::of(Text::NONE, &[JITTER])],
             columns: &[Column::Cost("answer-time"), Column::Cost("store-calls"), Column::Cost("commits")],
         },
         Trial {
             title: Text::new("A double click", "连点两次"),
-            note: Text::new("Both instances get the payment at once.", "两个实例同时收到这笔支付。"),
+            note: Text::new("Both instances receive the payment concurrently.", "两个实例同时收到这笔支付。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "customer=double-click"])],
             columns: PAID,
         },
@@ -72,10 +68,9 @@ pub static IDEMPOTENCY: Comparison = Comparison {
             columns: PAID,
         },
         Trial {
-            title: Text::new("A crash at the worst moment", "在最不巧的时刻宕机"),
+            title: Text::new("A crash at the worst moment", "最坏时机宕机"),
             note: Text::new(
-                "The instance crashes between the charge and its record or, if those are atomic, \
-                 after its first commit.",
+                "The instance crashes between charging and recording the key or, if the two are atomic, after its first commit.",
                 "实例在扣款和记录之间宕机；两者同属一个事务时，在第一次提交之后宕机。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(0) }],
@@ -84,7 +79,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         Trial {
             title: Text::new("An instance pauses", "实例停顿"),
             note: Text::new(
-                "For 5 s after its first commit (with Redis, that is the charge); the lease is 2 s.",
+                "It pauses for 5 s after its first commit (with Redis, the charge); the lease is 2 s.",
                 "第一次提交（Redis 方案里就是扣款）之后停顿 5 秒；占位租约为 2 秒。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(1) }],
@@ -105,21 +100,17 @@ pub static ORDERING: Comparison = Comparison {
     id: "ordering",
     family: Family::Requests,
     question: Text::new(
-        "One order, three steps: which strategies keep them in order, and at what cost?",
+        "One order, three steps: which strategies preserve ordering, and at what cost?",
         "一笔订单三个步骤：哪些方案不乱序，代价是什么？",
     ),
     about: Text::new(
-        "Two instances with four threads each; brokers have six partitions. Each order is inserted, updated and \
-         deleted. Each number is the median over the seeds, and opens the run that it comes from.",
+        "Two instances with four threads each; brokers have six partitions. Each order is inserted, updated and deleted. Each number is the median over the seeds, and links to its run.",
         "两个实例，各四个线程；消息队列有六个分区。每笔订单依次插入、修改、删除。\
          每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Use both a durable log, which survives a crash, and a sequence check in the database, which survives a \
-         pause. Keep the producer's retries in order too, or an early step can block its partition. If only the \
-         final state matters, version checks let all threads run in parallel.",
-        "消息落盘，宕机才不丢；数据库校验序号，停顿才不乱：两者一起用。生产者重发也要保序，否则来早的步骤可能卡死分区。\
-         只关心最终状态时用版本号，所有线程都能并行。",
+        "Use both a durable log, to tolerate crashes, and a sequence check in the database, to tolerate pauses. Keep producer retries in order too, or an out-of-order step can block its partition. If only the final state matters, version checks let all threads run in parallel.",
+        "两者应同时使用：消息持久化，防止宕机时丢失；数据库校验序号，防止停顿时乱序。生产者重试也要保序，否则提前到达的步骤可能阻塞分区。只关心最终状态时可用版本号，所有线程都能并行。",
     ),
     ways: &[
         steps(Text::new("Any instance", "任意实例"), &["way=any"]),
@@ -135,9 +126,8 @@ pub static ORDERING: Comparison = Comparison {
         Trial {
             title: Text::new("The cost of ordering", "保序的代价"),
             note: Text::new(
-                "A burst of 16 orders; a hot key has half of them. The longest queue is the bottleneck, so the \
-                 brokers differ by how evenly they hash these keys.",
-                "16 笔订单同时到达；热点键占其中一半。快慢取决于最满的队列，两种消息队列的差别在于这批键分得匀不匀。",
+                "A burst of 16 orders; a hot key accounts for half. The longest queue is the bottleneck, so results depend on how evenly each broker hashes these keys.",
+                "16 笔订单同时到达；热点键占其中一半。瓶颈是最长的队列，两种消息队列的差别在于这批键的哈希分布是否均匀。",
             ),
             loads: &[
                 Load::of(Text::new("16 keys", "16 个键"), &[JITTER, "orders=16", "until=1min"]),
@@ -147,7 +137,7 @@ pub static ORDERING: Comparison = Comparison {
         },
         Trial {
             title: Text::new("An instance joins", "加入一个实例"),
-            note: Text::new("While the inserts of four orders are in progress.", "此时四笔订单的插入正在处理。"),
+            note: Text::new("While four orders are being inserted.", "此时四笔订单的插入正在处理。"),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "standby=1", "do=s3@6ms:join", "until=30s"])],
             columns: APPLIED,
         },
@@ -161,7 +151,7 @@ pub static ORDERING: Comparison = Comparison {
             title: Text::new("An instance pauses", "一个实例停顿"),
             note: Text::new(
                 "For 130 s, longer than any session timeout or lease.",
-                "停顿 130 秒，超过所有会话和锁的期限。",
+                "停顿 130 秒，超过所有会话超时和租约时长。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "pause=s1@20ms+130s", "until=3min"])],
             columns: APPLIED,

@@ -197,7 +197,7 @@ impl Narrator<'_> {
                     Outcome::Commit => Text::new("commit", "提交"),
                     Outcome::Abort => Text::new("abort", "回滚"),
                 };
-                say!("{event}: the decision to {outcome} is not delivered", "{event:#}：{outcome:#}的决定没有送达")
+                say!("{event}: the decision to {outcome} is not delivered", "{event:#}：{outcome:#}决定未送达")
             }
             // Explain only the first loss: heartbeats and retries are lost by the dozen.
             _ if message.name.ordinal > 1 => event,
@@ -244,7 +244,7 @@ impl Narrator<'_> {
             Fault::Pause { node, lasting, .. } => {
                 let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
-                    "{name} pauses for {duration} without noticing: timeouts and leases keep running",
+                    "{name} is paused for {duration} and can't detect it: timeouts and leases keep running",
                     "{name:#}停顿 {duration}，自身无感知：超时和租约照常计时"
                 )
             }
@@ -258,8 +258,8 @@ impl Narrator<'_> {
             Fault::Partition { groups, .. } => {
                 let (first, others) = self.words.sides(groups);
                 say!(
-                    "A partition separates {first} from {others}: neither side can tell it from a crash",
-                    "{first:#}与{others:#}之间发生网络分区：双方都分不清是分区还是对方宕机"
+                    "A partition separates {first} from {others}: neither side can distinguish it from a crash",
+                    "{first:#}与{others:#}之间发生网络分区：双方都无法区分是分区还是对方宕机"
                 )
             }
             Fault::Drop { message } => {
@@ -284,7 +284,7 @@ impl Narrator<'_> {
                 let (from, to, by) = (self.name(*from), self.name(*to), span(*by));
                 say!(
                     "Latency from {from} to {to} rises by {by}: a slow link can look like a crash",
-                    "{from:#}到{to:#}的延迟增加 {by}：链路太慢时，看起来和宕机一样"
+                    "{from:#}到{to:#}的延迟增加 {by}：链路过慢时，难以与宕机区分"
                 )
             }
             Fault::ClockJump { node, by_micros, .. } => {
@@ -316,7 +316,7 @@ impl Narrator<'_> {
                 let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
                     "{name} resumes, unaware that it was paused for {duration}: its state may be stale",
-                    "{name:#}恢复运行，不知道已经过去 {duration}：它的状态可能已经过时"
+                    "{name:#}恢复运行，未感知到已停顿 {duration}：其状态可能已过期"
                 )
             }
             Some(Fault::Partition { groups, .. }) => {

@@ -125,7 +125,7 @@ impl<'a> Piece<'a> {
             self.bad(
                 Text::new("invalid time", "时间格式无效"),
                 Text::new(
-                    "Write a number with a unit, such as 250us, 12ms or 1.5s",
+                    "Use a number with a unit, such as 250us, 12ms or 1.5s",
                     "请带上单位，例如 250us、12ms、1.5s",
                 ),
             )

@@ -52,7 +52,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
             Text::new("the node is already down at that point", "该节点此时已经宕机")
         }
         (Fault::Intervention { .. }, _) => Text::new(
-            "at that point the node is down, paused, or has nothing to apply it to",
+            "at that point the node is down or paused, or the fault has no target",
             "该节点此时已宕机、正在停顿，或者没有可作用的对象",
         ),
         _ => EVENT_MISSING,
@@ -60,7 +60,7 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
 }
 
 const EVENT_MISSING: Text =
-    Text::new("the event it waits for never happens in this run", "它等待的事件在本次运行中没有发生");
+    Text::new("the event it waits for never happens in this run", "其触发事件在本次运行中没有发生");
 
 #[cfg(test)]
 mod tests {

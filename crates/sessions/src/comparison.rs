@@ -11,14 +11,12 @@ pub static SESSIONS: Comparison = Comparison {
         "粘性会话、会话复制、存 Redis、存 Cookie：各会丢失什么，代价是什么？",
     ),
     about: Text::new(
-        "Three servers and the same users, who log in and add items to their carts. Each number is the \
-         median over the seeds and links to its run.",
+        "Three servers and the same users, who log in and add items to their carts. Each number is the median across seeds and links to its run.",
         "三台服务器，同一批用户：登录后往购物车里加商品。每个数字都是多次运行（不同随机种子）的中位数，\
          点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Use sticky sessions if losing a login is acceptable. If logins must survive, use Spring Session on \
-         Redis or a backup on a second server. Use a JWT if the session rarely changes.",
+        "Use sticky sessions if forced logouts are acceptable. If sessions must survive a crash, use Spring Session with Redis or a backup on a second server. Use a JWT if the session rarely changes.",
         "能接受重新登录，用粘性会话；登录态不能丢，用 Spring Session 存 Redis，或在另一台服务器上留备份；\
          会话很少修改，用 JWT。",
     ),
@@ -65,13 +63,13 @@ pub static SESSIONS: Comparison = Comparison {
             note: Text::new(
                 "Redis crashes at 10 s and restarts empty at 20 s, because no snapshot was due yet. Strategies \
                  without Redis are unaffected.",
-                "Redis 在第 10 秒宕机，第 20 秒恢复，但数据已丢失（还没到写快照的时候）。不使用 Redis 的方案不受影响。",
+                "Redis 在第 10 秒宕机，第 20 秒重启；由于尚未触发快照，数据全部丢失。不使用 Redis 的方案不受影响。",
             ),
             loads: &[Load { name: Text::same(""), link: &["users=6", "clicks=6"], accident: Some(0) }],
             columns: FAULT_COLUMNS,
         },
         Trial {
-            title: Text::new("Two tabs write at once", "两个标签页同时写"),
+            title: Text::new("Two tabs write concurrently", "两个标签页并发写入"),
             note: Text::new(
                 "Both requests read the session and write it back. Saving the whole session causes a lost update.",
                 "两个请求都读取会话再写回：如果写回整个会话，就会丢失更新。",

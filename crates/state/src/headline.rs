@@ -17,7 +17,7 @@ impl Line<'_> {
     pub fn detail(&self, run: &Run, is_upcoming: bool) -> (&'static str, Text) {
         let at = instant(run.trace.event(decided_at(run, self.judged)).at);
         match self.standing {
-            Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Coming at {at}", "将在 {at} 发生")),
+            Standing::Violated if is_upcoming => ("is-violated upcoming", say!("Upcoming at {at}", "将在 {at} 发生")),
             Standing::Violated => ("is-violated", say!("Violation at {at}", "发生在 {at}")),
             Standing::Open => ("is-unmet", Text::new("At the end of the run", "运行结束时")),
             Standing::Holds => ("is-held", Text::new("Holds in this run", "本次运行中成立")),

@@ -30,8 +30,8 @@ words! {
     MARKS: "Symbols and terms in this run", "本次运行中的符号与术语";
     WITHOUT_FAULTS: "without faults", "无故障";
     ORDER_ONLY: "order only", "只看顺序";
-    ORDER_ONLY_HINT: "Order only: each action takes one step. No faults were found that reproduce this interleaving in a timed run.",
-        "只看顺序：每个动作占一步。未找到能在带时间的运行中复现这一顺序的故障组合。";
+    ORDER_ONLY_HINT: "Order only: each action takes one step. No fault schedule was found that reproduces this interleaving in a timed run.",
+        "只看顺序：每个动作占一步。未找到能在计时运行中复现这一顺序的故障组合。";
 
     // Actions.
     CHOICES: "Actions for this run", "本次运行的操作";
@@ -113,12 +113,12 @@ words! {
     HOLDS: "holds", "成立";
     HOLDS_UNTESTED: "holds, but a fault never triggered", "成立，但有故障未触发";
     INCONCLUSIVE: "Inconclusive: a fault never triggered", "无法下结论：有故障未触发";
-    INCOMPLETE: "No verdict yet: the run is incomplete", "尚无结论：运行还没算完";
+    INCOMPLETE: "No verdict yet: the run is incomplete", "尚无结论：运行未完成";
     VIOLATED: "violated", "被违反";
     NOT_BROKEN_YET: "not violated yet", "尚未被违反";
     NOT_YET: "pending", "尚未达成";
     NOT_BY_THE_END: "not met by the end of the run", "运行结束前未达成";
-    SEEN: "seen in this run", "本次运行出现了";
+    SEEN: "seen in this run", "本次运行已出现";
     NOT_SEEN: "not seen in this run", "本次运行未出现";
 
     // Errors.

@@ -70,10 +70,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
         Trial {
             title: Text::new("Eight orders for one product", "八个订单抢同一件商品"),
             note: Text::new(
-                "Holding locks until the decision serializes the orders, and two orders that reach the databases in \
-                 different sequences deadlock. 2PC recovers after InnoDB's 50 s lock wait timeout, 3PC after its 3 s \
-                 phase timeout. Protocols that hold no locks run the orders concurrently; a polling relay is limited \
-                 by its interval.",
+                "Holding locks until the decision serializes the orders, and two orders deadlock if they lock the databases in a different sequence. 2PC recovers after InnoDB's 50 s lock wait timeout, 3PC after its 3 s phase timeout. Protocols that hold no locks run the orders concurrently; a polling relay is limited by its interval.",
                 "锁一直持有到作出决定，订单只能串行执行；两个订单到达各库的顺序不同，还会死锁：\
                  2PC 靠 InnoDB 的 50 s 锁等待超时解开，3PC 靠 3 s 的阶段超时。不持锁的方案可以并发执行；\
                  轮询投递的吞吐量受限于轮询间隔。",
@@ -95,8 +92,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
             note: Text::new(
                 "Each protocol gets its worst crash: the coordinator in mid-transaction, the relay before it \
                  publishes, the producer before it commits its half message, or the receiver of the notification.",
-                "每种方案都取影响最大的宕机：协调者在事务中途，中继在发送之前，生产者在提交半消息之前，\
-                 或者通知的接收方。",
+                "每种方案都取影响最大的宕机：协调者在事务中途宕机，中继在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
             ),
             loads: &[Load { name: Text::same(""), link: CRASHED, accident: Some(0) }],
             columns: &[

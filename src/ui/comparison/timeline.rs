@@ -10,8 +10,7 @@ use faultline::text::Text;
 use yew::prelude::*;
 
 pub const LEGEND: Text = Text::new(
-    "Below each strategy is a sample run. The dashed line is the partition, with the minority above it. Filled: write. \
-     Hollow: read. Hatched: failed request. ×: acknowledged write that was lost.",
+    "Below each strategy is a sample run. The dashed line is the partition, with the minority above it. Filled: write. Hollow: read. Hatched: failed request. ×: lost acknowledged write.",
     "每种方案下方是其中一次运行，时间从左到右。虚线是分区，线的上方是少数派。实心是写，空心是读，斜线是失败的请求，× 是确认后又丢失的写入。",
 );
 

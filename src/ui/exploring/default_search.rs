@@ -51,7 +51,7 @@ fn other_timeouts(app: &AppContext, scenario: &Scenario) -> Html {
     };
     let caveat = say!(
         "This result applies only to {settings}. Other values may expose a violation.",
-        "这个结果只针对{settings:#}。换成其他取值仍可能出错。"
+        "该结果仅适用于{settings:#}。换成其他取值仍可能出现反例。"
     );
     html! {
         <p class="go">

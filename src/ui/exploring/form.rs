@@ -192,7 +192,7 @@ fn strip_switch(app: &AppContext) -> Html {
     });
     html! {
         <button type="button" class="button" id="explore-strip" aria-pressed={open.to_string()} onclick={on_press}>
-            { app.text(&Text::new("Show where faults would break it", "在时间轴上标出易出错的位置")) }
+            { app.text(&Text::new("Show where faults cause violations", "在时间轴上标出易出错的位置")) }
         </button>
     }
 }

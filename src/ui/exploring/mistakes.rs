@@ -98,4 +98,4 @@ fn recorded(app: &AppContext, parameter: &Parameter, mistake: &Choice) -> Html {
     }
 }
 
-const BREAK_IT: Text = Text::new("Show how it breaks", "看它如何出错");
+const BREAK_IT: Text = Text::new("Show a counterexample", "查看反例");

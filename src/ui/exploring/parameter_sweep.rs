@@ -13,7 +13,7 @@ use faultline::text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-pub const TITLE: Text = Text::new("With our timeouts?", "换成我们的超时配置呢？");
+pub const TITLE: Text = Text::new("What about our timeouts?", "换成我们的超时配置呢？");
 
 /// The default sweep of the current run.
 pub fn asked(bench: &Bench) -> Asked {
@@ -24,7 +24,7 @@ pub fn grid(app: &AppContext, inquiry: &Inquiry, request: &Request, grid: &Grid)
     let Some((columns, values)) = grid.axes.first() else { return Html::default() };
     let rows = grid.axes.get(1).map(|(name, _)| app.text(name));
     let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
-    let line = inquiry.said().unwrap_or(Text::new("Searching each setting…", "正在逐个配置搜索…"));
+    let line = inquiry.said().unwrap_or(Text::new("Searching each configuration…", "正在逐一搜索各配置…"));
     let help = Text::new("Each cell links to its run.", "点任意一格可以打开对应的运行。");
     html! {
         <>

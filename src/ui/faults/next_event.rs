@@ -25,7 +25,7 @@ const HEADING_ID: &str = "comes-next";
 /// The number of actions simulated between clock checks.
 const ACTIONS_PER_CLOCK_CHECK: u32 = 200;
 
-const FIRST: Text = Text::new("What happens first?", "谁先发生？");
+const FIRST: Text = Text::new("What happens first?", "哪个事件先发生？");
 const THEN: Text = Text::new("And then?", "然后呢？");
 const UNDO: Text = Text::new("Undo", "撤销");
 const CLOSE: Text = Text::new("Close", "关闭");

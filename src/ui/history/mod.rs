@@ -22,7 +22,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
-pub const QUESTION: Text = Text::new("Is your history linearizable?", "你的历史记录满足线性一致吗？");
+pub const QUESTION: Text = Text::new("Is your history linearizable?", "你的历史记录满足线性一致性吗？");
 const INVITATION: Text = Text::new(
     "Drop a history.edn, history.txt or jepsen.log here, from Jepsen, Knossos or Maelstrom. Nothing leaves your browser.",
     "把 Jepsen、Knossos 或 Maelstrom 生成的 history.edn、history.txt 或 jepsen.log 拖到这里。检查全在浏览器里完成，不会上传。",
@@ -89,7 +89,7 @@ fn invitation(app: &AppContext, check: &Check) -> Html {
             <p class="prose">{ app.text(&INVITATION) }</p>
             <div class="controls">
                 { file_chooser(app.language(), "button first") }
-                <button class="button" onclick={example}>{ app.text(&Text::new("Try an example", "看个例子")) }</button>
+                <button class="button" onclick={example}>{ app.text(&Text::new("Try an example", "试用示例")) }</button>
                 <span class="muted">{ check.file_name.clone() }</span>
             </div>
         </header>

@@ -74,7 +74,7 @@ pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Htm
     let onclick = check.recheck.reform(move |_| Some(other.clone()));
     Some(html! {
         <p class="controls">
-            { app.text(&say!("It is linearizable if {condition}.", "如果{condition:#}，就满足线性一致。")) }
+            { app.text(&say!("It is linearizable if {condition}.", "如果{condition:#}，则满足线性一致性。")) }
             <button class="button" {onclick}>{ app.text(&Text::new("Check with that assumption", "按此重新检查")) }</button>
         </p>
     })

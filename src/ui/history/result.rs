@@ -47,7 +47,7 @@ pub fn CheckResult(CheckResultProps { app, opened }: &CheckResultProps) -> Html 
     let (status, sentence, relevant) = match &history.explained {
         Explained::InOrder(_) => (
             Standing::Holds,
-            Text::new("One linearization explains every response.", "存在一种线性化顺序，能解释所有响应。"),
+            Text::new("A linearization exists that explains every response.", "存在一种线性化顺序，能解释所有响应。"),
             Vec::new(),
         ),
         Explained::Not(not) => (Standing::Violated, told(&shown), [&not.excluded_by[..], &[not.operation]].concat()),

@@ -160,7 +160,7 @@ impl Format {
             ),
             Format::Page => Text::new(
                 "The whole app, opened at this run. Works offline.",
-                "完整的应用，打开即是本次运行，可离线使用。",
+                "完整的应用，打开后显示本次运行，可离线使用。",
             ),
         }
     }

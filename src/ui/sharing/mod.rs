@@ -158,10 +158,8 @@ fn copy_status(app: &AppContext, copied: Option<bool>) -> String {
 }
 
 const COPIED: Text = Text::new("Copied", "已复制");
-const NOT_COPIED: Text = Text::new(
-    "The browser did not allow copying. Select the text and copy it:",
-    "浏览器不允许复制。请选中文本后复制：",
-);
+const NOT_COPIED: Text =
+    Text::new("The browser blocked copying. Select the text and copy it:", "浏览器不允许复制。请选中文本后复制：");
 
 /// The checkbox that makes the link open paused at the playhead.
 fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {

@@ -72,7 +72,7 @@ impl Settings {
         let typed = self.height.trim().parse().ok();
         typed.filter(|height| (HEIGHT_PX_MIN..=HEIGHT_PX_MAX).contains(height)).ok_or_else(|| {
             say!(
-                "The height must be from {HEIGHT_PX_MIN} to {HEIGHT_PX_MAX}",
+                "The height must be between {HEIGHT_PX_MIN} and {HEIGHT_PX_MAX}",
                 "高度须为 {HEIGHT_PX_MIN} 到 {HEIGHT_PX_MAX} 之间的数"
             )
         })
@@ -115,7 +115,7 @@ impl Settings {
     }
 }
 
-const UNREADABLE: Text = Text::new("Enter a time such as 2.5ms, 40ms or 1s", "时刻请写成 2.5ms、40ms 或 1s");
+const UNREADABLE: Text = Text::new("Enter a time such as 2.5ms, 40ms or 1s", "请输入时间，如 2.5ms、40ms 或 1s");
 const BACKWARDS: Text = Text::new("The range ends before it starts", "范围的终点早于起点");
 
 #[derive(Clone, Copy, PartialEq, Eq)]

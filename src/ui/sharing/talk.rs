@@ -92,7 +92,7 @@ pub fn use_talk(app: &AppContext) -> Html {
         <li key="talk" class={classes!("talk", is_open.then_some("open"))}>
             <button class="opens" id="open-talk" aria-expanded={is_open.to_string()} onclick={toggle.clone()}>
                 <span>{ translate("Talk", "讲解") }</span>
-                <span class="muted small">{ translate("several runs in a row, full screen", "几次运行连着讲，全屏") }</span>
+                <span class="muted small">{ translate("several runs in sequence, full screen", "全屏连续讲解多次运行") }</span>
             </button>
             if *is_open { { opened() } } else {
                 <button class="hands" tabindex="-1" aria-hidden="true" onclick={toggle}>{ translate("Arrange", "编排") }</button>

@@ -54,7 +54,7 @@ pub fn techniques(shop: Shop) -> Html {
     let switched_on = shop.design.techniques.len();
     let (heading, hint) = match needs_scaling {
         true if switched_on == Technique::ALL.len() => (
-            shop.translate("All techniques are on", "所有手段都用上了"),
+            shop.translate("All techniques are on", "所有手段均已启用"),
             shop.translate("only more hardware helps now", "只能加机器了"),
         ),
         false if switched_on == Technique::ALL.len() => {
@@ -71,8 +71,8 @@ pub fn techniques(shop: Shop) -> Html {
                 shop.translate("Which one next?", "再加哪一个？")
             },
             match shop.findings.is_some_and(Findings::fails_buyers) {
-                true => shop.translate("buyers who would get a response", "加上它之后，多少买家能收到响应"),
-                false => shop.translate("resulting max throughput, requests/s", "加上它之后的 QPS 上限"),
+                true => shop.translate("buyers who would get a response", "启用后能收到响应的买家数"),
+                false => shop.translate("resulting max throughput, requests/s", "启用后的 QPS 上限"),
             },
         ),
     };

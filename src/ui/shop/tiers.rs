@@ -11,7 +11,7 @@ pub fn table(shop: Shop) -> Html {
         .map(|(en, zh)| shop.translate(en, zh));
     let caption = match shop.design.load {
         Load::Steady(_) => shop.translate("Load per tier", "各层负载"),
-        Load::Sale => shop.translate("Load per tier, during the one-second flash sale", "秒杀那一秒的各层负载"),
+        Load::Sale => shop.translate("Load per tier, during the one-second flash sale", "秒杀期间（1 秒）的各层负载"),
     };
     html! {
         <section class="tiers">

@@ -97,7 +97,7 @@ pub fn Charts(ChartsProps { ctx, is_brief }: &ChartsProps) -> Html {
     html! {
         <div class="charts-over-time" ref={container}>
             { for static_charts.iter().map(|(chart, drawn)| figure(chart, drawn, ctx.language, at, slider(chart))) }
-            if static_charts.is_empty() { <p>{ ctx.text(&Text::new("Charts need a longer run.", "运行再长一些才能画出图表。")) }</p> }
+            if static_charts.is_empty() { <p>{ ctx.text(&Text::new("Charts need a longer run.", "运行时间太短，无法绘制图表。")) }</p> }
             if !is_brief && !static_charts.is_empty() { <p>
                 <button type="button" class="button" id="charts-tables" aria-expanded={tables.to_string()} {onclick}>
                     { ctx.text(&Text::new("Show as tables", "以表格显示")) }

@@ -72,7 +72,7 @@ pub(super) fn lines(totals: &Totals, ending: Ending) -> Vec<Measure> {
         line(
             "busiest",
             "Peak-to-average load ratio",
-            "最忙的提供者分到的请求数（平均为 1）",
+            "负载峰均比",
             Unit::Tenths,
             tenths(totals.busiest * totals.providers, totals.calls),
         ),

@@ -62,7 +62,7 @@ pub enum Timer {
     #[word("next-check" = "next check", "下次检查", "该检查所有提供者了。")]
     NextCheck,
     /// A provider's fail timeout expires.
-    #[word("try-again" = "try again", "再次启用", "失败过的提供者停用时间已到。")]
+    #[word("try-again" = "try again", "摘除到期", "失败过的提供者停用时间已到。")]
     TryAgain(u32),
     /// Average response times are reset.
     #[word("new-window" = "new window", "新统计窗口", "平均响应时间重新开始统计。")]

@@ -74,7 +74,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("The provider leaves", "下线"),
         help: Text::new(
             "Graceful shutdown: it deregisters and drains its in-flight requests.",
-            "先注销，再把手头的请求处理完，即发布前的优雅下线。",
+            "优雅下线：先注销，再处理完在途请求。",
         ),
         applies: is_provider,
         arguments: &[],

@@ -144,10 +144,10 @@ impl Event<'_> {
                         "{sender} passes its health checks: {here} marks it up again",
                         "{sender:#} 通过了健康检查：{here:#} 重新向它发送请求"
                     ),
-                    (_, true) => say!("{here} confirms that {sender} is healthy", "{here:#} 得知 {sender:#} 正常"),
+                    (_, true) => say!("{here} confirms that {sender} is healthy", "{here:#} 确认 {sender:#} 正常"),
                     (_, false) => say!(
                         "{sender} passes a health check, but {here} does not route to it yet",
-                        "{sender:#} 应答了健康检查，但 {here:#} 还不向它发送请求"
+                        "{sender:#} 通过一次健康检查，但 {here:#} 暂不向它转发请求"
                     ),
                 }
             }
@@ -157,7 +157,7 @@ impl Event<'_> {
             ),
             Message::Leave => say!(
                 "{sender} deregisters: it gets no new requests and drains those in flight",
-                "{sender:#} 优雅下线：不再接收新请求，手头的继续处理完"
+                "{sender:#} 优雅下线：不再接收新请求，继续处理在途请求"
             ),
             Message::Check => {
                 say!("{here} responds to a health check from {sender}", "{here:#} 响应 {sender:#} 的健康检查")
@@ -188,7 +188,7 @@ impl Event<'_> {
         let (here, name, Text { en, zh }) = (&self.here, self.moment.display_name(provider), failure);
         let (before, after) = (balancer(self.moment.before, self.node)?, balancer(self.moment.after, self.node)?);
         let Some(awaited) = before.awaited().find(|(awaited, _)| *awaited == number) else {
-            return Some(say!("{en}, which {here} has already abandoned", "{zh}，而 {here:#} 已不再等它"));
+            return Some(say!("{en}, which {here} has already abandoned", "{zh}，而 {here:#} 已放弃这次尝试"));
         };
         let is_marked_down = self.health(after.settings().place(provider)?) == Some((true, false));
         Some(match self.sent(|message| matches!(message, Message::Call { .. })) {
@@ -241,11 +241,11 @@ impl Event<'_> {
                     (true, _) => return None,
                     (_, true) => say!(
                         "The fail timeout of {name} expires: {here} routes to it again",
-                        "{name:#} 停用时间已到：{here:#} 重新向它发送请求"
+                        "{name:#} 摘除到期：{here:#} 重新向它发送请求"
                     ),
                     _ => say!(
                         "The fail timeout of {name} expires, but it still fails its health checks",
-                        "{name:#} 停用时间已到，但健康检查仍未通过"
+                        "{name:#} 摘除到期，但健康检查仍未通过"
                     ),
                 })
             }
@@ -300,11 +300,11 @@ impl Event<'_> {
         Some(match serving + waiting {
             0 => say!(
                 "{here} crashes while idle; no balancer has detected it yet",
-                "{here:#} 宕机，手头没有请求；负载均衡器都还不知道"
+                "{here:#} 空闲时宕机；负载均衡器尚未发现"
             ),
             lost => say!(
                 "{here} crashes with {lost} in flight; no balancer has detected it yet",
-                "{here:#} 宕机，手头还有 {lost} 个请求；负载均衡器都还不知道"
+                "{here:#} 宕机，还有 {lost} 个在途请求；负载均衡器尚未发现"
             ),
         })
     }
@@ -323,12 +323,12 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         Algorithm::WeightedRandom => {
             say!("it is picked at random, with weight {weight}", "按权重随机抽中，它的权重是 {weight}")
         }
-        Algorithm::RoundRobin => say!("it is next in the rotation", "轮到它了"),
+        Algorithm::RoundRobin => say!("it is next in the rotation", "按轮询顺序选中"),
         Algorithm::NaiveWeighted => {
-            say!("it is next in the rotation, for {weight} in a row", "轮到它了，连续 {weight} 个请求都归它")
+            say!("it is next in the rotation, for {weight} in a row", "按轮询顺序选中，连续分配 {weight} 个请求")
         }
         Algorithm::NginxSmooth | Algorithm::DubboSmooth => {
-            say!("it has the highest current weight", "它此刻的当前权重（current weight）最大")
+            say!("it has the highest current weight", "它的当前权重（current weight）最大")
         }
         Algorithm::LeastActive => {
             say!("it has the fewest in flight ({in_flight})", "它的在途请求最少（{in_flight} 个）")
@@ -360,7 +360,7 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         Algorithm::BoundedLoad => {
             say!(
                 "it is the first below its bound after client {key} on the ring",
-                "哈希环上，从客户端 {key} 往后它是第一个还没到上限的"
+                "哈希环上，它是客户端 {key} 之后第一个未达上限的提供者"
             )
         }
         Algorithm::Maglev => {

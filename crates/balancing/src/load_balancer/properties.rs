@@ -17,17 +17,17 @@ pub mod claim {
 
     pub const EXACT_CYCLES: Claim = always(
         "exact-cycles",
-        "Every cycle gives each provider exactly its weight",
+        "Every cycle distributes requests exactly by weight",
         "每一轮里，各提供者分到的请求数正好等于权重",
     )
-    .so_far("Every cycle matched the weights so far", "目前每轮都正好按权重分")
-    .broken("A cycle missed the weights", "有一轮没按权重分")
-    .held("Every cycle matched the weights", "每轮都正好按权重分")
+    .so_far("Every cycle matched the weights so far", "目前每轮都按权重分配")
+    .broken("A cycle did not match the weights", "有一轮未按权重分配")
+    .held("Every cycle matched the weights", "每轮都按权重分配")
     .source("nginx, commit 52327e06: smooth weighted round robin");
     pub const KEYS_STAY: Claim = always(
         "keys-stay",
-        "A client moves only from a failed provider or to a new one",
-        "只有原提供者不可用、或有新提供者加入时，客户端才会换提供者",
+        "A client is remapped only from a failed provider or to a new one",
+        "只有原提供者不可用或有新提供者加入时，客户端才会迁移",
     )
     .so_far("No needless remapping so far", "目前没有多余的迁移")
     .broken("A client was remapped needlessly", "有客户端被无故迁移")
@@ -48,20 +48,17 @@ pub mod claim {
     .broken("A busier provider was picked", "选了在途更多的提供者")
     .held("The least loaded was always picked", "始终选在途最少的")
     .source("Dubbo, LeastActiveLoadBalance; nginx, least_conn");
-    pub const DEAD_GET_NOTHING: Claim = always(
-        "dead-get-nothing",
-        "No request goes to a provider that is marked down",
-        "不向已判定失效的提供者发送请求",
-    )
-    .so_far("Down providers skipped so far", "目前没发给已摘除节点")
-    .broken("A down provider got a request", "请求发给了已摘除节点")
-    .held("Down providers were skipped", "没有发给已摘除节点")
-    .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
+    pub const DEAD_GET_NOTHING: Claim =
+        always("dead-get-nothing", "No request goes to a provider that is marked down", "不向已摘除的提供者发送请求")
+            .so_far("Down providers skipped so far", "目前没发给已摘除节点")
+            .broken("A down provider got a request", "请求发给了已摘除节点")
+            .held("Down providers were skipped", "没有发给已摘除节点")
+            .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
     pub const COUNTED_ONCE: Claim =
-        always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际在等响应的请求数")
-            .so_far("The counts are right so far", "在途计数目前正确")
+        always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际未完成的请求数")
+            .so_far("Counts are correct so far", "在途计数目前正确")
             .broken("An in-flight count was wrong", "在途计数错了")
-            .held("The counts stayed right", "在途计数始终正确")
+            .held("Counts stayed correct", "在途计数始终正确")
             .source("Dubbo, RpcStatus.endCount: a call that fails also decrements the count");
     pub const ANSWERED: Claim =
         eventually("every-request-answered", "Every request eventually succeeds", "每个请求最终都成功")
@@ -70,12 +67,12 @@ pub mod claim {
             .held("Every request succeeded", "请求全部成功")
             .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
     pub const QUEUED: Claim = sometimes("queued", "A request waits for a worker", "有请求在排队等工作线程")
-        .so_far("No request had to queue yet", "还没有请求排队")
+        .so_far("No request has queued yet", "还没有请求排队")
         .broken("No request had to queue", "没有请求排队")
-        .held("A request had to queue", "有请求排了队")
+        .held("A request had to queue", "有请求排队")
         .source("M. Mitzenmacher, The Power of Two Choices, 2001: time in queues");
     pub const RETRIED: Claim = sometimes("retried", "A request is retried", "有请求被重试")
-        .so_far("No request was retried yet", "还没有请求重试")
+        .so_far("No request retried yet", "还没有请求重试")
         .broken("No request was retried", "没有请求重试")
         .held("A request was retried", "有请求重试了")
         .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
@@ -175,8 +172,7 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
         if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
             let (from, to) = (number(before.provider), number(route.provider));
             return Judgement::Broken(say!(
-                "Client {key} moves from Provider {from} to Provider {to}, although the first is up and the second \
-                 is not new",
+                "Client {key} is remapped from Provider {from} to Provider {to}, although the former is up and the latter is not new",
                 "客户端 {key} 从提供者 {from} 换到提供者 {to}，而前者仍然可用，后者也不是新加入的"
             ));
         }
@@ -213,7 +209,7 @@ pub(super) fn dead_get_nothing() -> Box<dyn Monitor> {
         let name = number(seen.picked);
         Judgement::Broken(say!(
             "The balancer sends a request to Provider {name}, which it has marked down",
-            "负载均衡器已判定提供者 {name} 失效，却仍向它发送请求"
+            "负载均衡器已摘除提供者 {name}，却仍向它发送请求"
         ))
     })
 }

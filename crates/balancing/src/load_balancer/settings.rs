@@ -26,16 +26,16 @@ settings! {
             .source("nginx: the default of an upstream", "nginx：upstream 的默认算法"),
         providers: u16 = number("providers", 1..=PROVIDERS_MAX, 3)
             .named("Providers", "提供者数量")
-            .help("How many providers there are at the start.", "开始时有多少个提供者。"),
+            .help("The initial number of providers.", "初始的提供者数量。"),
         standby: u16 = number("standby", 0..=STANDBY_MAX, 0)
-            .named("Standby providers", "可后续加入")
+            .named("Standby providers", "待加入的提供者")
             .help("How many more providers may join during the run.", "运行过程中还可以加入多少个提供者。"),
         /// How many of the initial providers are backups.
         backups: u16 = number("backups", 0..=PROVIDERS_MAX - 1, 0)
             .named("Backups", "备用节点")
             .help(
                 "The last providers are backups: they get requests only when no other is available.",
-                "排在最后的几个提供者作备用：其他提供者都不可用时，才会收到请求。",
+                "最后几个提供者作为备用节点：其他提供者都不可用时，才会收到请求。",
             )
             .source("nginx: server … backup", "nginx：server … backup"),
         weights: Weights = choice("weights")
@@ -53,24 +53,24 @@ settings! {
             ),
         requests: u32 = number("requests", 1..=20_000, 12)
             .named("Requests", "请求数")
-            .help("The total number of requests.", "一共有多少个请求。"),
+            .help("The total number of requests.", "请求总数。"),
         poisson: bool = either("arrivals", const { &[
             word("regular", "regular", "等间隔"),
             word("poisson", "Poisson", "泊松"),
         ] })
             .named("Arrivals", "到达过程")
             .help(
-                "At equal intervals, or as a Poisson process: at random, each independent of the others.",
+                "At fixed intervals, or at random as a Poisson process.",
                 "按固定间隔到达，或按泊松过程随机到达。",
             ),
         every: Span = time("every", Span::micros(100)..=HOUR, Span::millis(10))
             .named("Arrival interval", "到达间隔")
-            .help("The time between two requests, on average.", "两个请求之间的平均间隔。"),
+            .help("The mean time between requests.", "两个请求之间的平均间隔。"),
         keys: u32 = number("keys", 1..=10_000, 12)
             .named("Clients", "客户端数量")
             .help(
                 "Hashing algorithms use the client's address as the key.",
-                "有多少个客户端。哈希类算法以客户端地址为键。",
+                "哈希类算法以客户端地址为键。",
             ),
         popularity: Popularity = choice("popularity")
             .named("Popularity", "热度分布")
@@ -86,7 +86,7 @@ settings! {
         ] })
             .named("Addresses", "客户端地址")
             .help(
-                "Each client in a network of its own, or all in one /24, as behind a NAT.",
+                "Each client in its own subnet, or all in one /24, as behind a NAT.",
                 "每个客户端在不同网段，或都在同一个 /24 网段（例如同一个 NAT 之后）。",
             ),
         service_times: ServiceTimes = choice("service-times")
@@ -98,31 +98,31 @@ settings! {
         service_time: Span = time("service", Span::micros(100)..=HOUR, Span::millis(15))
             .named("Service time", "处理耗时")
             .help(
-                "How long a worker takes for a request: the mean, or the median of log-normal times.",
+                "The time to serve one request: the mean, or the median if log-normal.",
                 "工作线程处理一个请求的耗时：平均值；对数正态分布时为中位数。",
             ),
         workers: u32 = number("workers", 1..=2_000, 2)
             .named("Workers", "工作线程")
-            .help("How many requests a provider serves at once.", "一个提供者同时处理多少个请求。")
+            .help("How many requests a provider serves concurrently.", "一个提供者同时处理多少个请求。")
             .source(
-                "Dubbo: threads, 200; fewer here, so that queues show",
+                "Dubbo: threads, 200; fewer here, to show queueing",
                 "Dubbo：threads 默认 200；这里取小值，便于观察排队",
             ),
         queue: u32 = number("queue", 0..=100_000, 100)
             .named("Queue capacity", "队列长度")
             .help(
                 "A provider with a full queue rejects requests, and the balancer retries elsewhere.",
-                "每个提供者最多允许多少个请求排队；再来的会被拒绝，负载均衡器改试其他提供者。",
+                "队列满后，提供者拒绝新请求，负载均衡器换一个提供者重试。",
             ),
         slow: SlowProvider = choice("slow-provider")
             .named("Slow provider", "慢节点")
             .help("Which provider is slower than the others.", "哪个提供者处理得比其他的慢。"),
         slow_factor: u32 = number("slow-factor", 2..=100, 5)
             .named("Slowdown factor", "耗时倍数")
-            .help("How many times as long the slow provider takes.", "慢节点的处理耗时是其他节点的几倍。"),
+            .help("Multiplies the slow provider's service time.", "慢节点的处理耗时是其他节点的几倍。"),
         timeout: Span = time("timeout", Span::millis(1)..=HOUR, Span::seconds(1))
             .named("Timeout", "超时")
-            .help("How long a balancer waits for a provider's reply.", "负载均衡器最多等提供者多久。")
+            .help("How long a balancer waits for a provider's reply.", "负载均衡器等待提供者响应的最长时间。")
             .source("Dubbo: timeout, 1,000 ms", "Dubbo：timeout，1,000 ms"),
         tries: u32 = number("tries", 1..=10, 3)
             .named("Max attempts", "尝试次数")
@@ -140,27 +140,27 @@ settings! {
             .source("HAProxy: inter, 2 s", "HAProxy：inter，2 s"),
         fall: u32 = number("fall", 1..=100, 3)
             .named("Unhealthy threshold", "失败阈值（fall）")
-            .help("Consecutive failed health checks before a provider is marked down.", "连续几次检查没有通过，就判定为失效。")
+            .help("Consecutive failed health checks before a provider is marked down.", "连续几次健康检查失败后摘除。")
             .source("HAProxy: fall, 3", "HAProxy：fall，3"),
         rise: u32 = number("rise", 1..=100, 2)
             .named("Healthy threshold", "恢复阈值（rise）")
-            .help("Consecutive passed health checks before it is marked up again.", "失效之后连续几次检查通过，就恢复使用。")
+            .help("Consecutive passed health checks before it is marked up again.", "摘除后，连续几次健康检查通过才恢复。")
             .source("HAProxy: rise, 2", "HAProxy：rise，2"),
         passive: PassiveChecks = choice("passive-checks")
             .named("Passive checks", "被动检查")
             .help(
                 "When failed requests mark a provider down: after one, after five in a row, or never.",
-                "请求失败到什么程度就暂时停用该提供者：失败一次、连续失败五次，或从不停用。",
+                "请求失败时何时摘除提供者：失败一次、连续失败五次，或从不摘除。",
             )
             .source(
                 "nginx: max_fails, 1; Envoy: consecutive_5xx, 5",
                 "nginx：max_fails 默认 1；Envoy：consecutive_5xx 默认 5",
             ),
         fail_timeout: Span = time("fail-timeout", Span::millis(1)..=HOUR, Span::seconds(10))
-            .named("Fail timeout", "停用时长")
+            .named("Fail timeout", "摘除时长")
             .help(
                 "How long a failed provider stays marked down. An outlier's ejection time grows with each ejection.",
-                "失败的提供者停用多久；按异常点检测停用时，第二次为两倍，依次递增。",
+                "失败的提供者被摘除多久；使用异常点检测时，时长随摘除次数递增。",
             )
             .source(
                 "nginx: fail_timeout, 10 s; Envoy: base_ejection_time, 30 s",
@@ -171,14 +171,14 @@ settings! {
             .named("Max ejection percent", "异常点摘除上限")
             .help(
                 "The maximum percentage of providers ejected at once.",
-                "异常点检测最多可同时停用百分之几的提供者。",
+                "异常点检测最多可同时摘除的提供者比例。",
             )
             .source("Envoy: max_ejection_percent, 10", "Envoy：max_ejection_percent 默认 10"),
         /// Zero if providers do not warm up.
         warm_up: Span = time("warm-up", Span::ZERO..=HOUR, Span::ZERO)
             .named("Warm-up", "预热")
             .help(
-                "How long a provider's weight rises from 1 to its full value after a start; 0 for no warm-up.",
+                "How long a provider's weight takes to ramp from 1 to its full value after startup; 0 disables warm-up.",
                 "提供者启动后，权重从 1 升到设定值要多久；0 表示不预热。",
             )
             .source(
@@ -193,7 +193,7 @@ settings! {
             )
             .source("Dubbo: hash.nodes, 160", "Dubbo：hash.nodes 默认 160"),
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
-            .named("Ring size", "环上总点数")
+            .named("Ring size", "虚拟节点总数")
             .help(
                 "The minimum total number of virtual nodes on Envoy's ring, which bounded loads also use.",
                 "Envoy 的哈希环上至少有多少个虚拟节点，由全部提供者分摊；有界负载用的也是这个环。",
@@ -203,7 +203,7 @@ settings! {
             .named("Maglev table size", "Maglev 表大小")
             .help(
                 "Slots in the lookup table, rounded up to a prime.",
-                "Maglev 查找表有多少格；取不小于它的第一个质数。",
+                "Maglev 查找表的槽位数，向上取到质数。",
             )
             .source("Envoy: table_size, 65,537", "Envoy：table_size，65,537"),
         factor_hundredths: u32 = number("bound", 100..=1_000, 125)
@@ -218,10 +218,10 @@ settings! {
             ),
         latency: Span = time("latency", Span::micros(1)..=HOUR, Span::millis(1))
             .named("Latency", "网络延迟")
-            .help("One-way network latency.", "一条消息要传多久。"),
+            .help("One-way network latency.", "消息的单程网络延迟。"),
         mistake: Mistake = choice("mistake")
             .named("Mistake", "故意的错误")
-            .help("A deliberate bug in the balancer.", "故意写进负载均衡器代码的错误。"),
+            .help("A deliberate bug in the balancer.", "在负载均衡器中故意引入的 bug。"),
     }
 }
 
@@ -247,7 +247,7 @@ pub enum PassiveChecks {
     /// after one failure (nginx)
     ///
     /// One failure marks the provider down for the fail timeout (nginx: `max_fails`, 1).
-    #[word("on", "失败一次即停用（nginx）")]
+    #[word("on", "失败一次即摘除（nginx）")]
     FirstFailure,
     /// outlier detection (Envoy)
     ///
@@ -271,12 +271,12 @@ pub enum Mistake {
     /// ignores health check results
     ///
     /// Providers that are marked down still get requests.
-    #[mistake("ignores-health", "不看健康检查的结果，照样转发", claim::DEAD_GET_NOTHING)]
+    #[mistake("ignores-health", "忽略健康检查结果", claim::DEAD_GET_NOTHING)]
     IgnoresHealth,
     /// counts failed requests as in flight
     ///
     /// A call that failed stays in flight forever.
-    #[mistake("never-uncounts", "请求失败后，在途计数不减回去", claim::COUNTED_ONCE)]
+    #[mistake("never-uncounts", "请求失败后不递减在途计数", claim::COUNTED_ONCE)]
     NeverUncounts,
     /// refreshes counts only at health checks
     ///

@@ -5,8 +5,7 @@ use faultline_protocol::prelude::*;
 pub(super) const SUMMARY: Text = Text::new(
     "A load balancer routes each request to one of a service's instances (providers): at random, by round robin, by \
      load, or by a hash of the client. The trade-offs show when a provider crashes, slows down or joins.",
-    "一个服务由多个进程提供，每个请求由负载均衡器决定交给谁：随机、轮询、看谁更空闲，或按客户端哈希，让同一客户端总是落到同一个进程。\
-     每种算法各有所长，也各有代价，在进程宕机、变慢或新加入时尤其明显。",
+    "负载均衡器把每个请求转发给服务的某个实例（提供者）：随机、轮询、按负载，或按客户端哈希。各算法的取舍，在提供者宕机、变慢或新加入时最为明显。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
@@ -39,11 +38,11 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Dubbo's reselection once every provider has failed. This model gives up, as nginx does.",
-        "Dubbo 的再次尝试：所有提供者都试过后，Dubbo 还会重选其中一个；nginx 则放弃，这里与 nginx 相同。",
+        "Dubbo 的重新选择：所有提供者都失败后，Dubbo 还会重选一个；这里与 nginx 一样直接放弃。",
     ),
     Text::new(
         "nginx's single probe request after fail_timeout: here the server returns to full traffic.",
-        "nginx 的试探：fail_timeout 到期后，nginx 先只放一个请求过去；这里所有请求都可以再发给它。",
+        "nginx 的探测请求：fail_timeout 到期后，nginx 先只放行一个请求；这里直接恢复全部流量。",
     ),
     Text::new(
         "Envoy's panic mode, in which it uses all hosts once fewer than half are healthy.",
@@ -51,7 +50,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Client-side timeouts and retries, and cancellation: a provider finishes abandoned requests.",
-        "客户端自身的超时与重试。另外，即使已经没有人在等，提供者也会把手头的请求处理完。",
+        "客户端的超时、重试与请求取消：已被放弃的请求，提供者仍会处理完。",
     ),
 ];
 

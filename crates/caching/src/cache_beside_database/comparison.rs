@@ -58,21 +58,17 @@ pub static COMPARISON: Comparison = Comparison {
     family: Family::Caching,
     question: Text::new(
         "A price is updated while it is being read. Which strategies leave it stale, and for how long?",
-        "边读边改一个价格：哪些方案会留下旧值，留多久？",
+        "并发读写同一个价格：哪些方案会留下旧值，留多久？",
     ),
     about: Text::new(
-        "The TTL is 60 s. One table shows what can happen. The others measure what does, with messages of \
-         0.5 to 1.5 ms and commits of 5 ms. Each cost is the median over the seeds and links to its run.",
-        "过期时间为 60 秒。一张表搜索可能发生什么，其余的表是实测：消息耗时 0.5 到 1.5 毫秒，提交耗时 5 毫秒。\
-         各项代价取多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
+        "The TTL is 60 s. One table shows what is possible. The others are measurements, with 0.5 to 1.5 ms network latency and 5 ms commits. Each cost is the median over the seeds and links to its run.",
+        "过期时间为 60 秒。一张表列出可能的结果，其余为实测：网络延迟 0.5 到 1.5 毫秒，提交耗时 5 毫秒。各项代价取多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
         "Update the database, then delete the key, and always set a TTL. Leases or versioned sets stop late \
          fills, and CDC survives a writer crash. Delayed double delete removes only fills that arrive within \
          its delay. With replica reads and one eviction, all nine can stay stale until the TTL.",
-        "先更新数据库再删缓存，并且一定要设过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog \
-         不怕写服务宕机。延迟双删只能清掉在第二次删除之前到达的回填。如果回源读从库，再碰上一次淘汰，\
-         九种方案都可能把旧值留到过期。",
+        "先更新数据库再删缓存，并且一定要设过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog 能应对写服务宕机。延迟双删只能清掉在第二次删除之前到达的回填。如果回源读从库，再发生一次淘汰，九种方案都可能把旧值留到过期。",
     ),
     ways: &[
         strategy("Update, then delete", "先更新，再删缓存", &["way=delete-after"]),

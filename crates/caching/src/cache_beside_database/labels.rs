@@ -30,12 +30,12 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             let miss = Text::new("miss", "未命中");
             let long = match token {
                 _ if is_marked => Text::new("miss: use the primary", "未命中，请读主库"),
-                Some(_) => Text::new("miss, lease granted", "未命中，发给租约"),
+                Some(_) => Text::new("miss, lease granted", "未命中，发放租约"),
                 None => miss.clone(),
             };
             MessageLabel::new(long, miss)
         }
-        Message::Wait { .. } => word("lease taken", "租约被占用"),
+        Message::Wait { .. } => word("lease held", "租约被占用"),
         Message::Load { .. } => MessageLabel::new(Text::same("SELECT price"), Text::same("SELECT")),
         Message::Loaded { row, .. } => command(format!("price = {}", versioned(row)), row.price.to_string()),
         Message::Fill { row: Row { price, .. }, token: Some(_), .. } => MessageLabel::new(

@@ -41,7 +41,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         Total { value: saved.zip(began).map(|(saved, began)| saved.since(began).as_micros()), goes_on: false };
     let line = |id, en, zh, unit, total| Measure::of(id, Text::new(en, zh), unit, total, ending);
     vec![
-        line(STALE_FOR, "Cache is stale for", "缓存不一致的时长", Unit::Micros, stale_for),
+        line(STALE_FOR, "Staleness window", "缓存不一致的时长", Unit::Micros, stale_for),
         line(
             "stale-answers",
             "Stale reads after the commit",

@@ -15,7 +15,7 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
     let here = &moment.display_name(moment.step().node);
     match moment.step().kind {
         StepKind::Lose(message, _) => match moment.trace.message(message).payload.get()? {
-            Message::Delete { .. } => Some(Text::new("The delete does not reach the cache", "删除请求没有到达缓存")),
+            Message::Delete { .. } => Some(Text::new("The delete does not reach the cache", "删除请求未到达缓存")),
             Message::Replicate { .. } => Some(say!("{here} never receives this change", "{here:#}没有收到这次变更")),
             _ => None,
         },
@@ -61,7 +61,7 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
             say!("After the miss, {here} queries {source}", "{here:#}未命中，回源查{source:#}")
         }
         (Some(Message::Miss { call, .. }), None) if reader.has_joined(*call) => {
-            say!("{here} coalesces this read with its query in flight", "{here:#}把这个请求合并到正在进行的回源")
+            say!("{here} coalesces this read with its in-flight query", "{here:#}把这个请求合并到正在进行的回源")
         }
         (Some(Message::Stored { .. }), _) => say!("{here}'s fill is acknowledged", "{here:#}回填成功"),
         (Some(Message::Refused { .. }), _) => say!("{here}'s fill is rejected", "{here:#}的回填被拒绝"),
@@ -118,7 +118,7 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
     let (key, now) = (cache.settings.read_key(), now(&moment.view(), moment.step().node));
     let Some((before, _)) = moment.ran::<Cache>() else {
         return Some(match cache.row(key, now) {
-            Some(Row { price, .. }) => say!("{here} starts with the price {price}", "{here:#}启动，已预热价格 {price}"),
+            Some(Row { price, .. }) => say!("{here} starts with price {price}", "{here:#}启动，已预热价格 {price}"),
             None => say!("{here} starts empty", "{here:#}启动，没有数据"),
         });
     };
@@ -133,9 +133,11 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
         (_, Some(Message::Miss { .. })) if has_expired => {
             Text::new("The read misses: the entry has expired", "未命中：缓存已过期")
         }
-        (_, Some(Message::Miss { .. })) => say!("The read misses: {here} has no price", "未命中：{here:#}里没有价格"),
+        (_, Some(Message::Miss { .. })) => {
+            say!("The read misses: the key is not in {here}", "未命中：{here:#}里没有价格")
+        }
         (_, Some(Message::Wait { .. })) => {
-            Text::new("The lease is taken, so this read must wait", "租约已被占用，这个请求需要等待")
+            Text::new("The lease is already held, so this read must wait", "租约已被占用，这个请求需要等待")
         }
         (Message::Fill { row: Row { price, .. }, token: Some(_), .. }, Some(Message::Refused { .. })) => {
             say!("{here} rejects {price}: the lease is no longer valid", "租约已作废，{here:#}拒绝回填 {price}")
@@ -175,7 +177,7 @@ fn deleted(before: &Cache, after: &Cache, now: LocalTime, here: &Text) -> Text {
             Text::new("The delete does not revoke the lease", "删除之后，租约仍然有效")
         }
         None if before.is_leased(Key::Product, now) => Text::new("The delete revokes the lease", "删除让租约作废"),
-        None => say!("{here} has nothing to delete", "{here:#}里没有这个键，删除没有效果"),
+        None => say!("{here} has nothing to delete", "{here:#}里没有这个键，无需删除"),
     }
 }
 
@@ -187,7 +189,7 @@ fn at_database(moment: &Moment, here: &Text) -> Option<Text> {
     }
     Some(match moment.delivered() {
         Some(Message::Load { .. }) => {
-            noting_staleness(moment, say!("{here} returns the price {price}", "{here:#}返回价格 {price}"), price)
+            noting_staleness(moment, say!("{here} returns price {price}", "{here:#}返回价格 {price}"), price)
         }
         Some(Message::Update { price: new, .. }) if moment.writes("commit") => {
             say!(
@@ -202,7 +204,7 @@ fn at_database(moment: &Moment, here: &Text) -> Option<Text> {
             say!("The new price {price} is replicated to {here}", "新价格 {price} 同步到{here:#}")
         }
         None if moment.step().kind == StepKind::Start => {
-            say!("{here} starts with the price {price}", "{here:#}启动，价格是 {price}")
+            say!("{here} starts with price {price}", "{here:#}启动，价格是 {price}")
         }
         _ => return None,
     })
@@ -215,10 +217,10 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
     let acknowledges = writer.is_saved && before.is_some_and(|before| !before.is_saved);
     Some(match (moment.delivered(), moment.fired(), writer.steps.first()) {
         (_, Some(Timer::Timeout), _) if !has_advanced => {
-            say!("{here} times out on the cache and retries", "{here:#}操作缓存超时，重试")
+            say!("{here}'s cache request times out, so it retries", "{here:#}操作缓存超时，重试")
         }
         (_, Some(Timer::Timeout), _) => {
-            say!("{here} times out on the cache and continues without it", "{here:#}操作缓存超时，不再重试")
+            say!("{here}'s cache request times out, and it does not retry", "{here:#}操作缓存超时，不再重试")
         }
         (Some(Message::RolledBack), ..) => {
             say!("{here} learns that the update to {price} rolled back", "{here:#}得知改为 {price} 的事务已回滚")
@@ -229,7 +231,7 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
             say!("{here} acknowledges the write and schedules the second delete", "{here:#}返回成功，延迟后再删一次")
         }
         (.., Some(Step::Delete | Step::Set)) if acknowledges => {
-            say!("{here} acknowledges the write before changing the cache", "{here:#}先返回成功，然后才处理缓存")
+            say!("{here} acknowledges the write before touching the cache", "{here:#}先返回成功，然后才处理缓存")
         }
         (.., Some(Step::Commit)) => {
             say!("{here} asks the database to update the price to {price}", "{here:#}请求数据库把价格改为 {price}")
@@ -253,7 +255,7 @@ fn at_consumer(moment: &Moment, here: &Text) -> Option<Text> {
             say!("{here} sees {price} in the binlog and updates the cache", "{here:#}从 binlog 读到 {price}，更新缓存")
         }
         (None, Some((_, Message::Delete { .. } | Message::Set { .. }))) => {
-            say!("{here} times out on the cache and retries", "{here:#}操作缓存超时，重试")
+            say!("{here}'s cache request times out, so it retries", "{here:#}操作缓存超时，重试")
         }
         (Some(Message::Deleted { .. } | Message::Stored { .. } | Message::Refused { .. }), _) => {
             say!("{here} receives the cache's response", "{here:#}收到缓存的响应")

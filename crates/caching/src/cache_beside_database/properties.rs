@@ -18,7 +18,7 @@ pub mod claim {
     pub const BOUNDED: Claim = always(
         "age-bounded",
         "Bounded staleness: at most the TTL plus load time and lag",
-        "旧值最多保留一个过期时间，外加回源耗时和主从延迟",
+        "旧值的保留时间不超过过期时间、回源耗时与主从延迟之和",
     )
     .so_far("No stale price past the TTL so far", "目前旧值没有超期")
     .broken("A stale price outlived the TTL", "旧值超过了过期时间")

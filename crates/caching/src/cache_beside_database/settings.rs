@@ -27,7 +27,7 @@ settings! {
             .help("Rounded up to whole seconds.", "向上取整到秒。"),
         readers: u8 = number("readers", 0..=3, 1)
             .named("Readers", "读服务数量")
-            .help("Their reads are staggered evenly.", "各读服务轮流读取。"),
+            .help("Readers are evenly staggered.", "各读服务轮流读取。"),
         reads: u8 = number("reads", 0..=20, 1)
             .named("Reads", "读取次数")
             .help("Reads per reader.", "每个读服务读几次。"),
@@ -57,14 +57,14 @@ settings! {
             .named("Cache timeout", "缓存操作超时")
             .help(
                 "A cache write that times out is retried with the timeout doubled. 0 waits forever.",
-                "写缓存超时后重试，超时时间每次翻倍。0 表示一直等。",
+                "写缓存超时后重试，超时时间每次翻倍。0 表示无限等待。",
             ),
         fill_from: FillFrom = choice("fill-from")
             .named("Misses read from", "回源目标")
             .help(
                 "A replica lags behind the primary. Concurrent writes share one marker, and the first to replicate \
                  clears it.",
-                "从库落后于主库。并发写入共用一个标记，先同步到的那次就会把它清除。",
+                "从库落后于主库。并发写入共用一个标记，最先完成同步的写入会清除它。",
             )
             .source(
                 "remote markers and invalidation from the replica's log: Nishtala 2013, §5",
@@ -72,7 +72,7 @@ settings! {
             ),
         lag: Span = time("lag", Span::millis(1)..=HOUR, Span::millis(100))
             .named("Replication lag", "主从延迟")
-            .help("How long a commit takes to reach the replica.", "一次提交多久之后到达从库。"),
+            .help("How long a commit takes to reach the replica.", "一次提交同步到从库所需的时间。"),
         sharing: Sharing = choice("shared-loads")
             .named("Request coalescing", "合并回源")
             .help(
@@ -84,7 +84,7 @@ settings! {
             .named("Client-side cache", "本地缓存")
             .help(
                 "A reader caches hits locally until the cache server invalidates them.",
-                "命中的值留在本地，直到缓存通知失效。",
+                "命中的值缓存在本地，直到收到失效通知。",
             )
             .source(
                 "CLIENT TRACKING: Redis documentation, Client-side caching",

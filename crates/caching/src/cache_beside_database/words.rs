@@ -9,13 +9,14 @@ pub const SUMMARY: Text = Text::new(
     "With cache-aside, readers fill the cache on a miss and writers delete or update the entry. No \
      transaction spans both stores, so every ordering has a race. Delayed double delete narrows it, \
      leases and versions reject late fills, CDC survives a writer crash, and the TTL bounds the rest.",
-    "旁路缓存（Cache Aside）：读请求未命中就回填，写请求删除或更新缓存。两边不在一个事务里，\
-     无论什么顺序都有竞态。延迟双删能缩小窗口，租约或版本号能拒绝迟到的回填，订阅 binlog 不怕写服务宕机，\
-     其余靠过期时间兜底。",
+    "旁路缓存（Cache Aside）：读请求未命中就回填，写请求删除或更新缓存。两边不在一个事务里，无论什么顺序都有竞态。延迟双删能缩小窗口，租约或版本号能拒绝迟到的回填，订阅 binlog 能应对写服务宕机，其余靠过期时间兜底。",
 );
 
 pub const MODELLED: &[Text] = &[
-    Text::new("Nine strategies for one price. Each step is a message.", "同一个价格的九种方案，每一步都是一条消息。"),
+    Text::new(
+        "Nine strategies for updating one price. Each step is a message.",
+        "更新同一个价格的九种方案，每一步都是一条消息。",
+    ),
     Text::new(
         "Leases with memcached's meta commands: mg with N, ms with C, and md. Entries expire lazily.",
         "租约用 memcached 的 meta 命令实现：带 N 的 mg、带 C 的 ms、md。过期的键惰性删除。",
@@ -33,11 +34,11 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Load and hit ratios: a run has a few requests for one row.",
-        "压力和命中率：这里只有一条记录和几个请求。",
+        "负载和命中率：这里只有一条记录和几个请求。",
     ),
     Text::new(
         "Unlimited retries: a writer makes three attempts and the CDC consumer ten. Reads are not retried.",
-        "无限重试：写服务最多尝试三次，Canal 十次；读请求丢了消息不会重试。",
+        "无限重试：写服务最多尝试三次，Canal 十次；读请求不重试。",
     ),
     Text::new("Serving a stale value while another reader refreshes it.", "其他请求回源期间先返回旧值。"),
     Text::new(

@@ -49,7 +49,7 @@ impl Charts {
         let capacity = level(CAPACITY, self.settings.database_capacity().per_second(), &loads);
         let title = Text::new("Database queries per second", "数据库 QPS");
         let note = Text::new(
-            "Each point is an average over a period, so short bursts are higher than shown.",
+            "Each point is an interval average, so short bursts peak higher than shown.",
             "每个点是一段时间的平均值，更短的尖峰实际比图上更高。",
         );
         chart("loads", title, note, Unit::Count, vec![loads, capacity])

@@ -186,7 +186,7 @@ impl Role for Client {
     fn face(&self, _disk: &Diskless) -> Face {
         match self.awaited.len() {
             0 => Face::new("Idle", "空闲", Mood::Idle),
-            reads => Face { word: say!("{reads} waiting", "{reads} 个在等"), mood: Mood::Waiting },
+            reads => Face { word: say!("{reads} waiting", "{reads} 个等待"), mood: Mood::Waiting },
         }
     }
 }

@@ -55,7 +55,7 @@ fn at_client(moment: &Moment, client: &Client) -> Option<Text> {
         (_, Some(&Message::Answer { read, reply })) => {
             let key = key_name(read.key, &client.settings);
             Some(match reply {
-                _ if !client.awaits(read) => Text::new("A response arrives too late", "响应来得太晚，客户端已不再等待"),
+                _ if !client.awaits(read) => Text::new("A response arrives too late", "响应到达时，客户端已超时"),
                 Reply::Value => say!("A client receives the value of {key}", "客户端读到{key:#}的值"),
                 Reply::NotFound | Reply::Filtered => {
                     say!("A client gets “not found” for {key}", "客户端读取{key:#}，得到“不存在”")
@@ -66,7 +66,7 @@ fn at_client(moment: &Moment, client: &Client) -> Option<Text> {
             })
         }
         (_, Some(Message::Announce(key))) => {
-            Some(say!("Clients now know that key {key} exists", "客户端得知键 {key} 已存在"))
+            Some(say!("Clients learn that key {key} exists", "客户端得知键 {key} 已存在"))
         }
         _ => None,
     }
@@ -104,7 +104,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         Message::Hit { again: false, left, .. } if sends("load") => {
             let left = left.short();
             say!(
-                "{here} responds and starts an early refresh, {left} before the expiry",
+                "{here} responds and starts an early refresh, {left} before expiry",
                 "还剩 {left} 过期：{here:#}先返回，并触发提前刷新"
             )
         }
@@ -122,7 +122,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
             say!("{here} is at its rate limit and skips the refresh", "{here:#}触发限流，暂不刷新旧值")
         }
         Message::Hit { .. } => {
-            say!("The value is cached now, so {here} needs no query", "缓存里已经有了，{here:#}不必回源")
+            say!("The value is now cached, so {here} skips the query", "缓存里已有值，{here:#}无需回源")
         }
         Message::Miss { .. } if sends("lock") => {
             say!("After the miss, {here} requests the lock", "未命中，{here:#}尝试加锁")
@@ -135,16 +135,18 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
             say!("{here} coalesces this read with its pending load", "{here:#}把这个请求合并到正在进行的回源")
         }
         Message::Locked(_) if sends("load") => {
-            say!("{here} has the lock and queries without a double-check", "{here:#}拿到锁，不做双重检查就回源")
+            say!("{here} acquires the lock and queries without double-checking", "{here:#}拿到锁，不做双重检查就回源")
         }
-        Message::Locked(_) => say!("{here} has the lock and double-checks the cache", "{here:#}拿到锁，先再查一次缓存"),
+        Message::Locked(_) => {
+            say!("{here} acquires the lock and double-checks the cache", "{here:#}拿到锁，先做双重检查")
+        }
         Message::Busy(_) if moment.effects().is_empty() => {
             say!(
-                "The lock is taken and no read is waiting, so {here} gives up",
+                "The lock is held and no read is waiting, so {here} gives up",
                 "锁被占用，也没有请求在等，{here:#}不再加锁"
             )
         }
-        Message::Busy(_) => say!("The lock is taken, so {here} sleeps for {SLEEP}", "锁被占用，{here:#}休眠 {SLEEP}"),
+        Message::Busy(_) => say!("The lock is held, so {here} sleeps for {SLEEP}", "锁被占用，{here:#}休眠 {SLEEP}"),
         Message::Loaded { read, .. } if instance.has_given_up(read, now) => {
             say!("The query has timed out, so {here} discards its result", "这次查询早已超时，{here:#}丢弃结果")
         }
@@ -169,13 +171,13 @@ fn loaded(moment: &Moment, found: Found, here: &Text) -> Text {
         (Found::Row, false) => say!("{here} has the row but no cache to fill", "{here:#}查到了记录，但没有缓存可回填"),
         (Found::NoRow, true) => say!("There is no row, so {here} caches a null", "没有记录，{here:#}缓存一个空值"),
         (Found::NoRow, false) => say!("There is no row, and {here} caches nothing", "没有记录，{here:#}不回填"),
-        (Found::Failed, true) => say!("{here} caches the error as a null", "{here:#}把这次出错当成空值缓存了"),
+        (Found::Failed, true) => say!("{here} caches the error as a null", "{here:#}把查询失败当成空值缓存"),
         (Found::Failed, false) => match (count("load"), count("error")) {
-            (0, 0 | 1) => say!("{here}'s query has failed", "{here:#}回源失败"),
+            (0, 0 | 1) => say!("{here}'s query fails", "{here:#}回源失败"),
             (0, reads) => {
-                say!("One query has failed, and {reads} reads get its error", "一次回源失败，{reads} 个请求一起报错")
+                say!("One query fails, and {reads} reads get its error", "一次回源失败，{reads} 个请求一起报错")
             }
-            _ => Text::new("The query has failed, and each waiting read retries alone", "回源失败，等待的请求各自回源"),
+            _ => Text::new("The query fails, and each waiting read retries separately", "回源失败，等待的请求各自回源"),
         },
     }
 }
@@ -184,7 +186,7 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
     let name = |key| key_name(key, &cache.settings);
     Some(match (moment.delivered(), first_sent(moment)) {
         (_, Some((_, Message::Hit { read, item, left, .. }))) => match (item.is_row, name(read.key)) {
-            (false, key) => say!("{here} has a null for {key}", "{here:#}里{key:#}是空值"),
+            (false, key) => say!("{here} has a null for {key}", "{key:#}在{here:#}中为空值"),
             (true, key) if left == Span::ZERO => {
                 say!("{here} has {key}, but it is stale", "{here:#}里有{key:#}，但已逻辑过期")
             }
@@ -237,7 +239,7 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
 
 fn at_database(moment: &Moment, database: &Database) -> Option<Text> {
     if moment.step().kind == StepKind::Start {
-        return Some(Text::new("The database starts with all its rows", "数据库启动，数据完整"));
+        return Some(Text::new("The database starts with all rows loaded", "数据库启动，数据完整"));
     }
     let key = database.settings.next_key();
     Some(match (moment.delivered(), first_sent(moment)) {

@@ -27,12 +27,12 @@ pub mod claim {
     pub const ONE_PER_PROCESS: Claim =
         always("one-per-process", "At most one load per key in each process", "每个进程对同一个键同时只回源一次")
             .so_far("One load per process so far", "目前每个进程只回源一次")
-            .broken("A process loaded a key twice at once", "同一进程并发回源同一个键")
+            .broken("A process loaded a key concurrently", "同一进程并发回源同一个键")
             .held("One load per process at a time", "进程内没有并发回源")
             .source("Go singleflight: one execution is in flight for a key at a time");
     pub const NO_MISS: Claim = always("no-miss", "The hot key is always cached", "热点键一直在缓存里")
-        .so_far("No read has missed so far", "目前没有请求未命中")
-        .broken("A read missed the cache", "有请求没命中缓存")
+        .so_far("No read has missed so far", "目前请求全部命中")
+        .broken("A read missed the cache", "有请求未命中缓存")
         .held("No read had to wait for a load", "没有请求需要等回源")
         .source("Vattani 2015: with high probability the value is recomputed before it expires");
     pub const SERVERS_COPE: Claim =
@@ -41,14 +41,15 @@ pub mod claim {
             .broken("A cache server was overloaded", "有一台缓存过载了")
             .held("No cache server was overloaded", "没有缓存服务器过载")
             .source("Nishtala 2013, §3.3: one key can be a fifth of a server's requests");
-    pub const NEVER_DENIED: Claim = always("never-denied", "No false “not found”", "存在的数据不会被误报为不存在")
-        .so_far("No false “not found” so far", "目前没有误报不存在")
-        .broken("An existing row was reported missing", "数据存在，却返回不存在")
-        .held("No row was wrongly reported missing", "没有误报不存在")
-        .source("a read must find a row that was committed and announced before it");
+    pub const NEVER_DENIED: Claim =
+        always("never-denied", "An existing row is never reported missing", "存在的数据不会被误报为不存在")
+            .so_far("No false “not found” so far", "目前没有误报不存在")
+            .broken("An existing row was reported missing", "数据存在，却返回不存在")
+            .held("No row was wrongly reported missing", "没有误报不存在")
+            .source("a read must find a row that was committed and announced before it");
     pub const RECOVERS: Claim = eventually(
         "recovers",
-        "Recovery: after a failure, a tenth of all reads succeed in a row",
+        "Recovery: after a failure, 10% of all reads succeed consecutively",
         "故障后能恢复：连续成功的请求达到总数的 10%",
     )
     .so_far("Reads have failed; no recovery yet", "有请求失败，还没恢复")
@@ -110,7 +111,7 @@ fn one_load(_: &mut (), view: &View) -> Judgement {
     let loads = view.all::<Instance>().filter_map(|(node, instance)| Some(instance?.loads_of(key, view.now(node))));
     if loads.sum::<usize>() > 1 {
         return Judgement::Broken(say!(
-            "key {key} is loaded while another load of it is in flight",
+            "key {key} is loaded again while an earlier load is in flight",
             "键 {key} 的上一次回源还没结束，又开始了一次"
         ));
     }
@@ -143,7 +144,7 @@ fn no_miss(_: &mut (), view: &View) -> Judgement {
     let Some(Message::Miss { read: Read { key, .. }, .. }) = sent(view) else { return Judgement::Unchanged };
     Judgement::Broken(say!(
         "a read misses key {key} and has to wait for the database",
-        "请求没命中键 {key}，只能等回源"
+        "请求未命中键 {key}，只能等待回源"
     ))
 }
 

@@ -28,7 +28,7 @@ settings! {
             .help("λ, the total over all clients.", "即 λ，所有客户端合计。"),
         requests: u32 = number("requests", 1..=2_000, 9)
             .named("Total reads", "读请求总数")
-            .help("Clients stop after this many.", "发完这么多请求后停止。"),
+            .help("Clients stop after this many reads.", "请求达到此数量后停止发送。"),
         is_random: bool = either("arrivals", const { &[
             word("even", "evenly spaced", "等间隔"),
             word("random", "random (Poisson)", "随机（泊松）"),
@@ -51,7 +51,7 @@ settings! {
             .named("Nonexistent ID", "不存在的 ID")
             .help(
                 "A dead link repeats one ID; an attacker generates random ones.",
-                "失效链接总是同一个 ID，攻击者则随机编造。",
+                "失效链接总是同一个 ID，攻击者则随机生成。",
             ),
         ttl: Span = time("ttl", Span::millis(10)..=Span::days(10), Span::seconds(60))
             .named("TTL", "过期时间")
@@ -59,22 +59,22 @@ settings! {
         warm: Span = time("warm", Span::ZERO..=HOUR, Span::millis(50))
             .named("Preloaded entries expire at", "预热数据的过期时刻")
             .help(
-                "The cache starts warm, with the first rows. 0 starts it cold.",
+                "The first rows are preloaded. 0 starts with a cold cache.",
                 "缓存启动时已预热；设为 0 则是空的。",
             ),
         jitter: u32 = number("jitter", 0..=50, 0)
             .named("TTL jitter (%)", "过期时间随机浮动（%）")
             .help(
-                "Each TTL varies randomly by up to this much, up or down.",
-                "每个键的过期时刻前后随机浮动，最多这么多。",
+                "The maximum random variation of each TTL, up or down.",
+                "每个键的过期时间上下随机浮动的最大幅度。",
             ),
         lock_ttl: Span = time("lock-ttl", Span::ZERO..=HOUR, Span::seconds(10))
             .named("Lock TTL", "锁的过期时间")
-            .help("0 never expires.", "设为 0 则永不过期。")
+            .help("0 means no expiry.", "设为 0 则永不过期。")
             .source("Nishtala 2013: one lease per key every 10 s", "Nishtala 2013：每个键 10 秒只发一个租约"),
         beta: u32 = number("beta", 25..=400, 100)
             .named("Early refresh β (%)", "提前刷新的 β（%）")
-            .help("A higher β refreshes earlier, with fewer concurrent loads.", "β 越大，刷新越早，同时回源的越少。")
+            .help("A higher β refreshes earlier, with fewer concurrent loads.", "β 越大，刷新越早，并发回源越少。")
             .cited("Vattani 2015"),
         empty_ttl: Span = time("empty-ttl", Span::ZERO..=Span::days(1), Span::ZERO)
             .named("Negative cache TTL", "空值的过期时间")
@@ -83,32 +83,32 @@ settings! {
             .named("Bloom filter capacity", "布隆过滤器的设计容量")
             .help(
                 "The number of rows at which the false positive rate is 1%. 0 disables the filter.",
-                "装这么多行时误判率为 1%；0 表示不用。",
+                "达到此行数时误判率为 1%；0 表示不启用。",
             )
             .cited("Bloom 1970"),
         limits_loads: bool = off("limit")
             .named("Query rate limit", "回源限流")
             .help(
-                "Each instance rejects loads beyond its share of the database's capacity.",
-                "每个实例只用自己那份数据库容量，超出就拒绝。",
+                "Each instance rejects queries beyond its share of the database's capacity.",
+                "各实例均分数据库容量，超出配额的回源直接拒绝。",
             ),
         instances: u8 = number("instances", 1..=8, 2)
             .named("Instances", "实例数量")
             .help("Reads are distributed round robin.", "读请求轮询分发到各实例。"),
         load_time: Span = time("load-time", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Query latency", "单次查询耗时")
-            .help("δ is this plus 1 ms on the network.", "加上 1 毫秒网络耗时，就是 δ。"),
+            .help("δ is this plus 1 ms of network latency.", "加上 1 毫秒网络耗时，就是 δ。"),
         connections: u32 = number("connections", 1..=1_000, 4)
             .named("Database connections", "数据库连接数")
             .help(
-                "Further queries queue. 40 connections at 20 ms serve 2,000 per second.",
+                "Excess queries are queued. 40 connections at 20 ms serve 2,000 per second.",
                 "多出的查询排队。40 个连接、每次 20 毫秒，即 2000 QPS。",
             ),
         timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(120), Span::seconds(1))
             .named("Timeout", "超时时间")
             .help(
                 "Applies to a client's read and to an instance's query.",
-                "客户端等响应、实例等查询，都用这个超时时间。",
+                "同时用于客户端的读请求和实例的数据库查询。",
             ),
         retries: u8 = number("retries", 0..=5, 0)
             .named("Retries", "重试次数")
@@ -131,16 +131,16 @@ settings! {
             .help("Keys are sharded evenly across them.", "键平均分片到各台服务器。"),
         cache_limit: u32 = number("cache-limit", 0..=100_000, 0)
             .named("Lookups per second per server", "每台缓存的 QPS 上限")
-            .help("Further lookups queue. 0 is unlimited.", "多出的排队；0 表示不限。"),
+            .help("Excess lookups are queued. 0 means unlimited.", "超出的查询排队；0 表示不限。"),
         on_failure: OnFailure = choice("on-failure")
-            .named("Cache fallback", "缓存宕机后改查")
-            .help("Where an instance reads when a cache server is unreachable.", "连不上缓存服务器时，实例去哪里查。")
+            .named("Cache fallback", "缓存降级方案")
+            .help("Where an instance reads when a cache server is unreachable.", "缓存服务器不可达时，实例改从哪里读取。")
             .source(
                 "Nishtala 2013, §3.3: the spare server is its Gutter pool",
                 "Nishtala 2013，§3.3：备用缓存即 Gutter",
             ),
         hot_key: HotKey = choice("hot-key")
-            .named("Hot key placement", "热点键存放在")
+            .named("Hot key placement", "热点键存放位置")
             .help("Where the hottest key, key 1, is read from.", "最热的键（键 1）从哪里读。"),
         mistake: Mistake = mistakes(),
     }
@@ -237,7 +237,7 @@ pub enum Mistake {
     #[mistake("guessed-delta", "δ 写死为 1 毫秒", claim::NO_MISS)]
     GuessedDelta,
     /// an error is cached as null
-    #[mistake("error-cached", "把出错当成空值缓存", claim::NEVER_DENIED)]
+    #[mistake("error-cached", "把查询失败当成空值缓存", claim::NEVER_DENIED)]
     ErrorCached,
     /// an insert does not delete the cached null
     #[mistake("empty-stays", "新增后不删除空值", claim::NEVER_DENIED)]

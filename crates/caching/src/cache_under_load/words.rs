@@ -8,8 +8,7 @@ pub const SUMMARY: Text = Text::new(
     "A database behind a cache is sized for the misses. It is overloaded when a hot key expires \
      (stampede), when clients request keys that do not exist (penetration), or when many keys expire at \
      once (avalanche). Each has its own mitigations and trade-offs.",
-    "缓存后面的数据库，容量是按未命中的那部分准备的。热点键过期（击穿）、查不存在的键（穿透）、大量键同时失效（雪崩），\
-     都会让回源量超出这个容量。三种情况各有对策，每种对策也各有代价。",
+    "有缓存时，数据库的容量只按未命中的请求来规划。热点键过期（击穿）、查不存在的键（穿透）、大量键同时失效（雪崩），都会让回源量超出这个容量。三种情况各有对策，也各有代价。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -28,7 +27,7 @@ pub const MODELLED: &[Text] = &[
     Text::new(
         "A database with a queue. It also executes queries that have timed out, and their results are not \
          cached.",
-        "会排队的数据库。已超时的查询它照样执行，但结果不会回填。",
+        "带请求队列的数据库。已超时的查询仍会执行，但结果不会回填。",
     ),
     Text::new(
         "Cache servers with limited memory and throughput, a spare server, and hot key replication.",
@@ -38,8 +37,8 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Updates: rows never change, so a cached row is never out of date.",
-        "数据更新：这里缓存的记录不会变脏。",
+        "Updates: rows never change, so a cached row is never stale.",
+        "数据更新：这里记录不变，缓存不会出现脏数据。",
     ),
     Text::new(
         "Redis's approximate LRU, which samples five keys: this LRU is exact. Locks use no memory.",
@@ -47,14 +46,14 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "memcached's lease, which grants the lock with the miss. Here that takes two round trips.",
-        "memcached 的租约在未命中时顺带发锁；这里要两次往返。",
+        "memcached 的租约在未命中时一并授予锁；这里需要两次往返。",
     ),
     Text::new(
         "Degradation under overload: a server queues up to 10,000 requests, but never slows down or crashes.",
         "过载的服务器最多排队一万个请求，不会因此变慢或宕机。",
     ),
     Text::new(
-        "Rebuilding a filter: a restarted instance runs without one. The database node also plays the writer.",
+        "Rebuilding a filter: a restarted instance runs without one. The database node also acts as the writer.",
         "过滤器的重建：实例重启后不再过滤。新增记录的写入方由数据库节点代表。",
     ),
     Text::new("Blocking early refresh: here it runs in the background.", "同步的提前刷新：这里提前刷新在后台回源。"),
@@ -76,10 +75,10 @@ pub static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: INSERT,
-        name: Text::new("Insert of the missing row", "插入缺失的记录"),
+        name: Text::new("Missing row inserted", "插入缺失的记录"),
         help: Text::new(
             "Caches and filters are notified first. Clients learn of the row once all have acknowledged it.",
-            "先通知缓存和过滤器，都确认之后再告诉客户端。",
+            "先通知缓存和过滤器，全部确认后再通知客户端。",
         ),
         applies: is_database,
         arguments: &[],

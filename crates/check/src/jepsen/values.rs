@@ -181,5 +181,5 @@ fn asked_besides(first: &Edn, rest: &Edn) -> Option<Text> {
 }
 
 fn two(value: &Edn) -> Result<(&Edn, &Edn), Text> {
-    value.two().ok_or_else(|| about(&value.shown(), Text::new("is not a pair", "应有两项")))
+    value.two().ok_or_else(|| about(&value.shown(), Text::new("is not a pair", "应为二元组")))
 }

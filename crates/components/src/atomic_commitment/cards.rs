@@ -91,7 +91,7 @@ pub fn database_card(
     if prepared().any(is_aborted) {
         flagged(
             card,
-            Text::new("Reopened", "重新打开"),
+            Text::new("Reopened", "重新开启"),
             Text::new("prepared again after abort", "回滚后又进入准备状态"),
         )
     } else if prepared().any(|open| !database.holds_all_it_wrote(open)) {

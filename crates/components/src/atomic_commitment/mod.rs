@@ -119,9 +119,9 @@ pub mod claim {
         "Non-triviality: an abort requires a no vote, a timeout or a fault",
         "非平凡性：没有反对票、超时或故障就不会回滚",
     )
-    .so_far("Every abort so far had a reason", "目前的回滚都有原因")
+    .so_far("No unjustified abort so far", "目前没有无故回滚")
     .broken("An order aborted for no reason", "订单被无故回滚")
-    .held("Every abort had a reason", "回滚都有原因")
+    .held("No unjustified abort", "没有无故回滚")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const IRREVOCABLE: Claim =
         always("irrevocable", "Irrevocability: a decision is never reversed", "不可撤销：决定一旦作出就不再更改")
@@ -136,7 +136,7 @@ pub mod claim {
     )
     .so_far("Locks are held correctly so far", "目前加锁和释放都正确")
     .broken("A lock was released too early or late", "锁释放得过早或过晚")
-    .held("Locks were held until the decision", "锁都持有到了决定落盘")
+    .held("Locks were held until the decision", "锁均持有至决定落盘")
     .source("strict two-phase locking");
     pub const FORGETTING: Claim = always(
         "forgets-only-what-is-done",
@@ -157,16 +157,16 @@ pub mod claim {
     .held("No database is in doubt", "没有数据库在等决定")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ANSWERED: Claim =
-        eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
+        eventually("every-order-is-answered", "Every order eventually returns a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单未返回结果")
             .broken("An order still has no result", "有订单一直未返回结果")
             .held("Every order has a result", "订单都已返回结果")
             .source("termination, as the client sees it");
     pub const CONSERVED: Claim =
-        eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与收款最终对得上")
-            .so_far("Stock and payments differ for now", "库存与收款暂时对不上")
-            .broken("Stock and payments do not match", "库存与收款对不上")
-            .held("Stock and payments match", "库存与收款对得上")
+        eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
+            .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
+            .broken("Stock and payments do not match", "库存与支付不一致")
+            .held("Stock and payments match", "库存与支付一致")
             .source("atomicity: no order stays partially applied");
     /// The liveness properties.
     pub const ENDS_WELL: Claims = Claims(NOBODY_IN_DOUBT, &[ANSWERED, CONSERVED]);

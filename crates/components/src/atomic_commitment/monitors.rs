@@ -179,7 +179,7 @@ impl<P: Probe> Watch<P> for Irrevocable {
             if kind == Observed::Reopened {
                 return Judgement::Broken(say!(
                     "{here} reopened order {transaction:#} after deciding it",
-                    "{here:#}已对订单 {transaction:#} 作出决定，却又重新打开它"
+                    "{here:#}已对订单 {transaction:#} 作出决定，却又重新开启该事务"
                 ));
             }
             if decisions.record(observation) && decisions.committed.has(node) && decisions.aborted.has(node) {
@@ -223,8 +223,8 @@ fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -
     if let Some(row) = database.stray_lock(transaction) {
         let row = row + 1;
         return Some(say!(
-            "{here} still locks row {row} for order {transaction:#}, which is already decided",
-            "订单 {transaction:#} 已有决定，{here:#}仍锁着第 {row} 行"
+            "{here} still holds the lock on row {row} for order {transaction:#}, which is already decided",
+            "订单 {transaction:#} 已有决定，{here:#}仍持有第 {row} 行的锁"
         ));
     }
     let undecided = matches!(database.standing(transaction)?, Standing::Prepared | Standing::Deciding(_));
@@ -290,15 +290,15 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
         let (here, others) = (title(*node), self.doubts.len() - 1);
         Judgement::Pending(match others {
             0 => say!(
-                "{here} voted yes on order {transaction:#} and cannot decide alone",
+                "{here} voted yes on order {transaction:#} and cannot decide unilaterally",
                 "{here:#}对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
             1 => say!(
-                "{here} and one other database voted yes on order {transaction:#} and cannot decide alone",
+                "{here} and one other database voted yes on order {transaction:#} and cannot decide unilaterally",
                 "{here:#}与另外一个数据库对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
             _ => say!(
-                "{here} and {others} other databases voted yes on order {transaction:#} and cannot decide alone",
+                "{here} and {others} other databases voted yes on order {transaction:#} and cannot decide unilaterally",
                 "{here:#}与另外 {others} 个数据库对订单 {transaction:#} 投过赞成票，不能自行决定"
             ),
         })
@@ -336,10 +336,10 @@ impl<P: Probe> Watch<P> for Conserved {
             match imbalance_yuan {
                 ..0 => say!(
                     "stock worth ¥{yuan} was deducted, but no payment was recorded",
-                    "已扣减价值 {yuan} 元的库存，却没有收款"
+                    "已扣减价值 {yuan} 元的库存，却没有支付记录"
                 ),
                 _ => {
-                    say!("¥{yuan} was paid, but no stock was deducted", "已收款 {yuan} 元，却没有扣减库存")
+                    say!("¥{yuan} was paid, but no stock was deducted", "已支付 {yuan} 元，却没有扣减库存")
                 }
             }
         })

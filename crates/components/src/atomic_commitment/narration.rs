@@ -6,7 +6,7 @@ use faultline_protocol::prelude::*;
 /// The first sentence of a run.
 pub const OPENING: Text = Text::new(
     "An order updates stock and payments in separate databases, and must commit in all of them or in none",
-    "一笔订单要扣库存、收款，分属不同的数据库：要么全部提交，要么全部回滚",
+    "一笔订单涉及库存和支付，分属不同的数据库：要么全部提交，要么全部回滚",
 );
 
 /// The client receives the result of an order.

@@ -16,13 +16,13 @@ pub const PARTICIPANTS: Setting<u8> = number("participants", 1..=PARTICIPANTS_MA
 pub const ORDERS: Setting<u32> = number("orders", 1..=20_000, 1)
     .named("Orders", "订单数")
     .help("How many orders the client places, one transaction each.", "客户端共下多少单，每单一个事务。")
-    .source("one order shows the protocol", "一个订单就能演示协议");
+    .source("one order is enough to show the protocol", "一个订单就能演示协议");
 
 /// The number of concurrent orders.
 pub const AT_ONCE: Setting<u32> = number("at-once", 1..=64, 1)
     .named("Concurrent orders", "并发订单数")
-    .help("How many orders are in flight at the same time.", "同时进行的订单数。")
-    .source("one order shows the protocol", "一个订单就能演示协议");
+    .help("How many orders are in flight at once.", "同时进行的订单数。")
+    .source("one order is enough to show the protocol", "一个订单就能演示协议");
 
 /// The number of rows that the orders contend for.
 pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
@@ -67,7 +67,7 @@ impl Choices for Refuser {
     const ALL: &'static [Choice] = &[
         word("none", "none", "无"),
         word("p1", "Stock", "库存"),
-        word("p2", "Payments", "收款"),
+        word("p2", "Payments", "支付"),
         word("p3", "Orders", "订单"),
         word("p4", "Coupons", "优惠券"),
         word("p5", "Points", "积分"),

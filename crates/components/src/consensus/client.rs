@@ -158,7 +158,7 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
     let (me, server) = (moment.display_name(moment.step().node), moment.display_name(client.server));
     match moment.step().kind {
         StepKind::Fire(_) if moment.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
-            Some(say!("{me} has no result yet and retries at {server}", "{me:#}还没拿到结果，向{server:#}重试"))
+            Some(say!("{me} has no result yet and retries at {server}", "{me:#}未收到结果，向{server:#}重试"))
         }
         StepKind::Fire(_) if client.setup.reads => {
             Some(say!("{me} sends a read request to {server}", "{me:#}向{server:#}发送读请求"))
@@ -174,10 +174,10 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
                 Some(say!("{me} receives the response: the counter is {value}", "{me:#}收到响应：计数器为 {value}"))
             }
             Answer::Elsewhere { .. } if moment.sent::<M>().next().is_some() => {
-                Some(say!("{me} follows the redirect and retries at {server}", "{me:#}按重定向向{server:#}重试"))
+                Some(say!("{me} follows the redirect and retries at {server}", "{me:#}被重定向到{server:#}并重试"))
             }
             Answer::Elsewhere { .. } => {
-                Some(say!("{me} doesn't find the leader and will retry", "{me:#}没有找到 Leader，稍后重试"))
+                Some(say!("{me} cannot find the leader and will retry", "{me:#}没有找到 Leader，稍后重试"))
             }
         },
         _ => None,
@@ -242,18 +242,18 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
             let known = least - 1;
             say!(
                 "An increment returned {value}, but the counter had already reached {known}",
-                "加一返回 {value}，但计数器此前已经到了 {known}"
+                "自增返回 {value}，但计数器此前已达到 {known}"
             )
         }
         () if value < least => say!(
             "A read returned {value}, but the counter had reached {least} before it began",
-            "读请求返回 {value}，但请求发出前计数器已经到了 {least}"
+            "读请求返回 {value}，但请求发出前计数器已达到 {least}"
         ),
         () if value > most => say!(
             "The counter is {value}, but the requested increments add up to {most}",
-            "计数器是 {value}，但客户端总共只请求了 {most} 次加一"
+            "计数器是 {value}，但客户端总共只请求了 {most} 次自增"
         ),
-        () if !is_distinct => say!("Two different increments both returned {value}", "两次不同的加一都返回了 {value}"),
+        () if !is_distinct => say!("Two different increments both returned {value}", "两次不同的自增都返回了 {value}"),
         () => return Judgement::Unchanged,
     })
 }

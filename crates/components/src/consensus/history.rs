@@ -119,7 +119,7 @@ fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
         ),
         CounterCall::Add => say!(
             "{me}'s increment returned {returned} after {subject} {had} {value}.",
-            "{earlier:#}{had:#} {value}，{later:#}之后加一却得到 {returned}。"
+            "{earlier:#}{had:#} {value}，{later:#}之后的自增却返回 {returned}。"
         ),
     }
 }

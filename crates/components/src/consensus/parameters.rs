@@ -6,7 +6,7 @@ use faultline_protocol::prelude::*;
 pub const LATENCY: Setting<Span> = time("latency", Span::micros(10)..=Span::seconds(1), Span::millis(10))
     .named("Latency", "网络延迟")
     .help("The one-way network latency.", "消息的单程网络延迟。")
-    .source("data centres in nearby cities", "相邻城市的机房之间");
+    .source("between data centres in nearby cities", "相邻城市的机房之间");
 
 /// The fsync latency.
 pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=Span::seconds(10), Span::millis(1))
@@ -33,8 +33,7 @@ pub const PATIENCE: Setting<Span> = time("client-timeout", Span::millis(1)..=Spa
 /// The size of the initial configuration.
 pub const fn members(servers_max: u8) -> Setting<u8> {
     number("members", 0..=servers_max as u32, 0).named("Initial members", "初始成员数").help(
-        "How many servers are in the initial configuration, starting at Server 1; 0 is all. The others can be added \
-         later.",
+        "How many servers are in the initial configuration, starting at Server 1; 0 means all. The others can be added later.",
         "初始配置包含几台服务器，从服务器 1 算起；0 表示全部。其余的可以之后加入。",
     )
 }
@@ -43,7 +42,7 @@ pub const fn members(servers_max: u8) -> Setting<u8> {
 pub const fn slow_disk(servers_max: u8) -> Setting<u8> {
     number("slow-disk", 0..=servers_max as u32, 0)
         .named("Slow disk", "慢盘")
-        .help("The server whose disk is 30 times slower; 0 is none.", "哪台服务器的磁盘慢 30 倍；0 表示没有。")
+        .help("The server whose disk is 30 times slower; 0 means none.", "哪台服务器的磁盘慢 30 倍；0 表示没有。")
 }
 
 const SLOW_DISK_FACTOR: u64 = 30;

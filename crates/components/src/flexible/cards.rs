@@ -59,7 +59,7 @@ impl ServiceBooks<'_> {
         let detail = match anomaly {
             Anomaly::Late(Operation::Try) => Text::new("reserved after Cancel", "Cancel 之后才预留"),
             Anomaly::Late(_) => Text::new("applied after its compensation", "补偿之后才执行"),
-            Anomaly::UndoneWithoutEffect => Text::new("undid what was never done", "撤销了没做过的操作"),
+            Anomaly::UndoneWithoutEffect => Text::new("undid an unapplied step", "撤销了未执行的操作"),
             _ if self.business.orders > 2 => alert.clone(),
             _ => joined(&alert, &self.last_change()),
         };

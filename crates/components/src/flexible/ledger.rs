@@ -23,7 +23,7 @@ pub struct Elsewhere {
 /// The panel. `sites` starts with Stock and Payments. `open` means that an order is unfinished, so the sum may differ.
 pub fn panel(account: Account, sites: &[Site], elsewhere: Vec<Elsewhere>, open: bool) -> Panel {
     let databases = sites.iter().zip(1u8..).map(|(site, number)| database(account, site, number)).collect();
-    let title = Text::new("Services’ databases", "各服务的数据库");
+    let title = Text::new("Service databases", "各服务的数据库");
     Panel::Ledger(Ledger { title, databases, sum: sum(account, sites, elsewhere, open) })
 }
 

@@ -52,8 +52,8 @@ pub mod claim {
         "Eventual atomicity: every service applies an order, or none does",
         "最终一致：订单要么在所有服务生效，要么都不生效",
     )
-    .so_far("An order is partly applied for now", "有订单暂时只部分生效")
-    .broken("An order is only partly applied", "有订单只部分生效")
+    .so_far("An order is partially applied for now", "有订单暂时只部分生效")
+    .broken("An order is only partially applied", "有订单只部分生效")
     .held("Every order is fully applied or undone", "订单都已全部生效或全部撤销")
     .source("atomicity of a distributed transaction");
     pub const NO_EFFECT_TWICE: Claim =
@@ -80,10 +80,10 @@ pub mod claim {
     pub const ONE_WAY: Claim = always(
         "never-both-ways",
         "No order is confirmed at one service and cancelled at another",
-        "同一个订单不会在一个服务确认、在另一个服务取消",
+        "同一个订单不会在一个服务 Confirm、在另一个服务 Cancel",
     )
     .so_far("Branches agree so far", "各分支目前一致")
-    .broken("One branch confirmed, another cancelled", "有的分支确认，有的却取消")
+    .broken("One branch confirmed, another cancelled", "有的分支已确认，有的却已取消")
     .held("All branches agreed", "各分支结果一致")
     .source("Seata: a decision is retried, never changed");
     pub const NEVER_BELOW_ZERO: Claim = always(
@@ -91,7 +91,7 @@ pub mod claim {
         "No available or reserved amount goes negative",
         "任何一行的可用量与冻结量都不会为负",
     )
-    .so_far("No negative amount so far", "还没有数量变成负数")
+    .so_far("No negative amount so far", "目前没有出现负数")
     .broken("An amount went negative", "有数量变成了负数")
     .held("No amount went negative", "没有数量变成负数")
     .source("every operation checks the available amount");
@@ -109,16 +109,19 @@ pub mod claim {
         "Every reservation is eventually confirmed or released",
         "预留的资源最终都被确认或释放",
     )
-    .so_far("A reservation is still open", "有资源暂时预留着")
-    .broken("A reservation was never released", "有预留一直没有释放")
-    .held("No reservation is left", "没有遗留的预留")
+    .so_far("A reservation is still pending", "有预留资源尚未处理")
+    .broken("A reservation was never released", "有预留资源始终未释放")
+    .held("No reservation is pending", "没有遗留的预留资源")
     .source("a reservation ends with its order");
-    pub const CONSERVED: Claim =
-        eventually("goods-and-money-agree", "Goods and money agree", "货款相符：库存价值与收款之和不变")
-            .so_far("Goods and money differ for now", "货款暂时对不上")
-            .broken("Goods and money do not match", "货款对不上")
-            .held("Goods and money match", "货款对得上")
-            .source("no goods and no money appear or vanish");
+    pub const CONSERVED: Claim = eventually(
+        "goods-and-money-agree",
+        "Stock value plus payments is conserved",
+        "总额守恒：库存价值与支付金额之和不变",
+    )
+    .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
+    .broken("Stock and payments are inconsistent", "库存与支付不一致")
+    .held("Stock and payments are consistent", "库存与支付一致")
+    .source("no goods and no money appear or vanish");
     pub const ANSWERED: Claim =
         eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单没有返回结果")
@@ -127,8 +130,8 @@ pub mod claim {
             .source("every order can be queried by its ID");
     pub const INTERMEDIATE: Claim = sometimes(
         "intermediate-state-seen",
-        "An order works on a row that an unfinished order has changed (no isolation)",
-        "订单读写了另一个未完成的订单改过的行（没有隔离）",
+        "An order accesses a row modified by an unfinished order (no isolation)",
+        "订单读写了另一个未完成订单修改过的行（缺乏隔离性）",
     )
     .so_far("No intermediate state seen yet", "还没有订单读到中间状态")
     .broken("No order saw intermediate state", "没有订单读到中间状态")

@@ -89,7 +89,7 @@ impl Order {
                 let here = service_name::<P>(view, node);
                 say!(
                     "{here} still holds a reservation for order {transaction:#}",
-                    "{}服务还为订单 {transaction:#} 预留着资源",
+                    "{}服务仍未释放订单 {transaction:#} 预留的资源",
                     here.zh
                 )
             }
@@ -97,7 +97,7 @@ impl Order {
                 let (done, clean) = (service_name::<P>(view, done), service_name::<P>(view, clean));
                 say!(
                     "{done} has applied order {transaction:#}, but {clean} has not",
-                    "订单 {transaction:#} 在{}服务已生效，在{}服务没有",
+                    "订单 {transaction:#} 在{}服务已生效，在{}服务却未生效",
                     done.zh,
                     clean.zh
                 )
@@ -106,7 +106,7 @@ impl Order {
                 let here = service_name::<P>(view, odd.unwrap_or(view.step.node));
                 say!(
                     "{here} applied order {transaction:#} more than once, or undid more than it had applied",
-                    "{}服务重复执行了订单 {transaction:#}，或撤销得比做过的还多",
+                    "{}服务重复执行了订单 {transaction:#}，或撤销量超过了执行量",
                     here.zh
                 )
             }
@@ -315,7 +315,7 @@ impl<P: Probe> Watch<P> for NothingReserved {
                 let held = if *frozen != 0 { frozen } else { pending };
                 Judgement::Pending(say!(
                     "row {row} of {here} still has {held} reserved for an unfinished order",
-                    "{}服务第 {row} 行还有 {held} 为未完成的订单预留着",
+                    "{}服务第 {row} 行仍为未完成的订单预留 {held}",
                     here.zh
                 ))
             }
@@ -340,10 +340,10 @@ impl<P: Probe> Watch<P> for Conserved {
             match imbalance_yuan {
                 ..0 => say!(
                     "goods worth {yuan} yuan were shipped but not paid for",
-                    "价值 {yuan} 元的货物已经出库，却没有收到钱"
+                    "价值 {yuan} 元的商品已出库，却未收款"
                 ),
                 _ => {
-                    say!("{yuan} yuan were paid for goods that were never shipped", "收了 {yuan} 元，货物却没有出库")
+                    say!("{yuan} yuan were paid for goods that were never shipped", "已收款 {yuan} 元，商品却未出库")
                 }
             }
         })

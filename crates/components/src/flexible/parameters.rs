@@ -11,8 +11,8 @@ use faultline_protocol::prelude::*;
 pub const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as u32, 3)
     .named("Services", "服务数量")
     .help(
-        "How many services each order touches. Each has its own database.",
-        "每个订单涉及多少个服务，各有自己的数据库。",
+        "The number of services per order. Each has its own database.",
+        "每个订单涉及的服务数，各服务有独立的数据库。",
     )
     .source("the same default as atomic commitment", "与原子提交协议相同");
 
@@ -33,7 +33,7 @@ pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3
     .named("Retry interval", "重试间隔")
     .help(
         "The delay between retries of an unacknowledged call. Retries never stop.",
-        "未成功的调用每隔多久重试一次，次数不限。",
+        "调用未成功时的重试间隔，重试次数不限。",
     )
     .source(
         "Seata: committingRetryPeriod, 1 s (dtm: RetryInterval, 10 s)",
@@ -60,7 +60,7 @@ pub fn pause(first: Span, doubling: bool, repeated: u8) -> Span {
 pub fn too_few(Business { refuses, databases, .. }: Business) -> Option<Text> {
     let refuses = refuses.filter(|refuses| *refuses > databases)?;
     Some(say!(
-        "refuse=p{refuses} needs at least {refuses} services, and there are {databases}",
+        "refuse=p{refuses} requires at least {refuses} services, but there are only {databases}",
         "refuse=p{refuses} 至少需要 {refuses} 个服务，而现在只有 {databases} 个"
     ))
 }

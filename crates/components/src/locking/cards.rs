@@ -75,7 +75,7 @@ fn contender(stage: Stage) -> Card {
     let (value, band) = match stage {
         Stage::Asking => (Text::new("requested", "已请求"), None),
         Stage::Waiting => {
-            let (label, short) = (Text::new("waits for the lock", "等待锁"), Text::new("waiting", "等待"));
+            let (label, short) = (Text::new("awaiting lock", "等待锁"), Text::new("waiting", "等待"));
             (Text::new("waiting", "等待中"), Some(Band::new(BandKind::Waiting, label, short)))
         }
         Stage::Drawing(_) | Stage::LookingAgain(_) => {
@@ -97,10 +97,10 @@ fn holder(holding: Holding, grant: Option<Grant>, now: Instant, believes: &dyn F
             (true, false, _) => (
                 BandKind::FalseBelief,
                 Text::new("still thinks it holds the lock", "仍以为自己持有锁"),
-                Text::new("thinks it's held", "自以为持有"),
+                Text::new("assumed held", "自以为持有"),
             ),
             (false, _, Some(_)) => {
-                (BandKind::Waiting, Text::new("its lease has expired", "租期已过"), Text::new("expired", "已过期"))
+                (BandKind::Waiting, Text::new("lease expired", "租期已过"), Text::new("expired", "已过期"))
             }
             (false, _, None) => {
                 (BandKind::Waiting, Text::new("session in doubt", "会话状态不明"), Text::new("in doubt", "不确定"))

@@ -51,7 +51,7 @@ fn storage(message: &resource::Message, moment: &Moment) -> MessageLabel {
         }
         resource::Message::Accepted { .. } => MessageLabel::new(Text::new("accepted", "已接受"), Text::same("OK")),
         resource::Message::Refused { .. } => {
-            MessageLabel::new(Text::new("rejected: old token", "已拒绝：token 过旧"), Text::new("rejected", "已拒绝"))
+            MessageLabel::new(Text::new("stale token", "已拒绝：token 过旧"), Text::new("rejected", "已拒绝"))
         }
     }
 }

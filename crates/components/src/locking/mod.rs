@@ -216,9 +216,9 @@ pub mod claim {
         "Deadlock freedom: a crashed holder's lock is eventually released",
         "无死锁：持有者宕机后，锁最终会释放",
     )
-    .so_far("A crashed client still holds the lock", "锁还被宕机的客户端占着")
-    .broken("A crashed client still holds the lock", "锁一直被宕机的客户端占着")
-    .held("No crashed client holds the lock", "没有宕机的客户端占着锁")
+    .so_far("A crashed client still holds the lock", "宕机的客户端仍持有锁")
+    .broken("A crashed client still holds the lock", "宕机的客户端一直持有锁")
+    .held("No crashed client holds the lock", "没有宕机的客户端持有锁")
     .source("Redis documentation, Distributed locks: deadlock free");
     pub const CONTENDED: Claim = sometimes(
         "contended",
@@ -233,7 +233,7 @@ pub mod claim {
     pub const FIRST_COME: Claim =
         always("first-come-first-served", "Fairness: the lock is granted in request order", "公平性：按请求顺序获得锁")
             .so_far("First come, first served so far", "目前先来先得")
-            .broken("A later client got the lock first", "后来的先拿到了锁")
+            .broken("A later client got the lock first", "后请求者先拿到锁")
             .held("First come, first served", "先来先得")
             .source("ZooKeeper documentation, Recipes, Locks: the lowest sequence number holds the lock");
     /// For locks without that guarantee.
@@ -241,7 +241,7 @@ pub mod claim {
         sometimes("overtaken", "Unfairness: a later client gets the lock first", "非公平：后来的客户端先拿到锁")
             .so_far("No client has jumped the queue yet", "还没有客户端插队")
             .broken("No client jumped the queue", "没有客户端插队")
-            .held("A later client got the lock first", "后来的先拿到了锁")
+            .held("A later client got the lock first", "后请求者先拿到锁")
             .source("this lock does not guarantee fairness");
     /// For locks that guarantee no herd effect.
     pub const ONE_WOKEN: Claim = always(

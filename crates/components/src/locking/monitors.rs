@@ -119,7 +119,7 @@ pub fn served<P: Probe>() -> Box<dyn Monitor> {
             Some(client) => {
                 let client = number(client);
                 Judgement::Pending(say!(
-                    "Client {client} has not finished its work under the lock",
+                    "Client {client} has not finished its critical section",
                     "客户端 {client} 还没完成需要持锁的业务"
                 ))
             }
@@ -190,8 +190,8 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
             (false, Some(hold)) if holds => {
                 let client = number(hold.client);
                 Judgement::Pending(say!(
-                    "Client {client} has crashed, and the lock is still held in its name",
-                    "客户端 {client} 已宕机，锁却还被它占着"
+                    "Client {client} has crashed but still holds the lock",
+                    "客户端 {client} 已宕机，却仍持有锁"
                 ))
             }
             (true, _) if !holds => Judgement::Met,

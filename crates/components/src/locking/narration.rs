@@ -126,7 +126,7 @@ impl<'a, R: Recipe> Event<'a, R> {
                 "{node:#}已丢锁，弃用 token {token}：它可能比下一个持有者的还大"
             ),
             (Stage::Asking, Stage::Asking) if self.moment.sends("get") => say!(
-                "{node} is refused, but an earlier request timed out, so it checks whether it owns the lock",
+                "{node} is denied, but an earlier request timed out, so it checks whether it owns the lock",
                 "{node:#}加锁失败，但之前有请求超时，于是检查锁是否已归自己"
             ),
             (Stage::Asking, Stage::Waiting) => {

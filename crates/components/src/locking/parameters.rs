@@ -57,7 +57,7 @@ pub const AFTER_TOKEN: Setting<bool> = unless(
     const {
         &[
             word("look-again", "recheck the lock", "先复查锁"),
-            wrong("go-on", "start at once", "直接执行", claim::NO_STALE_WRITE),
+            wrong("go-on", "skip recheck", "直接执行", claim::NO_STALE_WRITE),
         ]
     },
 )

@@ -62,8 +62,8 @@ pub const FENCED: Expectation = claim::NO_STALE_WRITE.holds("the storage rejects
 
 /// A late write that overwrites nothing newer.
 pub const LATE_BUT_FIRST: Text = Text::new(
-    "The old holder's late write arrives before the new holder's first. Does the fence stop it?",
-    "旧持有者迟到的写入，赶在新持有者第一次写入之前。fencing token 拦得住吗？",
+    "The old holder's delayed write arrives before the new holder writes. Does fencing stop it?",
+    "旧持有者的延迟写入先于新持有者的首次写入到达。fencing token 拦得住吗？",
 );
 pub const NOT_STOPPED: Text = Text::new(
     "No: the storage has not seen a higher token yet. The write is harmless, because it overwrites \

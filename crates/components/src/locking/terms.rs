@@ -18,7 +18,7 @@ pub const RETRY: Term =
 const WORK: Term = term(
     "work",
     Text::new("work done", "业务完成"),
-    Text::new("The work is ready to be written.", "业务执行完，可以写入。"),
+    Text::new("The result is ready to write.", "业务执行完，可以写入。"),
 );
 const RESEND: Term =
     term("resend", Text::new("write retry", "写入重试"), Text::new("The write timed out.", "写入超时。"));

@@ -104,7 +104,7 @@ pub enum Refusal {
     /// record it
     ///
     /// The order is flagged for manual handling and not redelivered.
-    #[word("record", "留下记录")]
+    #[word("record", "记录并转人工")]
     Record,
     /// fail and redeliver
     #[word("fail", "返回失败，等待重投")]

@@ -145,8 +145,8 @@ pub mod claim {
     .source("Richardson, Microservices Patterns, 2018, §3.3; Apache RocketMQ, Transaction message 事务消息");
     pub const IN_HANDS: Claim = always(
         "always-in-somebodys-hands",
-        "No message loss: until the receiver applies a message, some node or disk holds it",
-        "消息不丢：接收方执行之前，总有节点或磁盘保存着它",
+        "No message loss: a message exists on some node or disk until the receiver applies it",
+        "消息不丢失：接收方执行之前，消息始终保存在某个节点或磁盘上",
     )
     .so_far("No message lost so far", "目前没有消息丢失")
     .broken("A message was lost", "有消息丢失")

@@ -21,7 +21,7 @@ pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
             None => Judgement::Unchanged,
             Some(transaction) => Judgement::Broken(say!(
                 "Payments charged for order {transaction:#}, which Stock has not committed",
-                "库存服务并未提交订单 {transaction:#}，收款服务却已收款"
+                "库存服务并未提交订单 {transaction:#}，支付服务却已收款"
             )),
         }
     })
@@ -110,8 +110,8 @@ pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
         match tracker.find_lost::<P>(view) {
             None => Judgement::Unchanged,
             Some(transaction) => Judgement::Broken(say!(
-                "Stock committed order {transaction:#}, but its message is lost before Payments has charged for it",
-                "库存服务已提交订单 {transaction:#}，收款服务还没收款，消息却已丢失"
+                "Stock committed order {transaction:#}, but the message was lost before Payments charged for it",
+                "库存服务已提交订单 {transaction:#}，支付服务还没收款，消息却已丢失"
             )),
         }
     })

@@ -34,9 +34,8 @@ pub fn narrate<M: Carries<Brokered<Event>>>(moment: &Moment) -> Option<Text> {
 pub fn result(transaction: Transaction, outcome: Outcome) -> Text {
     match outcome {
         Outcome::Commit => say!(
-            "The client learns that order {transaction:#} has committed at the sender, which says nothing about \
-             Payments",
-            "客户端收到响应：订单 {transaction:#} 已在发送方提交，但不代表收款服务已处理",
+            "The client learns that the sender has committed order {transaction:#}; Payments may not have processed it yet",
+            "客户端收到响应：订单 {transaction:#} 已在发送方提交，但不代表支付服务已处理",
         ),
         Outcome::Abort => say!(
             "The client learns that order {transaction:#} did not commit",
@@ -58,16 +57,13 @@ fn broker_restarts(moment: &Moment) -> Text {
     let here = moment.display_name(moment.step().node);
     say!(
         "{here} restarts from its log and redelivers every message not recorded as consumed",
-        "{here:#}重启，磁盘上的日志都在；没有消费记录的消息都会重新投递",
+        "{here:#}重启并从日志恢复，重新投递所有没有消费记录的消息",
     )
 }
 
 /// The receiver restarts. `here` is its display name.
 pub fn receiver_is_back(here: impl Display) -> Text {
-    say!(
-        "{here} restarts and reloads its processed orders from disk",
-        "{here:#}重启；之前处理过哪些订单，以磁盘上的记录为准",
-    )
+    say!("{here} restarts and reloads its processed orders from disk", "{here:#}重启，从磁盘恢复已处理订单的记录",)
 }
 
 /// An order's message arrives at the receiver.
@@ -89,12 +85,11 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here:#}消费订单 {transaction:#} 失败，没有改动任何数据，请求稍后重投",
         ),
         (true, Some("local-commit")) => say!(
-            "{here} has already charged for order {transaction:#}, but misses the duplicate and charges again",
+            "{here} has already charged for order {transaction:#}, but fails to detect the duplicate and charges again",
             "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
         ),
         _ if acks_first => say!(
-            "{here} acknowledges order {transaction:#} before charging: after a crash in between, the broker won't \
-             redeliver it",
+            "{here} acknowledges order {transaction:#} before charging: if it crashes in between, the broker won't redeliver",
             "{here:#}先确认消费订单 {transaction:#}，再收款：如果在两者之间宕机，消息队列不会重投",
         ),
         (_, Some("seen")) => say!(
@@ -117,7 +112,7 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
         ),
         _ if inbox.has_rejected(transaction) => say!(
             "{here} has already refused order {transaction:#} and returns the same result",
-            "{here:#}之前已拒绝过订单 {transaction:#}，再返回一次同样的结果",
+            "{here:#}已拒绝过订单 {transaction:#}，直接返回相同的结果",
         ),
         _ if inbox.has_seen(transaction) => say!(
             "{here} finds order {transaction:#} in its dedup table, skips it and responds again",
@@ -162,11 +157,11 @@ fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
         }
         Record::Row(Row::Seen { transaction }) => say!(
             "{here} persists the dedup record for order {transaction:#}, so a redelivery will be skipped",
-            "{here:#}的去重表里有了订单 {transaction:#}：再收到这个订单号，就当作已处理",
+            "{here:#}已将订单 {transaction:#} 的去重记录落盘，重投的消息会被跳过",
         ),
         Record::Row(Row::Rejected { transaction }) => say!(
             "{here} records the refusal of order {transaction:#} for manual handling",
-            "{here:#}已记下对订单 {transaction:#} 的拒绝，待人工处理",
+            "{here:#}记录订单 {transaction:#} 已被拒绝，待人工处理",
         ),
     })
 }
@@ -190,9 +185,8 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 before.log().waiting().any(|(_, entry)| known(entry)) || before.log().consumed().any(known);
             match is_duplicate {
                 true => say!(
-                    "{here} already has a message for order {transaction:#}, but doesn't deduplicate: it stores and \
-                     delivers another",
-                    "{here:#}已有订单 {transaction:#} 的消息，但不做去重：又存一份，再投一次",
+                    "{here} already has a message for order {transaction:#}, but doesn't deduplicate: it stores and delivers the duplicate",
+                    "{here:#}已有订单 {transaction:#} 的消息，但不去重，仍会重复存储和投递",
                 ),
                 false => say!(
                     "{here} appends order {transaction:#} to its log and acknowledges it once it is on disk",
@@ -206,11 +200,11 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 Some(_) => say!(
                     "{from} acknowledges order {transaction:#}, so {here} records it as consumed and won't redeliver \
                      it",
-                    "{from:#}已处理完订单 {transaction:#}：{here:#}记下消费进度，不必再投",
+                    "{from:#}确认消费订单 {transaction:#}：{here:#}记录消费进度，不再重投",
                 ),
                 None => say!(
                     "{from} acknowledges order {transaction:#} again; {here} has already recorded it",
-                    "{from:#}再次确认已处理完订单 {transaction:#}：{here:#}早有记录",
+                    "{from:#}再次确认消费订单 {transaction:#}：{here:#}此前已记录",
                 ),
             }
         }
@@ -220,8 +214,7 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 Some(entry) => {
                     let failures = entry.failures;
                     say!(
-                        "The consumer fails on order {transaction:#} (failure {failures}), so {here} will redeliver \
-                         it",
+                        "The consumer fails to process order {transaction:#} (attempt {failures}), so {here} will redeliver it",
                         "订单 {transaction:#} 已消费失败 {failures} 次：{here:#}稍后重投",
                     )
                 }
@@ -272,11 +265,11 @@ fn durable_at_broker(moment: &Moment, record: &broker::Record<Event>) -> Option<
             match outcome {
                 Outcome::Commit => say!(
                     "{here} persists the commit of the half message for order {transaction:#} in the op topic",
-                    "订单 {transaction:#} 的半消息已提交，{here:#}的 Op 主题里这条记录已落盘",
+                    "{here:#}已将订单 {transaction:#} 半消息的提交记录写入 Op 主题并落盘",
                 ),
                 Outcome::Abort => say!(
                     "{here} persists the rollback of the half message for order {transaction:#} in the op topic",
-                    "订单 {transaction:#} 的半消息已回滚，{here:#}的 Op 主题里这条记录已落盘",
+                    "{here:#}已将订单 {transaction:#} 半消息的回滚记录写入 Op 主题并落盘",
                 ),
             }
         }
@@ -296,15 +289,14 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
         BrokerTimer::Redeliver(offset) => {
             let transaction = transaction_at(offset)?;
             say!(
-                "The delivery of order {transaction:#} times out: the message or its acknowledgement may be lost, or \
-                 the consumer down. {here} redelivers it",
-                "订单 {transaction:#} 的投递没有响应：可能消息丢了，可能消费者宕机，也可能响应丢了。{here:#}重新投递",
+                "Delivery of order {transaction:#} times out: the message or its ack was lost, or the consumer is down. {here} redelivers it",
+                "订单 {transaction:#} 投递超时：可能是消息或确认丢失，也可能是消费者宕机。{here:#}重新投递",
             )
         }
         BrokerTimer::RetryDue(offset) => {
             let transaction = transaction_at(offset)?;
             say!(
-                "The retry delay for order {transaction:#} ends, and the broker redelivers it",
+                "The retry delay for order {transaction:#} expires, and the broker redelivers it",
                 "订单 {transaction:#} 到了重投时间，再次投递",
             )
         }
@@ -320,7 +312,7 @@ pub fn strike_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(moment:
     let (state_after, disk_after) = look::<Receiver<M>>(&*moment.after[node.index()])?;
     if disk_before.table != disk_after.table && state_after.is_some() {
         return Some(say!(
-            "The dedup table of {here} is cleared, so a duplicate message will look new",
+            "{here} clears its dedup table, so duplicates will be treated as new messages",
             "{here:#}的去重表被清空：重复的消息会被当成新的",
         ));
     }

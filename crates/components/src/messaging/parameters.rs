@@ -14,19 +14,17 @@ pub const TIME_MAX: Span = Span::seconds(100_000);
 pub const REFUSE: Setting<Refuser> = choice("refuse")
     .named("Refusing service", "拒绝方")
     .help(
-        "Which service refuses orders. The sender is out of stock, so nothing commits. The receiver's account is \
-         over its limit, but by then the sender has committed.",
-        "由谁在业务上拒绝。发送方库存不足，就什么都不会提交；接收方账户超限，而此时发送方已经提交。",
+        "Which service refuses orders. If the sender is out of stock, nothing commits. If the receiver's account is over its limit, the sender has already committed.",
+        "哪一方因业务原因拒绝订单。发送方库存不足时，事务不会提交；接收方账户超限时，发送方已经提交。",
     )
-    .source("neither, to start with the normal case", "默认无人拒绝，先看正常情况");
+    .source("neither, to show the happy path first", "默认都不拒绝，先看正常流程");
 
 /// How the receiver handles a refusal.
 pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
     .named("On refusal", "业务拒绝时")
     .help(
-        "What the receiver does when it refuses an order: record it for manual handling, or fail as on any error, so \
-         that the message is redelivered repeatedly.",
-        "接收方在业务上拒绝时怎么做：留下记录，交给人处理；或者当作普通错误返回失败，于是消息反复重投。",
+        "How the receiver handles a refused order: record it for manual handling, or return an error, which causes repeated redelivery.",
+        "接收方拒绝订单后的处理方式：记录并转人工处理；或按普通错误返回失败，导致消息反复重投。",
     )
     .source(
         "common practice: don't retry a poison message (one that always fails) forever",
@@ -38,7 +36,7 @@ pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)
     .named("Response timeout", "响应超时")
     .help(
         "How long the client waits for a response before retrying with the same order ID.",
-        "客户端等多久没有响应，就用同一个订单号重发订单。",
+        "客户端等待响应的时间，超时后用同一个订单号重试。",
     )
     .source("a typical RPC timeout: 5 s", "服务间调用的常见超时：5 s");
 
@@ -47,7 +45,7 @@ pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=TIME_M
     .named("Redelivery timeout", "重投间隔")
     .help(
         "How long the broker waits for an acknowledgement before redelivering.",
-        "一次投递多久没有响应，消息队列就重新投递。",
+        "消息队列等待消费确认的时间，超时后重新投递。",
     )
     .source("Amazon SQS: visibility timeout, 30 s", "Amazon SQS：可见性超时（visibility timeout），30 s");
 
@@ -56,8 +54,8 @@ pub const CLEAN: Intervention = Intervention {
     key: "clean",
     name: Text::new("Clear the dedup table", "清空去重表"),
     help: Text::new(
-        "Deletes every row of the receiver's dedup table, as if no more duplicates could arrive.",
-        "删除接收方去重表里的全部记录，误以为不会再有重复消息。",
+        "Deletes every row of the receiver's dedup table, assuming that no more duplicates will arrive.",
+        "假定不会再有重复消息，删除接收方去重表的全部记录。",
     ),
     applies: is_receiver,
     arguments: &[],
@@ -70,8 +68,8 @@ pub fn is_receiver(node: NodeId, topology: &Topology) -> bool {
 
 /// The parameter that selects a deliberate mistake.
 pub const fn mistakes<T: Choices>() -> Setting<T> {
-    choice("mistake").named("Mistake", "故意的错误").help(
+    choice("mistake").named("Mistake", "植入的错误").help(
         "A deliberate one-line bug in the protocol, of a kind seen in real systems.",
-        "故意把协议中的一行写错。这些错误在真实系统里都出现过。",
+        "在协议中故意植入一行 bug。这类错误在真实系统中都出现过。",
     )
 }

@@ -44,7 +44,7 @@ pub const EVAL_RENEW: Term = term(
 pub const SUBSCRIBE: Term =
     term("subscribe", Text::same("SUBSCRIBE"), Text::new("Subscribes to a channel.", "订阅频道。"));
 pub const UNSUBSCRIBE: Term =
-    term("unsubscribe", Text::same("UNSUBSCRIBE"), Text::new("Leaves a channel.", "退订频道。"));
+    term("unsubscribe", Text::same("UNSUBSCRIBE"), Text::new("Unsubscribes from a channel.", "退订频道。"));
 pub const PUBLISHED: Term = term(
     "published",
     Text::new("release message", "释放通知"),
@@ -55,7 +55,7 @@ pub const NIL: Term = term("nil", Text::same("nil"), Text::new("No value, or NX 
 pub const INTEGER: Term = term(
     "integer",
     Text::new("integer reply", "整数响应"),
-    Text::new("An integer result, such as keys deleted.", "整数结果，如删除的 key 数。"),
+    Text::new("An integer, such as the number of keys deleted.", "整数结果，如删除的 key 数。"),
 );
 pub const TEXT: Term =
     term("text", Text::new("string reply", "字符串响应"), Text::new("The key's value.", "key 的值。"));
@@ -74,7 +74,7 @@ pub const REPLICATE: Term = term(
 pub const PROMOTED: Term = term(
     "promoted",
     Text::new("new primary", "新主库通知"),
-    Text::new("Announces the new primary, as Sentinel does.", "像 Sentinel 一样通知新主库。"),
+    Text::new("Announces the new primary, as Sentinel does.", "通告新主库的地址，与 Sentinel 相同。"),
 );
 pub const FOLLOW: Term =
     term("follow", Text::same("REPLICAOF"), Text::new("Demotes the old primary.", "把旧主库降为从库。"));
@@ -99,7 +99,7 @@ pub const COME_BACK: Term = term(
 pub const WAIT: Term = term(
     "wait",
     Text::same("WAIT"),
-    Text::new("Blocks until replicas acknowledge, or times out.", "阻塞到从库确认或超时。"),
+    Text::new("Blocks until replicas acknowledge, or times out.", "阻塞直到从库确认或超时。"),
 );
 pub const HOW_FAR: Term = term(
     "replconf-getack",
@@ -116,5 +116,5 @@ pub const WAITED: Term = term(
 pub const REPORT: Term = term(
     "report",
     Text::new("replica check", "检查从库"),
-    Text::new("Runs every second for min-replicas-to-write.", "为 min-replicas-to-write 每秒检查一次。"),
+    Text::new("Runs every second for min-replicas-to-write.", "每秒检查一次是否满足 min-replicas-to-write。"),
 );

@@ -18,7 +18,7 @@ pub const LINEARIZABLE: Claim = always(
 pub const READ_YOUR_WRITES: Claim =
     always("read-your-writes", "Read-your-writes: a client sees its own writes", "读己之写：客户端总能读到自己的写入")
         .so_far("Clients see their own writes so far", "目前都能读到自己的写入")
-        .broken("A client missed its own write", "客户端没读到自己的写入")
+        .broken("A client did not see its own write", "客户端没读到自己的写入")
         .held("Clients saw their own writes", "都能读到自己的写入")
         .source("Terry and others, Session Guarantees, 1994, §3.1");
 pub const MONOTONIC_READS: Claim =

@@ -27,9 +27,8 @@ pub const ALL: &[Term] = &[
         "create",
         Text::same("create"),
         Text::new(
-            "Creates a znode. A sequential one gets its parent's next number; an ephemeral one is deleted with its \
-             session.",
-            "创建节点；顺序节点由父节点编号，临时节点随会话消失。",
+            "Creates a znode. Sequential znodes get a sequence number from the parent; ephemeral ones are deleted when the session ends.",
+            "创建节点；顺序节点由父节点分配序号，临时节点在会话结束时删除。",
         ),
     ),
     term(
@@ -99,13 +98,13 @@ pub const ALL: &[Term] = &[
         Text::new("read timeout", "连接超时"),
         Text::new(
             "The client drops a connection that is silent for 2/3 of the session timeout.",
-            "会话超时的 2/3 内服务器无响应，客户端断开连接。",
+            "服务器无响应达到会话超时的 2/3 时，客户端断开连接。",
         ),
     ),
     term(
         "reconnect",
         Text::new("reconnect", "重连"),
-        Text::new("The delay before the next connection attempt.", "下一次连接尝试前的等待。"),
+        Text::new("The delay before the next connection attempt.", "下一次尝试连接前的等待时间。"),
     ),
     // Servers among themselves, their records and timers.
     term(
@@ -131,13 +130,16 @@ pub const ALL: &[Term] = &[
     ),
     term(
         "join",
-        Text::new("join", "再次请求"),
+        Text::new("join", "重试加入"),
         Text::new("Retries connecting to the elected leader.", "重试连接当选的 Leader。"),
     ),
     term(
         "new-epoch",
         Text::same("LEADERINFO"),
-        Text::new("The new epoch, higher than any accepted in the quorum.", "新 epoch，大于多数派已接受的所有 epoch。"),
+        Text::new(
+            "The new epoch, higher than any that the quorum has accepted.",
+            "新 epoch，大于多数派已接受的所有 epoch。",
+        ),
     ),
     term(
         "promised",

@@ -16,7 +16,7 @@ pub enum Message {
     #[word(
         "promise" = "Promise",
         "Promise",
-        "承诺不再接受编号更小的提案，并附上自己在这些槽位接受过的提案；已清理的部分附上快照。"
+        "承诺不再接受编号更小的提案，并返回在这些槽位接受过的提案；已压缩的槽位用快照代替。"
     )]
     #[about]
     Promise { number: Number, snapshot: Option<Snapshot>, accepted: Vec<(u32, Proposal)> },
@@ -33,7 +33,7 @@ pub enum Message {
     #[about(slot)]
     Accepted { number: Number, slot: u32 },
     /// The leader's heartbeat, which announces the chosen prefix of the log.
-    #[request("heartbeat" = "Heartbeat", "Heartbeat", "Leader 的心跳，附带已选定到哪个槽位。")]
+    #[request("heartbeat" = "Heartbeat", "Heartbeat", "Leader 的心跳，携带已选定槽位的进度。")]
     #[about]
     Heartbeat { number: Number, chosen: u32, below: u32, round: u32 },
     /// The heartbeat response, which lists the follower's missing slots.
@@ -84,7 +84,7 @@ pub enum Timer {
     #[word("election" = "election timeout", "选举超时", "太久没收到 Leader 的消息，发起选举。")]
     Election,
     /// The leader sends its next heartbeat.
-    #[word("beat" = "heartbeat due", "心跳到期", "Leader 发送下一次心跳。")]
+    #[word("beat" = "heartbeat due", "心跳定时器", "Leader 发送下一次心跳。")]
     Beat,
     /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]

@@ -82,7 +82,7 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
         ),
         _ if after.settings.mistake == Mistake::ReportsIgnored => say!(
             "A majority has promised {number}: {me} becomes leader but ignores the reported proposals",
-            "多数派已承诺 {number}：{me:#}成为 Leader，却不理会它们报告的命令"
+            "多数派已承诺 {number}：{me:#}成为 Leader，却忽略了 Promise 返回的提案"
         ),
         (0, 0) => say!(
             "A majority has promised {number}: {me} becomes leader, and new commands need only phase 2",
@@ -90,11 +90,11 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
         ),
         (_, 0) => say!(
             "A majority has promised {number}: {me} becomes leader and first re-proposes the reported commands",
-            "多数派已承诺 {number}：{me:#}成为 Leader，先重新提议报告中的命令"
+            "多数派已承诺 {number}：{me:#}成为 Leader，先重新提议 Promise 返回的命令"
         ),
         _ => say!(
             "A majority has promised {number}: {me} becomes leader, re-proposes the reported commands and fills gaps with no-ops",
-            "多数派已承诺 {number}：{me:#}成为 Leader，重新提议报告中的命令，并用 no-op 填补空洞"
+            "多数派已承诺 {number}：{me:#}成为 Leader，重新提议 Promise 返回的命令，并用 no-op 填补空洞"
         ),
     }
 }
@@ -105,8 +105,8 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
     if last == before.applied {
         let (slot, gap) = (after.ahead.last()?, last + 1);
         return Some(say!(
-            "Slot {slot} is chosen but can't be applied until slot {gap} is",
-            "槽位 {slot} 已选定，但还不能执行：前面的槽位 {gap} 未定"
+            "Slot {slot} is chosen but can't be applied before slot {gap}",
+            "槽位 {slot} 已选定，但还不能执行：前面的槽位 {gap} 尚未选定"
         ));
     }
     // A snapshot may have just compacted the slot.
@@ -189,7 +189,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             ))
         }
         (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { .. })) => {
-            Some(say!("{me} is not the leader and doesn't know of one", "{me:#}不是 Leader，也不知道谁是 Leader"))
+            Some(say!("{me} is not the leader and has no known leader", "{me:#}不是 Leader，也不知道谁是 Leader"))
         }
         (Message::Read { .. }, Some(Message::Value { .. })) => Some(say!(
             "{me} serves the read locally, without contacting a majority",
@@ -211,7 +211,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             let window = after.settings.window;
             Some(say!(
                 "{me} queues the command: the window of in-flight slots is limited to {window}",
-                "{me:#}让命令排队：未定槽位最多 {window} 个"
+                "未选定的槽位已达上限 {window} 个，{me:#}将命令加入队列"
             ))
         }
         (Message::Prepare { number, .. }, _) => {
@@ -234,7 +234,7 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             let count = lacks.len();
             Some(say!(
                 "{from} is missing {count} of the slots, so {me} resends them",
-                "{from:#}缺 {count} 个槽位：{me:#}补发"
+                "{from:#}缺少 {count} 个槽位，由{me:#}补发"
             ))
         }
         _ => None,
@@ -262,7 +262,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
         ),
         (Record::Proposal { slot, .. }, None) if after.leadership().is_some() => say!(
             "The leader has persisted slot {slot}, so its own vote now counts",
-            "Leader 已将槽位 {slot} 落盘，自己这一票开始计入"
+            "Leader 已将槽位 {slot} 落盘，自己的一票计入多数派"
         ),
         (Record::Proposal { slot, .. }, _) => {
             say!("{me} has persisted slot {slot}", "{me:#}已将槽位 {slot} 落盘")
@@ -271,7 +271,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
             let slots = snapshot.slots;
             say!(
                 "{me} has persisted a snapshot and can compact the log up to slot {slots}",
-                "{me:#}的快照已落盘，前 {slots} 个槽位可以清理了"
+                "{me:#}的快照已落盘，可以压缩前 {slots} 个槽位的日志"
             )
         }
         _ => return None,

@@ -30,8 +30,8 @@ pub const ANSWERED: Claim =
     client::ANSWERED.source("Lamport, Paxos Made Simple, 2001, §3: with a single leader that can reach a majority");
 pub const CAUGHT_UP: Claim =
     eventually("caught-up", "Every live server eventually catches up", "所有存活的服务器最终都会追上")
-        .so_far("A server lags behind", "有服务器落后")
-        .broken("A server lagged behind", "有服务器一直落后")
+        .so_far("A server is lagging", "有服务器落后")
+        .broken("A server never caught up", "有服务器一直落后")
         .held("All servers have caught up", "所有服务器都已追上")
         .source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
 
@@ -136,7 +136,7 @@ fn same_order(seen: &mut Applied, view: &View) -> Judgement {
     let first = *seen.values.entry(slot).or_insert(value);
     if first != value {
         return Judgement::Broken(say!(
-            "After slot {slot} the counter is {value} at Server {me}, and {first} at another server",
+            "After slot {slot}, the counter is {value} on Server {me} but {first} on another server",
             "执行到槽位 {slot} 后，服务器 {me} 的计数器是 {value}，另一台是 {first}"
         ));
     }
@@ -154,6 +154,6 @@ fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> Judgement {
         servers().find(|(node, server)| server.applied < first.applied && is_member(*node)).map(|(node, _)| node);
     seen.judge(behind, |server| {
         let server = server.0;
-        say!("Server {server} lags behind", "服务器 {server} 落后")
+        say!("Server {server} is lagging", "服务器 {server} 落后")
     })
 }

@@ -18,7 +18,7 @@ settings! {
             .named("Servers", "服务器数量")
             .help(
                 "The number of replicas. Progress needs a majority, so four tolerate no more crashes than three.",
-                "副本数量。需要多数派才能工作，所以四台能容忍的宕机数并不比三台多。",
+                "副本数量。需要多数派才能工作，所以四台的容错能力与三台相同。",
             )
             .source("the smallest cluster that tolerates one crash", "能容忍一台宕机的最小规模"),
         first: u8 = number("candidate", 0..=SERVERS_MAX as u32, 1)
@@ -30,7 +30,7 @@ settings! {
         members_at_start: u8 = shared::members(SERVERS_MAX),
         clients: u8 = number("clients", 1..=CLIENTS_MAX as u32, 1)
             .named("Writers", "写客户端数")
-            .help("The number of clients that increment the counter concurrently.", "有几个客户端并发地给计数器加 1。"),
+            .help("The number of clients that increment the counter concurrently.", "并发递增计数器的客户端数量。"),
         commands: u32 = number("commands", 0..=10_000, 3)
             .named("Increments", "写入次数")
             .help("The number of increments per client.", "每个客户端给计数器加 1 的次数。"),
@@ -41,26 +41,26 @@ settings! {
         patience: Span = shared::PATIENCE,
         beat: Span = time("heartbeat", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Heartbeat interval", "心跳间隔")
-            .help("How often the leader sends a heartbeat.", "Leader 多久发一次心跳。"),
+            .help("How often the leader sends a heartbeat.", "Leader 发送心跳的间隔。"),
         election: Span = time("election", Span::millis(1)..=Span::seconds(60), Span::millis(200))
             .named("Election timeout", "选举超时")
             .help(
                 "The minimum time without hearing from a leader before a server starts an election.",
-                "至少多久没收到 Leader 的消息，服务器才发起选举。",
+                "未收到 Leader 消息时，服务器发起选举前的最短等待时间。",
             )
-            .source("two heartbeats", "两次心跳"),
+            .source("two heartbeat intervals", "两个心跳间隔"),
         spread: Span = time("spread", Span::ZERO..=Span::seconds(60), Span::millis(100))
             .named("Election jitter", "选举超时抖动")
             .help(
                 "The maximum random time added to each election timeout, so that elections rarely collide.",
-                "每次选举超时随机增加的上限，避免多台服务器同时发起选举。",
+                "选举超时随机增量的上限，避免多台服务器同时发起选举。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §3"),
         window: u32 = number("open-slots", 1..=1_000, 5)
             .named("Window (α)", "窗口大小（α）")
             .help(
                 "The maximum number of in-flight slots. A membership change takes effect this many slots later.",
-                "最多允许多少个未定槽位。成员变更也要过这么多个槽位才生效。",
+                "同时处于未选定状态的槽位数上限。成员变更也在相同数量的槽位之后生效。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2.1 (WINDOW)"),
         reads: Reads = choice("reads")
@@ -70,15 +70,15 @@ settings! {
         lease: Span = time("lease", Span::ZERO..=Span::seconds(60), Span::seconds(1))
             .named("Lease", "租约")
             .help(
-                "For lease reads: how long after a heartbeat followers refuse to elect another leader. The leader uses 90% of it.",
-                "用于租约读：收到心跳后多久之内不选举新 Leader。Leader 自己只使用其中的 90%。",
+                "For lease reads: how long followers refuse to elect another leader after a heartbeat. The leader relies on only 90% of it.",
+                "用于租约读：Follower 收到心跳后，在这段时间内不选举新 Leader。Leader 只使用租期的 90%。",
             )
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.2"),
         snapshot_every: u32 = number("snapshot", 0..=1_000_000, 100)
             .named("Snapshot interval", "快照间隔")
             .help(
                 "The number of applied slots between snapshots, which compact the log; 0 for never.",
-                "每执行多少个槽位就做一次快照并清理日志；0 表示从不。",
+                "两次快照之间执行的槽位数，快照后压缩日志；0 表示不做快照。",
             )
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.5"),
         sessions: bool = unless("sessions", const { &[
@@ -132,7 +132,7 @@ pub enum Mistake {
     #[mistake("reports-ignored", "忽略 Promise 返回的提案", ONE_COMMAND)]
     ReportsIgnored,
     /// put new commands before reported ones
-    #[mistake("new-commands-first", "新命令排在报告的命令之前", ONE_COMMAND)]
+    #[mistake("new-commands-first", "新命令先于待恢复的命令", ONE_COMMAND)]
     NewCommandsFirst,
     /// recover only from the new leader's own log
     #[mistake("own-report-only", "只采用自己接受过的命令", ONE_COMMAND)]
@@ -141,10 +141,10 @@ pub enum Mistake {
     #[mistake("one-slot-prepared", "只对第一个未定槽位做 Prepare", ONE_COMMAND)]
     OneSlotPrepared,
     /// skip phase 1
-    #[mistake("nothing-prepared", "跳过 Prepare 就当 Leader", ONE_COMMAND)]
+    #[mistake("nothing-prepared", "跳过 Prepare 直接成为 Leader", ONE_COMMAND)]
     NothingPrepared,
     /// announce chosen slots without a proposal number
-    #[mistake("notice-without-number", "通知选定时不看编号", SAME_ORDER)]
+    #[mistake("notice-without-number", "选定通知不校验编号", SAME_ORDER)]
     NoticeWithoutNumber,
     /// stay leader after promising a higher number
     #[mistake("counts-itself-always", "已承诺更大编号仍不退位", ONE_COMMAND)]
@@ -153,10 +153,10 @@ pub enum Mistake {
     #[mistake("chosen-not-reported", "不报告已选定的槽位", ONE_COMMAND)]
     ChosenNotReported,
     /// lose promises on restart
-    #[mistake("promise-forgotten", "重启后忘记承诺", ONE_COMMAND)]
+    #[mistake("promise-forgotten", "重启后丢失承诺记录", ONE_COMMAND)]
     PromiseForgotten,
     /// lose accepted commands on restart
-    #[mistake("accepted-forgotten", "重启后忘记已接受的命令", ONE_COMMAND)]
+    #[mistake("accepted-forgotten", "重启后丢失已接受的命令", ONE_COMMAND)]
     AcceptedForgotten,
     /// reuse the proposal number after a restart
     #[mistake("old-number-kept", "重启后沿用旧编号", ONE_COMMAND)]

@@ -21,7 +21,7 @@ pub static MODELLED: &[Text] = &[
     Text::new("Log compaction with snapshots, which include client sessions.", "用快照压缩日志；快照包含客户端会话。"),
     Text::new(
         "A window of α in-flight slots; membership changes that take effect α slots later.",
-        "最多 α 个未定槽位的窗口；成员变更在 α 个槽位后生效。",
+        "用窗口限制未选定的槽位最多 α 个；成员变更在 α 个槽位后生效。",
     ),
     Text::new(
         "Majority-confirmed, lease, log and local reads; client sessions.",

@@ -54,7 +54,7 @@ fn proposer_card(node: NodeId, proposer: Option<&Proposer>, all_learned: &[Value
     });
     let conflicts = learned.is_some_and(|own| all_learned.iter().any(|other| *other != own));
     Card::new(Icon::Coordinator)
-        .field(Text::new("wants", "想提议"), literal(Value::wanted_of(node.0 + 1)))
+        .field(Text::new("wants", "待提议"), literal(Value::wanted_of(node.0 + 1)))
         .optional(LEARNED, learned.map(literal))
         .optional(Text::new("ballot", "编号"), proposer.and_then(Proposer::number).map(literal))
         .band(band)

@@ -33,7 +33,7 @@ pub fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure(
             "longest-wait",
             "Time to the first response",
-            "从首次请求到首个响应",
+            "从首次请求到首个响应的耗时",
             Unit::Micros,
             Total { value: latency, goes_on: requests.iter().all(|request| request.answer.is_none()) },
         ),

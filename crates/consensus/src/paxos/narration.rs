@@ -45,7 +45,7 @@ impl Event<'_> {
             let (own, round) = (proposer.own(), last.0);
             return Some(match (round, proposer.settings().mistake) {
                 (0, _) if proposer.settings().proposers == 1 => {
-                    say!("{here} has a client request to propose {own}", "{here:#}收到客户端请求，要提议 {own}")
+                    say!("{here} receives a client request to propose {own}", "{here:#}收到客户端请求，要提议 {own}")
                 }
                 (0, _) => say!(
                     "{here} will propose {own}. Other proposers have other values, and only one can be chosen",
@@ -65,8 +65,8 @@ impl Event<'_> {
         let promised = disk.promised?;
         Some(match (acceptor.settings().mistake, disk.accepted) {
             (Mistake::Forget, _) => say!(
-                "{here} restarts with no state, and forgets that it promised {promised}",
-                "{here:#}重启后状态丢失，忘了对 {promised} 的承诺"
+                "{here} restarts with no state, losing its promise for {promised}",
+                "{here:#}重启后状态丢失，对 {promised} 的承诺也随之丢失"
             ),
             (_, Some(Proposal { number, value })) => say!(
                 "{here} restarts and recovers its accepted proposal: {value} ({number})",
@@ -171,7 +171,7 @@ impl Event<'_> {
                 "{other} 已经选定，{value} 却又被选定：违反了安全性"
             ),
             (std::cmp::Ordering::Equal, None) if !before => say!(
-                "{value} is chosen at this moment: {count} of {all} acceptors have accepted proposal {number}. No node knows yet",
+                "{value} is now chosen: {count} of {all} acceptors have accepted proposal {number}. No node knows this yet",
                 "{value} 在这一刻选定：{all} 个接受者中已有 {count} 个接受提案 {number}。此时还没有节点知道"
             ),
             (std::cmp::Ordering::Less, None) if !before => say!(
@@ -265,7 +265,7 @@ impl Event<'_> {
             Stage::Proposes { proposal, .. } if proposal.number == number => {
                 return Some(say!(
                     "{here} already has a quorum of promises",
-                    "{here:#}已有足够的承诺，不再需要{from:#}的"
+                    "{here:#}已获得足够的承诺，无需再计入{from:#}的承诺"
                 ));
             }
             _ => {
@@ -284,7 +284,7 @@ impl Event<'_> {
         Some(match number == *current {
             true => say!(
                 "{here} has {counted} of the {needed} promises it needs",
-                "{here:#}需要 {needed} 个承诺，现在有 {counted} 个"
+                "{here:#}需要 {needed} 个承诺，已收到 {counted} 个"
             ),
             false => say!(
                 "{here} ignores a stale Promise for {number}: it is now preparing {current}",
@@ -342,14 +342,14 @@ impl Event<'_> {
                 let own = after.own();
                 say!(
                     "{here} learns that {value} is chosen. Its client asked for {own} and gets {value}",
-                    "{here:#}得知选定的是 {value}。它的客户端请求的是 {own}，得到的是 {value}"
+                    "{here:#}得知选定的是 {value}。客户端请求提议 {own}，得到的结果是 {value}"
                 )
             }
             (Stage::Proposes { .. }, Stage::Proposes { accepted, .. }) => {
                 let (count, needed) = (accepted.len(), after.settings().acceptances());
                 say!(
                     "{here} has {count} of the {needed} acceptances it needs",
-                    "{here:#}需要 {needed} 个接受者接受，现在有 {count} 个"
+                    "{here:#}需要 {needed} 个 Accepted 响应，已收到 {count} 个"
                 )
             }
             (_, Stage::Knows { .. }) => say!(

@@ -32,31 +32,31 @@ pub mod claim {
     .broken("A proposal may override a chosen value", "有提案可能推翻已选定的值")
     .held("Every proposal was safe", "所有提案都安全")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, P2c");
-    pub const PROMISES: Claim = always("promises-are-kept", "Acceptors keep their promises", "接受者信守承诺")
-        .so_far("Every promise is kept", "承诺都得到遵守")
-        .broken("An acceptor broke its promise", "有接受者违背了承诺")
-        .held("Every promise was kept", "承诺都得到了遵守")
+    pub const PROMISES: Claim = always("promises-are-kept", "Acceptors never violate a promise", "接受者不会违背承诺")
+        .so_far("No promise violated so far", "目前没有接受者违背承诺")
+        .broken("An acceptor violated a promise", "有接受者违背了承诺")
+        .held("No promise was violated", "没有接受者违背承诺")
         .source("Lamport, Paxos Made Simple, 2001, §2.2, P1a");
     pub const ONE_PER_NUMBER: Claim =
-        always("one-value-per-number", "Each proposal number has one value", "一个提案编号只对应一个值")
+        always("one-value-per-number", "Each proposal number has at most one value", "一个提案编号只对应一个值")
             .so_far("No number has two values", "没有编号对应两个值")
             .broken("A proposal number has two values", "同一编号有两个值")
             .held("No number had two values", "没有编号对应过两个值")
             .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
     pub const ANNOUNCED: Claim =
         always("announced-is-chosen", "Only a chosen value is learned", "只有选定的值才会被学习")
-            .so_far("No value is learned too early", "没有过早学习")
+            .so_far("No unchosen value is learned", "目前只学习了已选定的值")
             .broken("A value is learned but not chosen", "学习了尚未选定的值")
-            .held("No value was learned too early", "没有过早学习")
+            .held("No unchosen value was learned", "只学习了已选定的值")
             .source("Lamport, Paxos Made Simple, 2001, §2.1: a learner learns only what has been chosen");
     pub const HIGHEST: Claim = always(
         "highest-number-decides",
         "Proposers adopt the highest-numbered reported value",
         "提议者采用编号最大的已接受值",
     )
-    .so_far("Every proposer adopted the right value", "提议者都取了正确的值")
-    .broken("A proposer adopted the wrong value", "有提议者取错了值")
-    .held("Every proposer adopted the right value", "提议者都取了正确的值")
+    .so_far("Every proposer adopted the right value", "提议者都采用了正确的值")
+    .broken("A proposer adopted the wrong value", "有提议者采用了错误的值")
+    .held("Every proposer adopted the right value", "提议者都采用了正确的值")
     .source("Lamport, Paxos Made Simple, 2001, §2.2, phase 2 (a)");
     pub const LINEARIZABLE: Claim =
         always("linearizable", "Linearizability of a write-once register", "线性一致性（只写一次的寄存器）")
@@ -143,7 +143,7 @@ fn is_chosen((acceptances, outstanding): &mut (Book, Outstanding<()>), view: &Vi
         return Judgement::Unchanged;
     }
     outstanding.judge((!chosen).then_some(()), |()| {
-        Text::new("No proposal has been accepted by a quorum", "没有提案得到足够多接受者的接受")
+        Text::new("No proposal has been accepted by a quorum", "没有提案被足够多的接受者接受")
     })
 }
 
@@ -202,8 +202,8 @@ fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> J
     let Some(number) = promised_in(view) else { return Judgement::Unchanged };
     match promises.insert(node, number) {
         Some(promised) if promised > number => Judgement::Broken(say!(
-            "An acceptor promised {promised}, then agreed to the lower number {number}",
-            "接受者已承诺 {promised}，却又同意了 {number}"
+            "An acceptor promised {promised}, then granted a request with the lower number {number}",
+            "接受者已承诺 {promised}，却又同意了更小的编号 {number}"
         )),
         _ => Judgement::Unchanged,
     }

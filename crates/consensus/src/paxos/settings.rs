@@ -10,11 +10,11 @@ settings! {
         acceptors: u8 = number("acceptors", 3..=5, 3)
             .named("Acceptors", "接受者")
             .help("The number of acceptors. They also act as learners.", "接受者（Acceptor）的数量，它们同时也是学习者（Learner）。")
-            .source("the minimum that tolerates one crash", "能容忍一台宕机的最少台数"),
+            .source("the minimum that tolerates one crash", "能容忍一台宕机的最小规模"),
         proposers: u8 = number("proposers", 1..=3, 2)
             .named("Proposers", "提议者")
             .help("The number of proposers. Their values are X, Y and Z, in that order.", "提议者（Proposer）的数量，依次提议 X、Y、Z。")
-            .source("the minimum for contention", "能产生竞争的最少个数"),
+            .source("the minimum for contention", "形成竞争的最小值"),
         quorums: Quorums = choice("quorums")
             .named("Quorums", "Quorum 规则")
             .help(
@@ -54,8 +54,8 @@ settings! {
             .help("Whether an acceptor persists its state before it responds.", "接受者是否先落盘再响应。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.5"),
         slow_disk: u8 = shared::slow_disk(5).help(
-            "The acceptor and proposer with this number have disks 30 times slower; 0 for none.",
-            "这个编号的接受者和提议者，磁盘都慢 30 倍；0 表示没有。",
+            "The ID of the acceptor and proposer whose disks are 30 times slower; 0 for none.",
+            "指定 ID 的接受者和提议者，其磁盘慢 30 倍；0 表示没有慢盘。",
         ),
         latency: Span = shared::LATENCY,
         fsync: Span = shared::FSYNC,
@@ -104,7 +104,7 @@ pub enum Mistake {
     #[mistake("own-value", "总是提议自己的值", claim::ONE_VALUE)]
     OwnValue,
     /// a proposer adopts any reported value, not the highest-numbered
-    #[mistake("any-value", "任取一个报告的值，而不是编号最大的", claim::HIGHEST)]
+    #[mistake("any-value", "任取一个已接受的值，而非编号最大的", claim::HIGHEST)]
     AnyValue,
     /// a proposer reuses proposal numbers after a restart
     #[mistake("reuse-number", "提议者重启后重复使用编号", claim::ONE_PER_NUMBER)]
@@ -113,10 +113,10 @@ pub enum Mistake {
     #[mistake("forget", "接受者重启后丢失状态", claim::ONE_VALUE)]
     Forget,
     /// a proposer counts stale promises
-    #[mistake("any-answer", "把旧编号的承诺也算进来", claim::ONE_VALUE)]
+    #[mistake("any-answer", "计入旧编号的承诺", claim::ONE_VALUE)]
     AnyAnswer,
     /// accepting does not raise the promised number
-    #[mistake("low-promise", "接受提案时不提高承诺", claim::ONE_VALUE)]
+    #[mistake("low-promise", "接受提案时不更新承诺编号", claim::ONE_VALUE)]
     LowPromise,
     /// Prepare carries a value, which counts as accepted
     #[mistake("prepare-with-value", "Prepare 带上值，并当作已接受", claim::SAFE)]

@@ -15,7 +15,7 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "Dropped, duplicated, delayed and reordered messages; crashes, power loss and partitions.",
-        "消息可能丢失、重复、迟到、乱序；节点会宕机、断电，网络会分区。",
+        "消息丢失、重复、延迟和乱序；节点宕机、断电和网络分区。",
     ),
     Text::new(
         "Randomized backoff, immediate retry or a single leader; flexible quorums.",

@@ -141,7 +141,7 @@ pub enum Timer {
     #[word("election" = "election timeout", "选举超时", "一直没有收到 Leader 的心跳，发起选举。")]
     Election,
     /// The leader's next heartbeat is due.
-    #[word("beat" = "heartbeat due", "心跳到期", "Leader 该发送下一次心跳了。")]
+    #[word("beat" = "heartbeat due", "心跳定时器", "Leader 该发送下一次心跳了。")]
     Beat,
     /// The leadership transfer didn't finish in time.
     #[word("handover" = "transfer timeout", "转移超时", "Leader 转移没有按时完成。")]

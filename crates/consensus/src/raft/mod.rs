@@ -69,7 +69,7 @@ static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "stand",
         name: Text::new("Start an election", "发起选举"),
-        help: Text::new("The server's election timeout fires immediately.", "服务器立即选举超时，发起选举。"),
+        help: Text::new("The server's election timeout fires immediately.", "立即触发该服务器的选举超时。"),
         applies: is_server,
         arguments: &[],
     },
@@ -91,7 +91,7 @@ static INTERVENTIONS: &[Intervention] = &[
             "Leader 暂停接受请求，补齐目标节点的日志后向它发送 TimeoutNow。",
         ),
         applies: is_server,
-        arguments: &[Argument::number("to", "to server", "目标编号", 1..=settings::SERVERS_MAX as u32)],
+        arguments: &[Argument::number("to", "to server", "目标服务器", 1..=settings::SERVERS_MAX as u32)],
     },
     members::intervention(MEMBERS),
     Intervention {

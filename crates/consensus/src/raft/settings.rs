@@ -23,7 +23,7 @@ settings! {
         first: u8 = number("candidate", 0..=SERVERS_MAX as u32, 1)
             .named("First candidate", "首个 Candidate")
             .help(
-                "The server that times out first at startup, and so becomes the leader; 0 is random.",
+                "The server that times out first at startup, and so becomes the leader; 0 means random.",
                 "启动后最先选举超时、从而当选的服务器；0 表示随机。",
             ),
         /// The size of the initial configuration; 0 for all servers.
@@ -40,7 +40,7 @@ settings! {
             .named("Election timeout", "选举超时")
             .help(
                 "The minimum time that a follower waits to hear from a leader before it starts an election.",
-                "Follower 至少多久收不到 Leader 的消息才发起选举。",
+                "Follower 收不到 Leader 的消息时，发起选举前的最短等待时间。",
             )
             .cited("Ongaro, Ousterhout 2014, §9.3: 150 to 300 ms; etcd: --election-timeout"),
         spread: Span = time("spread", Span::ZERO..=Span::seconds(60), Span::millis(150))
@@ -57,8 +57,7 @@ settings! {
         pre_vote: PreVote = choice("pre-vote")
             .named("PreVote", "预投票（PreVote）")
             .help(
-                "A server checks that it could win before it increments its term. Servers that still hear from a \
-                 leader deny the PreVote, unless they only compare logs.",
+                "A server checks that it could win before it increments its term. Servers that still hear from a leader deny the PreVote, unless set to compare logs only.",
                 "服务器先确认自己能当选，再增加任期。仍能收到 Leader 心跳的节点会拒绝，除非设为只比较日志。",
             )
             .cited("Ongaro 2014: Consensus: Bridging Theory and Practice, §9.6; etcd 3.5: --pre-vote"),
@@ -122,11 +121,11 @@ settings! {
         snapshot_every: u32 = number("snapshot", 0..=1_000_000, 0)
             .named("Snapshot interval", "快照间隔")
             .help(
-                "The number of applied entries after which a server takes a snapshot and compacts its log; 0 is never.",
-                "每应用多少条日志就生成快照并压缩日志；0 表示从不。",
+                "The number of applied entries after which a server takes a snapshot and compacts its log; 0 disables it.",
+                "每应用多少条日志就生成快照并压缩日志；0 表示禁用。",
             )
             .source(
-                "etcd 3.6: --snapshot-count, 10,000 (100,000 in 3.5), more than a short run has",
+                "etcd 3.6: --snapshot-count, 10,000 (100,000 in 3.5), never reached in a short run",
                 "etcd 3.6：--snapshot-count，10,000 条（3.5 是 100,000 条），短时间的运行达不到",
             ),
         sessions: bool = unless("sessions", const { &[
@@ -272,16 +271,16 @@ pub enum Mistake {
     #[mistake("previous-not-checked", "心跳跳过一致性检查", LEADER_COMPLETENESS)]
     PreviousNotChecked,
     /// commit up to the follower's last entry
-    #[mistake("commits-own-last", "Follower 提交到自己的最后一条", LEADER_COMPLETENESS)]
+    #[mistake("commits-own-last", "Follower 提交到本地日志末尾", LEADER_COMPLETENESS)]
     CommitsOwnLast,
     /// acknowledge the follower's last index
-    #[mistake("confirms-own-last", "Follower 确认自己的最后一条", LEADER_COMPLETENESS)]
+    #[mistake("confirms-own-last", "Follower 确认到本地日志末尾", LEADER_COMPLETENESS)]
     ConfirmsOwnLast,
     /// advance matchIndex on a rejection
     #[mistake("refusal-confirms", "被拒绝也推进 matchIndex", LEADER_COMPLETENESS)]
     RefusalConfirms,
     /// set matchIndex to the leader's last index
-    #[mistake("confirms-all", "matchIndex 直接设为 Leader 的最后一条", LEADER_COMPLETENESS)]
+    #[mistake("confirms-all", "matchIndex 直接设为 Leader 日志末尾", LEADER_COMPLETENESS)]
     ConfirmsAll,
     /// accept AppendEntries with a stale term
     #[mistake("old-leader-heard", "接受旧任期的 AppendEntries", LEADER_COMPLETENESS)]
@@ -308,7 +307,7 @@ pub enum Mistake {
     #[mistake("lease-after-hand-over", "Leader 转移失败后继续使用租约", LEASE_REVOCATION)]
     LeaseAfterHandOver,
     /// vote only for a strictly newer log
-    #[mistake("strictly-newer", "只投给日志比自己新的", ELECTION_PROGRESS)]
+    #[mistake("strictly-newer", "只投给日志比自己新的节点", ELECTION_PROGRESS)]
     StrictlyNewer,
     /// keep votedFor in a new term
     #[mistake("vote-kept", "进入新任期不清空 votedFor", ELECTION_PROGRESS)]

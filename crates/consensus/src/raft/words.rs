@@ -4,9 +4,8 @@ use faultline_components::consensus::members;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Several servers act as one fault-tolerant server. An entry is committed, with all before it, once the leader that \
-     created it has replicated it to a majority. If the leader fails, the others elect one that has every committed entry.",
-    "多台服务器对外表现为一台能容错的服务器。Leader 把自己任期内的日志复制到多数派后，这条日志连同之前的日志即为提交。Leader 失联后，其余服务器会选出拥有全部已提交日志的新 Leader。",
+    "Several servers act as one fault-tolerant server. An entry and all preceding entries are committed once the leader that created it has replicated it to a majority. If the leader fails, the others elect one that has every committed entry.",
+    "多台服务器对外表现为一台能容错的服务器。Leader 把自己任期内的日志复制到多数派后，这条日志及之前的日志即视为已提交。Leader 失联后，其余服务器会选出拥有全部已提交日志的新 Leader。",
 );
 
 pub static MODELLED: &[Text] = &[
@@ -23,7 +22,7 @@ pub static MODELLED: &[Text] = &[
         "成员变更：单节点变更或联合共识；新节点先作为 Learner 加入。",
     ),
     Text::new(
-        "ReadIndex, lease, log and local reads, also at followers; client sessions; leadership transfer.",
+        "ReadIndex, lease, log and local reads, including follower reads; client sessions; leadership transfer.",
         "ReadIndex、租约读、日志读、本地读，以及 Follower 读；客户端会话；Leader 转移。",
     ),
 ];

@@ -74,7 +74,7 @@ impl Opened {
             (0, _) => say!("Undecided. {COMMAND_LINE}", "尚无结论。{}", COMMAND_LINE.zh),
             (_, 0) if keys > 1 => {
                 say!(
-                    "Not linearizable, in {broken} of {keys} keys.",
+                    "Not linearizable for {broken} of {keys} keys.",
                     "不满足线性一致：{keys} 个 key 中有 {broken} 个不满足。"
                 )
             }
@@ -129,7 +129,7 @@ fn read(text: &str, reading: &Reading) -> Result<Recorded, Text> {
         .map_err(|BadLine { number, why }| say!("Line {number}: {why}.", "第 {number} 行：{}。", why.zh))?;
     if recorded.events == 0 {
         return Err(Text::new(
-            "The file has no operation in it. Example: 0 :invoke :read nil",
+            "The file contains no operations. Example: 0 :invoke :read nil",
             "文件里没有操作。操作形如：0 :invoke :read nil",
         ));
     }

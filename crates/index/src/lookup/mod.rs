@@ -91,7 +91,7 @@ impl Results<'_> {
             Coverage::Exact if count == 1 => Text::new("1 scenario matches.", "找到 1 个场景。"),
             Coverage::Exact => say!("{count} scenarios match.", "找到 {count} 个场景。"),
             Coverage::Scattered => say!(
-                "No exact match for “{typed}”. These scenarios have all of its words, in separate places:",
+                "No exact match for “{typed}”. These scenarios contain all of the words, but not as a phrase:",
                 "没有与“{typed}”完全匹配的场景。以下场景在不同位置提到了其中的每个词："
             ),
             Coverage::Corrected(word) => say!(

@@ -48,7 +48,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, moment: &Momen
             (Reply::Stored, Some(_)) => explained("STORED", &Text::new("released", "已释放")),
             (Reply::Stored, None) => word("STORED"),
             (Reply::NotStored, _) => explained("NOT_STORED", &Text::new("taken", "已被占用")),
-            (Reply::Exists, _) => explained("EXISTS", &Text::new("not yours", "不是你的锁")),
+            (Reply::Exists, _) => explained("EXISTS", &Text::new("not owner", "非持有者")),
             (Reply::NotFound, _) => word("NOT_FOUND"),
             (Reply::Deleted, _) => word("DELETED"),
             (Reply::Miss, _) => explained("END", &Text::new("no such key", "键不存在")),

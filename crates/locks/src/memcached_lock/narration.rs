@@ -45,8 +45,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
     Some(match (command, reply?) {
         (Command::Add { .. }, Reply::Stored) => match other {
             Some(other) if was.is_some_and(|hold| event.believes(hold)) => say!(
-                "{other}'s lock has expired on the server, so {client} acquires it while {other} still believes it \
-                 holds it",
+                "{other}'s lock has expired on the server, so {client} acquires it without {other} noticing",
                 "{other:#}的锁已在服务端过期，{client:#}加锁成功；而{other:#}仍认为自己持有锁"
             ),
             Some(_) => say!(
@@ -65,7 +64,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
             ),
             None => say!(
                 "The key already has {client}'s owner ID: its earlier add succeeded",
-                "键里已是{client:#}的标识：它先前的 add 已成功"
+                "键的值已是{client:#}的标识：之前的 add 已成功"
             ),
         },
         (Command::Get { .. }, _) => say!("{client} reads the lock's owner ID", "{client:#}读取锁的持有者标识"),
@@ -78,7 +77,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
         }
         (Command::Cas { .. } | Command::DeleteUnique { .. }, Reply::Exists) => match other {
             Some(other) => say!(
-                "{other} acquired the lock after {client}'s gets: the CAS value differs, so the lock stays",
+                "{other} acquired the lock after {client}'s gets: the CAS value differs, so cas fails",
                 "{client:#}执行 gets 之后，{other:#}获得了锁：版本号不符，锁保持不变"
             ),
             None => say!("The CAS value differs, so the item is unchanged", "版本号不符，键保持不变"),

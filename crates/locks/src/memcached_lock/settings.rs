@@ -20,7 +20,7 @@ settings! {
                 "键的过期时间（exptime），向上取整到秒。",
             )
             .source(
-                "memcached has no default; 30 s as for the Redis lock, so that they compare",
+                "memcached has no default; 30 s matches the Redis lock, for comparison",
                 "memcached 没有默认值；取 30 s，与 Redis 锁一致，便于比较",
             ),
         never_expires: bool = either("expiry", const { &[
@@ -30,7 +30,7 @@ settings! {
             .named("Expiry", "过期")
             .help(
                 "Whether add sets a TTL. With exptime 0, the lock never expires.",
-                "加锁时是否设过期时间。设为 0 或不设，锁就永不过期。",
+                "加锁时是否设置过期时间。exptime 为 0 时，锁永不过期。",
             )
             .source(
                 "memcached, doc/protocol.txt: exptime 0 never expires",
@@ -66,10 +66,10 @@ settings! {
         servers: u8 = number("servers", 1..=SERVERS_MAX as u32, 1)
             .named("Servers", "服务器数量")
             .help(
-                "Keys are sharded over independent servers, and each client maps keys to servers by itself.",
+                "Keys are sharded across independent servers, with client-side routing.",
                 "键分片到几台相互独立的服务器，由各客户端自行路由。",
             )
-            .source("one is enough for one lock", "一把锁一台就够"),
+            .source("a single lock needs only one", "单个锁只需一台服务器"),
         failures_max: u32 = number("failures", 1..=10, 2)
             .named("Failures before ejection", "剔除前的失败次数")
             .help(
@@ -86,7 +86,7 @@ settings! {
             .named("Ejection time", "剔除时长")
             .help(
                 "How long a client waits before retrying an ejected server.",
-                "剔除一台服务器之后，隔多久再试它。",
+                "剔除服务器后，等待多久再重试。",
             )
             .source(
                 "twemproxy with auto_eject_hosts: server_retry_timeout, 30,000 ms",

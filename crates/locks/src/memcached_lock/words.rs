@@ -5,9 +5,7 @@ use faultline_components::memcached::terms as memcached;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "The first client to add the key holds the lock. A TTL frees a crashed holder's lock, and an owner ID keeps \
-     others from releasing it. But memcached is a cache: the key can expire a second early, be evicted, or be lost \
-     in a restart. Rejecting stale writes takes a fencing token from another service.",
+    "The first client to add the key holds the lock. A TTL frees a crashed holder's lock, and an owner ID keeps others from releasing it. But memcached is a cache: the key can expire a second early, be evicted, or be lost in a restart. Rejecting stale writes requires a fencing token from another service.",
     "最先 add 成功的客户端持有锁。过期时间防止死锁，持有者标识防止误删。但 memcached 是缓存：锁可能提前 1 秒过期、\
      被淘汰，或在重启时丢失。要拒绝旧持有者的写入，还需另一个服务提供 fencing token。",
 );
@@ -37,7 +35,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "Consistent hashing: an ejected server's key simply moves to the next server.",
         "一致性哈希：服务器被剔除后，键直接落到下一台。",
     ),
-    Text::new("Other keys: eviction is an injected fault.", "其他键：淘汰由场景或由你触发。"),
+    Text::new("Other keys: eviction is an injected fault.", "其他键：淘汰通过故障注入触发。"),
 ];
 
 pub(super) static TERMS: &[Term] = terms![memcached::ALL, locking::RESOURCE, locking::COUNTER, locking::ASKING];

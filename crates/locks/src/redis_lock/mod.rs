@@ -80,7 +80,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Reach maxmemory", "内存写满"),
         help: Text::new(
             "With noeviction, the default, writes that need memory fail.",
-            "默认的 noeviction 策略下，占内存的写入都会失败。",
+            "默认 noeviction 策略下，需分配内存的写入会失败。",
         ),
         applies: |node, topology| topology.name(node) == PRIMARY,
         arguments: &[],

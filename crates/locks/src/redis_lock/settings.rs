@@ -26,7 +26,7 @@ settings! {
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
             .named("Lease (TTL)", "租期（TTL）")
             .help(
-                "The lock expires after this unless renewed.",
+                "Time until the lock expires unless renewed.",
                 "不续期时，锁多久后过期。",
             )
             .source(
@@ -36,7 +36,7 @@ settings! {
         watchdog: bool = off("watchdog")
             .named("Watchdog", "看门狗")
             .help(
-                "Renews the lock every third of its TTL, as Redisson does without a leaseTime.",
+                "Renews the lock every third of its TTL, like Redisson with no leaseTime.",
                 "每隔 1/3 租期续期一次。Redisson 未指定 leaseTime 时启用。",
             )
             .source("Redisson: lockWatchdogTimeout / 3", "Redisson：lockWatchdogTimeout / 3"),
@@ -75,7 +75,7 @@ settings! {
             .named("Retry after a timeout", "超时后重试")
             .help(
                 "Plain only. With a new ID, a client can block on its own lock.",
-                "仅原生实现。换新标识，可能被自己的锁挡住。",
+                "仅原生实现。换新标识可能被自己的锁阻塞。",
             )
             .source("both are common", "两种写法都常见"),
         replica: bool = either("replica", const { &[word("off", "none", "无"), word("on", "one", "一个")] })
@@ -213,7 +213,7 @@ impl Settings {
         }
         (self.two_commands && self.fencing).then_some(Text::new(
             "The lock script issues the fencing token, so it needs acquire=one-command",
-            "fencing token 由加锁脚本发出，因此需要 acquire=one-command",
+            "fencing token 由加锁脚本生成，因此需要 acquire=one-command",
         ))
     }
 

@@ -34,7 +34,7 @@ pub(super) static MODELLED: &[Text] = &[
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Sentinel's voting: the scenario, or you, trigger the failover.",
-        "Sentinel 投票：主从切换由场景或你触发。",
+        "Sentinel 投票：切换由场景或手动触发。",
     ),
     Text::new(
         "WAIT on Redisson's renewals: with wait=replica, each is sent once, without WAIT.",
@@ -42,7 +42,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new("Snapshots (RDB) and Redis Cluster.", "快照（RDB）与 Redis Cluster。"),
     Text::new(
-        "Deliberate reentry: here only a retried request re-enters Redisson's lock.",
+        "Intentional reentrancy: here only retries re-enter Redisson's lock.",
         "业务主动重入：这里只有重试才会重入。",
     ),
 ];
@@ -100,7 +100,7 @@ const INTERVENTIONS: &[Term] = &[
     Term {
         kind: "min-replicas",
         label: Text::same("min-replicas-to-write"),
-        gloss: Text::new("Too few replicas block writes.", "从库不足则拒绝写入。"),
+        gloss: Text::new("Writes fail without replicas.", "从库不足则拒绝写入。"),
     },
     Term {
         kind: "fail-over",

@@ -75,7 +75,7 @@ fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
                 }
             }
             (None, Some(other)) => say!(
-                "{node} refuses {client}: {other} holds the lock there",
+                "{node} rejects {client}: {other} holds the lock there",
                 "{node:#}上的锁已归{other:#}，{client:#}加锁失败"
             ),
             (None, None) => {
@@ -135,20 +135,20 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
     let is_new = before.stage() == Stage::Asking;
     Some(match (before.stage(), after.stage()) {
         (Stage::Asking, Stage::Asking) if *reply == Reply::Ok => say!(
-            "{node} gets a grant from {server} and has {agreed} of the {quorum} it needs",
+            "{node} gets a grant from {server}: {agreed} of the {quorum} required",
             "{node:#}收到{server:#}的成功响应：已有 {agreed} 个，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Asking) => say!(
-            "{node} is refused by {server} and has {agreed} of the {quorum} grants it needs",
+            "{node} is rejected by {server} and has {agreed} of the {quorum} required grants",
             "{node:#}在{server:#}上加锁失败：已成功 {agreed} 个，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Holding(_)) => say!(
-            "{server} completes the majority, so {node} considers the lock acquired",
-            "加上{server:#}已过半，{node:#}认为加锁成功"
+            "{server}'s grant makes a majority, so {node} considers the lock acquired",
+            "{server:#}返回成功后已过半，{node:#}认为加锁成功"
         ),
         (Stage::Asking, Stage::Waiting) if *reply == Reply::Ok => say!(
             "{node} has a majority, but the validity time has run out, so it unlocks",
-            "{node:#}虽已过半，但有效期已耗尽，于是解锁"
+            "{node:#}虽已在过半节点加锁，但有效期已耗尽，于是解锁"
         ),
         (Stage::Asking, Stage::Waiting) => say!(
             "{node} can no longer reach a majority, so it unlocks and will retry",
@@ -165,11 +165,14 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
             say!("All instances have responded, so {node}'s release is complete", "各节点都已响应，{node:#}解锁完成")
         }
         (Stage::Holding(_), Stage::Holding(_)) if after.recipe().renewals() > before.recipe().renewals() => {
-            say!("With {server}, a majority has extended {node}'s lock", "加上{server:#}，过半节点已为{node:#}续期")
+            say!(
+                "{server} confirms, so {node}'s lock is extended on a majority",
+                "{server:#}确认后，{node:#}已在过半节点续期成功"
+            )
         }
         (_, Stage::Drawing(_) | Stage::LookingAgain(_) | Stage::Holding(_)) if *reply == Reply::Ok && !is_new => say!(
-            "{node} already has a majority and gets a spare grant from {server}",
-            "{node:#}已过半，在{server:#}上也加锁成功"
+            "{node} already has a majority and gets an extra grant from {server}",
+            "{node:#}已获多数派，在{server:#}上也加锁成功"
         ),
         _ => {
             return event.progressed().or_else(|| {

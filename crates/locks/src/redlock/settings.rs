@@ -32,8 +32,7 @@ settings! {
         ] })
             .named("Validity check", "有效期检查")
             .help(
-                "Checked: a majority counts only if the TTL exceeds the elapsed time plus the drift allowance. \
-                 Unchecked: it counts however late it arrives.",
+                "Checked: a majority counts only if the TTL exceeds the elapsed time plus the drift allowance. Unchecked: elapsed time is ignored.",
                 "检查：TTL 减去加锁耗时和时钟漂移后仍有剩余，才算成功。不检查：只要过半就算，不论耗时多久。",
             )
             .source(
@@ -44,7 +43,7 @@ settings! {
             ),
         allows_for_drift: bool = unless("drift", const { &[
             word("one-percent", "1 % + 2 ms", "1 % + 2 ms"),
-            wrong("none", "none", "不扣", claim::ONE_HOLDER),
+            wrong("none", "none", "不预留", claim::ONE_HOLDER),
         ] })
             .named("Clock drift allowance", "时钟漂移余量")
             .help(
@@ -59,7 +58,7 @@ settings! {
             .named("Lock extension", "续期")
             .help(
                 "Extends the lock every third of its TTL. An extension needs a majority.",
-                "每隔 1/3 租期续期一次，过半节点成功才算数。",
+                "每隔 1/3 租期续期一次，需过半节点成功。",
             )
             .source(
                 "Redis documentation, Distributed locks: extending the lock; the interval of Redisson's watchdog",

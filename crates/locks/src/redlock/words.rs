@@ -5,9 +5,7 @@ use faultline_components::redis::terms as redis;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "A client holds the lock once a majority of independent Redis instances grant it within the TTL, \
-     so a minority may be down. Safety still depends on timing: a clock jump or a restart without \
-     persistence gives two holders, and a pause after the validity check causes a stale write.",
+    "A client holds the lock once a majority of independent Redis instances grant it within the TTL, so a minority may be down. Safety still depends on timing: a clock jump or a restart without persistence leads to two holders, and a pause after the validity check causes a stale write.",
     "在多个独立的 Redis 节点上加锁，过半成功且未超过有效期才算持锁，因此能容忍少数节点宕机。\
      但它依赖时间假设：时钟跳变或重启丢数据会产生两个持有者；检查有效期之后的停顿会导致过期写入。",
 );
@@ -30,7 +28,7 @@ pub(super) static MODELLED: &[Text] = &[
 
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A retry limit, as in the libraries: here a client retries until it gets the lock.",
+        "A retry limit, which client libraries have: here a client retries until it gets the lock.",
         "重试次数上限：客户端库通常有，这里会一直重试到加锁成功。",
     ),
     Text::new("Replicas of the instances.", "各节点的从库。"),

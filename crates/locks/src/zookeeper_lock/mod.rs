@@ -63,9 +63,9 @@ static INTERVENTIONS: &[Intervention] = &[
     ),
     Intervention {
         key: "delete-node",
-        name: Text::new("An operator deletes a node", "删除一个节点"),
+        name: Text::new("Delete a znode manually", "删除一个节点"),
         help: Text::new(
-            "An operator deletes a znode at the leader: an orphan, or a live holder's.",
+            "An operator deletes a znode on the leader: an orphan, or the current holder's.",
             "运维人员在 Leader 上删除一个节点：可能是孤儿节点，也可能属于当前持有者。",
         ),
         applies: |node, topology| topology.name(node).starts_with('z'),

@@ -29,7 +29,7 @@ settings! {
             .help(
                 "Each waiter watches its predecessor, or all watch the first znode and wake on every release (the \
                  herd effect).",
-                "每个等待者只监听自己的前一个节点；或者都监听第一个节点，每次释放都唤醒所有人（羊群效应）。",
+                "每个等待者只监听自己的前一个节点；或者都监听第一个节点，每次释放都唤醒所有等待者（羊群效应）。",
             )
             .source("ZooKeeper documentation, Recipes: Locks", "ZooKeeper 文档 Recipes：Locks"),
         protects: bool = unless("protection", const { &[word("guid", "GUID", "GUID"), word("none", "none", "无")] })
@@ -37,8 +37,7 @@ settings! {
             .help(
                 "Whether the znode's name contains a client GUID, to find it after a lost create response. Without \
                  one, the client creates a second znode and waits behind its first.",
-                "节点名是否带客户端的 GUID，以便 create 响应丢失后找回节点。不带的话，客户端会再建一个节点，\
-                 排在自己后面。",
+                "节点名是否带客户端的 GUID，以便 create 响应丢失后找回节点。不带 GUID 时，客户端会再创建一个节点，排在原节点之后。",
             )
             .source("Curator: withProtection; LockInternals", "Curator：withProtection；LockInternals"),
         session: Span = time("session", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
@@ -90,16 +89,16 @@ settings! {
             ),
         releases_first: bool = either("release", const { &[
             word("own", "own znode", "自己的节点"),
-            wrong("first", "first znode", "排第一的节点", claim::OWNER_RELEASES),
+            wrong("first", "first znode", "序号最小的节点", claim::OWNER_RELEASES),
         ] })
             .named("Release", "释放方式")
             .help(
                 "Delete the client's own znode, or the first one without checking its owner.",
-                "删除自己的节点；或不校验持有者，直接删除排第一的节点。",
+                "删除自己的节点；或不校验持有者，直接删除序号最小的节点。",
             )
             .source(
                 "ZooKeeper documentation, Programmer's Guide: any client that the ACL permits can delete a znode",
-                "ZooKeeper 文档 Programmer's Guide：ACL 允许的任何人都能删除节点",
+                "ZooKeeper 文档 Programmer's Guide：ACL 允许的任何客户端都能删除节点",
             ),
         request_timeout: Span = time("request-timeout", Span::millis(1)..=Span::seconds(60), Span::seconds(3))
             .named("Storage timeout", "存储超时")

@@ -5,9 +5,7 @@ use faultline_components::zookeeper::terms as zookeeper;
 use faultline_protocol::prelude::*;
 
 pub(super) const SUMMARY: Text = Text::new(
-    "Clients queue as ephemeral sequential znodes, and the lowest holds the lock. Each waiter watches its \
-     predecessor, so a release wakes one client and none polls. A crashed holder's lock is freed after the session \
-     timeout. A paused or partitioned holder loses the lock before it finds out.",
+    "Clients queue as ephemeral sequential znodes, and the lowest sequence number holds the lock. Each waiter watches its predecessor, so a release wakes one client, with no polling. A crashed holder's lock is freed after the session timeout. A paused or partitioned holder loses the lock without noticing.",
     "客户端用临时顺序节点排队，序号最小的持有锁。等待者只监听前一个节点，无需轮询，每次释放只唤醒一个。持有者宕机，\
      锁在会话超时后释放；持有者停顿或遇到网络分区，则会在不知情时丢锁。",
 );
@@ -25,7 +23,7 @@ pub(super) static MODELLED: &[Text] = &[
     Text::new(
         "One, three or five servers: fast leader election, Zab epochs, a replicated log with fsync, and sessions \
          that move between servers.",
-        "一台、三台或五台服务器：快速 Leader 选举、ZAB 的 epoch、刷盘的复制日志、会话迁移。",
+        "一台、三台或五台服务器：快速 Leader 选举、ZAB 的 epoch、日志复制与刷盘、会话迁移。",
     ),
     Text::new(
         "Responses are compared with a real ZooKeeper 3.8, request by request.",

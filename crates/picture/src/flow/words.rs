@@ -50,7 +50,7 @@ impl MarkKind {
                 Text::new("Green band: holds a lock, a lease or a reservation", "绿色条：持有锁、租约或预留")
             }
             MarkKind::BelievesToHold => {
-                Text::new("Dashed red band: wrongly thinks it holds a lock", "红色虚线条：误以为自己持有锁")
+                Text::new("Dashed red band: a stale lock holder", "红色虚线条：误以为自己持有锁")
             }
             MarkKind::WaitsForLock => Text::new("Amber band: waiting for a lock", "黄色条：等待锁"),
             MarkKind::InDoubt => {
@@ -68,14 +68,18 @@ impl MarkKind {
             MarkKind::Down | MarkKind::PowerLoss => {
                 Text::new("Hatching without a lifeline: the node is down", "没有生命线的斜纹：节点已宕机")
             }
-            MarkKind::Restart => Text::new("Triangle: the node restarts from its disk", "三角：节点重启，从磁盘恢复"),
+            MarkKind::Restart => {
+                Text::new("Triangle: the node restarts and recovers from disk", "三角：节点重启，从磁盘恢复")
+            }
             MarkKind::Dropped | MarkKind::CutOff | MarkKind::ReceiverDown | MarkKind::ConnectionBroken => {
                 Text::new("Dotted arrow with a cross: the message never arrives", "带叉号的点线：消息没有到达")
             }
             MarkKind::Duplicated => {
-                Text::new("Second arrowhead: the message arrives twice", "第二个箭头：消息到达两次")
+                Text::new("Second arrowhead: the message is delivered twice", "第二个箭头：消息重复送达")
             }
-            MarkKind::Delayed => Text::new("Ring: when a delayed message was due", "圆环：延迟的消息本应在此到达"),
+            MarkKind::Delayed => {
+                Text::new("Ring: a delayed message's original arrival time", "圆环：延迟的消息本应在此到达")
+            }
             MarkKind::Partition => Text::new("Zigzag: a network partition", "锯齿线：网络分区"),
             MarkKind::OneWay => Text::new(
                 "Zigzag with end ticks: messages from that side are dropped",
@@ -83,8 +87,8 @@ impl MarkKind {
             ),
             MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),
             MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
-            MarkKind::ClockRate => Text::new("Clock: the node's clock runs fast or slow", "时钟：此后走快或走慢"),
-            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：导致性质被违反的事件"),
+            MarkKind::ClockRate => Text::new("Clock: the node's clock runs fast or slow", "时钟：节点时钟偏快或偏慢"),
+            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：违反性质的事件"),
         }
     }
 }

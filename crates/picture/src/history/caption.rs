@@ -9,12 +9,12 @@ pub fn told(shown: &Shown) -> Text {
     match &shown.history.explained {
         Explained::InOrder(_) if !has_answers => Text::new("No operation has completed yet.", "尚无操作返回。"),
         Explained::InOrder(_) => Text::new(
-            "Linearizable so far: one total order explains every response.",
-            "目前满足线性一致：存在一个全序能解释所有响应。",
+            "Linearizable so far: a valid total order of operations exists.",
+            "目前满足线性一致性：所有操作存在合法的全序。",
         ),
         Explained::Not(contradiction) => contradiction.says.clone(),
         Explained::Undecided => {
-            Text::new("Undecided: there are too many possible orders to check.", "尚无结论：可能的顺序太多，无法穷举。")
+            Text::new("Inconclusive: too many possible orderings to check.", "尚无结论：可能的顺序太多，无法穷举。")
         }
     }
 }

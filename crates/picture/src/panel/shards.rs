@@ -13,7 +13,7 @@ const MARGIN_PX: f64 = 10.0;
 
 /// The class and the name of each state of a row.
 static LOOKS: [(&str, Text); 6] = [
-    ("idle", Text::new("stays", "不动")),
+    ("idle", Text::new("stays", "不迁移")),
     ("waiting", Text::new("will move", "待迁移")),
     ("value", Text::new("copied", "已复制")),
     ("held", Text::new("moved", "已迁入")),

@@ -59,8 +59,8 @@ fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
             say!("The monitor asks every server for its log position", "监控节点查询各库的位点")
         }
         (Some(Message::Heartbeat { .. }), Some((_, Message::Lease { since: None, .. }))) => say!(
-            "The monitor receives a heartbeat from {from}. The workload is over, so monitoring stops",
-            "监控节点收到{from:#}的心跳。负载已结束，监控到此为止"
+            "The monitor receives a heartbeat from {from}. The workload has ended, so monitoring stops",
+            "监控节点收到{from:#}的心跳。负载已结束，停止监控"
         ),
         (Some(Message::Heartbeat { .. }), Some(_)) => {
             say!("The monitor receives a heartbeat from {from}", "监控节点收到{from:#}的心跳")
@@ -128,7 +128,7 @@ impl AtServer<'_> {
         let (me, term, value) = (&self.me, self.after.term, value_text(self.after.value));
         match (self.moment.step().at == Instant::START, self.after.leads()) {
             (true, true) => say!("{me} starts and accepts writes", "{me:#}启动，开始接受写入"),
-            (true, false) => say!("{me} starts and replicates from the primary", "{me:#}启动，开始复制主库"),
+            (true, false) => say!("{me} starts and replicates from the primary", "{me:#}启动，开始从主库复制"),
             (false, true) => say!(
                 "{me} restarts with x = {value}, and assumes it is still the primary of term {term}",
                 "{me:#}重启后 x = {value}，它认为自己仍是任期 {term} 的主库"
@@ -209,7 +209,7 @@ impl AtServer<'_> {
             (Verb::Read, _, Some(server)) if after.settings.reads == Reads::Sticky => {
                 say!(
                     "{me} forwards the read to {server}, which this client is pinned to",
-                    "这个客户端固定读{server:#}，{me:#}把请求转发过去"
+                    "该客户端固定读{server:#}，{me:#}转发读请求"
                 )
             }
             (Verb::Read, _, Some(primary)) => {
@@ -220,7 +220,7 @@ impl AtServer<'_> {
                 let (wanted, applied) = (after.waiting_reads.last()?.1.session.position.index, after.applied);
                 say!(
                     "The read needs position {wanted}, but {me} is at {applied}, so it waits",
-                    "读请求要求位点 {wanted}，{me:#}的位点才到 {applied}，先等待"
+                    "读请求要求位点 {wanted}，{me:#}只回放到 {applied}，请求等待"
                 )
             }
             _ if after.tickets > before.tickets => say!("{me} queues the request", "请求在{me:#}排队"),
@@ -302,12 +302,12 @@ impl AtServer<'_> {
         } else if self.acknowledges() {
             say!(
                 "{from} acknowledges x = {value}. One ACK is enough, so {me} returns OK",
-                "{from:#}确认了 x = {value}。一个 ACK 就够，{me:#}返回成功"
+                "{from:#}确认了 x = {value}。只需一个 ACK，{me:#}返回成功"
             )
         } else {
             say!(
                 "{from} acknowledges position {index}, but no write is waiting for it",
-                "{from:#}确认了位点 {index}，但没有写请求在等它"
+                "{from:#}确认了位点 {index}，但没有写请求在等待该 ACK"
             )
         }
     }
@@ -317,7 +317,10 @@ impl AtServer<'_> {
         if self.moment.sends("position") {
             return Some(say!("{me} reports its log position", "{me:#}上报自己的位点"));
         } else if self.moment.sends("follow") {
-            return Some(say!("{me} tells the other servers to replicate from it", "{me:#}通知其他库从自己复制"));
+            return Some(say!(
+                "{me} tells the other servers to replicate from it",
+                "{me:#}通知其他库将复制源切换为自己"
+            ));
         } else if self.moment.sends("subscribe") {
             return Some(say!("{me} reports its position and requests the binlog", "{me:#}上报位点，请求 binlog"));
         }
@@ -325,12 +328,12 @@ impl AtServer<'_> {
         Some(if self.acknowledges() {
             say!(
                 "{me} commits x = {value} and returns OK before any replica has it",
-                "{me:#}提交 x = {value} 并返回成功，此时还没有从库收到"
+                "{me:#}提交 x = {value} 并返回成功，此时尚未复制到任何从库"
             )
         } else if self.after.leads() && self.after.applied > self.before.applied {
             say!(
                 "{me} commits x = {value}: other clients can read it while the writer waits",
-                "{me:#}提交 x = {value}：其他客户端已经可见，写入方还在等待"
+                "{me:#}提交 x = {value}：对其他客户端已可见，写入方仍在等待"
             )
         } else if self.after.leads() {
             say!("{me} persists x = {value}, but doesn't commit it yet", "{me:#}持久化 x = {value}，但暂不提交")
@@ -371,8 +374,8 @@ impl AtServer<'_> {
             Timer::Served { request, .. } => self.request(request.verb)?,
             Timer::WaitLimit { .. } if self.acknowledges() => {
                 say!(
-                    "No ACK arrives in time, so {me} falls back to async and returns OK",
-                    "等待 ACK 超时，{me:#}退化为异步复制，照样返回成功"
+                    "The ACK times out, so {me} falls back to async and returns OK",
+                    "等待 ACK 超时，{me:#}退化为异步复制，仍返回成功"
                 )
             }
             Timer::ReadWait { .. } => {

@@ -31,10 +31,10 @@ pub enum Clients {
     #[word("read-later", "写入，4 秒后读从库")]
     ReadLater,
     /// one writes; another reads the primary, then a replica
-    #[word("witness", "一个写；另一个先读主库，再读从库")]
+    #[word("witness", "一个客户端写，另一个先读主库再读从库")]
     Witness,
     /// one writes to the primary, another to a replica
-    #[word("two-writers", "一个写主库，另一个写从库")]
+    #[word("two-writers", "两个客户端分别写主库和从库")]
     TwoWriters,
     /// random load: two clients, on the primary and a replica
     #[word("load", "随机负载：两个客户端，分别连主库和从库")]

@@ -14,34 +14,31 @@ pub mod claim {
 
     pub const WRITES_KEPT: Claim =
         always("writes-kept", "A failover loses no acknowledged write", "主从切换不丢已确认的写入")
-            .so_far("No acknowledged write is lost so far", "目前没有丢失已确认的写入")
+            .so_far("No acknowledged write lost so far", "目前没有丢失已确认的写入")
             .broken("The failover lost an acknowledged write", "主从切换丢了已确认的写入")
-            .held("No acknowledged write was lost", "已确认的写入都还在")
+            .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("MySQL replication: the purpose of semisynchronous replication");
     pub const READS_KEPT: Claim =
-        always("reads-kept", "A failover loses no write that a client has read", "主从切换不丢已被读到的写入")
-            .so_far("No observed write is lost so far", "目前没有丢失已被读到的写入")
-            .broken("The failover lost a write that was read", "主从切换丢了已被读到的写入")
-            .held("No observed write was lost", "已被读到的写入都还在")
+        always("reads-kept", "Writes that a client has read survive failover", "主从切换不丢已被读到的写入")
+            .so_far("No observed write lost so far", "目前没有丢失已被读到的写入")
+            .broken("The failover lost an observed write", "主从切换丢了已被读到的写入")
+            .held("No observed write was lost", "已被读到的写入均未丢失")
             .source("MySQL replication: why AFTER_SYNC is the default wait point");
     pub const ONE_LEADER: Claim = always(
         "one-leader",
-        "No split brain: the old primary stops before the new one writes",
+        "No split brain: the old primary accepts no writes after the new one does",
         "不发生脑裂：新主库写入后，旧主库不再接受写入",
     )
     .so_far("Only one primary accepts writes so far", "目前只有一个主库接受写入")
-    .broken("Split brain: two primaries took writes", "脑裂：两个主库都接受了写入")
-    .held("One primary accepted writes at a time", "始终只有一个主库接受写入")
+    .broken("Split brain: two primaries accepted writes", "脑裂：两个主库都接受了写入")
+    .held("Only one primary accepted writes at a time", "始终只有一个主库接受写入")
     .source("two divergent logs cannot both be kept");
-    pub const COPIES_EQUAL: Claim = eventually(
-        "copies-equal",
-        "Convergence: live servers end up with the same value",
-        "最终一致性：存活的各库最终收敛",
-    )
-    .so_far("The servers have not converged yet", "主从数据暂时不一致")
-    .broken("The servers did not converge", "主从数据仍不一致")
-    .held("The live servers have converged", "存活的各库数据一致")
-    .source("every server applies the same log in the same order");
+    pub const COPIES_EQUAL: Claim =
+        eventually("copies-equal", "Convergence: live servers eventually agree", "最终一致性：存活的各库最终收敛")
+            .so_far("The servers have not converged yet", "主从数据暂时不一致")
+            .broken("The servers did not converge", "主从数据仍不一致")
+            .held("The live servers have converged", "存活的各库数据一致")
+            .source("every server applies the same log in the same order");
 }
 
 pub static PROPERTIES: &[Property] = &[

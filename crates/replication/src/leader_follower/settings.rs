@@ -13,7 +13,7 @@ settings! {
         way: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
-                "What the primary waits for, from one replica, before it acknowledges a write.", "主库返回成功之前，要等一个从库完成到哪一步。",
+                "What the primary requires of one replica before it acknowledges a write.", "主库返回成功之前，要等一个从库完成到哪一步。",
             )
             .source("MySQL replication is asynchronous by default; semi-sync: rpl_semi_sync_source_wait_point", "MySQL 复制默认是异步的；半同步见 rpl_semi_sync_source_wait_point"),
         reads: Reads = choice("reads")
@@ -22,14 +22,14 @@ settings! {
             .source("MaxScale: causal_reads is off by default", "MaxScale：causal_reads 默认关闭"),
         clients: Clients = choice("clients")
             .named("Workload", "客户端负载")
-            .help("The requests that clients send, and to which server.", "客户端向哪个库发什么请求。"),
+            .help("Which requests clients send, and to which server.", "客户端向哪个库发什么请求。"),
         followers: u8 = number("followers", 1..=8, 2)
             .named("Replicas", "从库数量")
             .help("One ACK is always enough, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
         apply: Span = time("apply", Span::micros(10)..=MINUTE, Span::millis(1))
             .named("Apply time", "回放耗时")
             .help(
-                "How long a replica takes to apply each write. It applies them serially.", "从库串行回放每次写入的耗时。",
+                "How long a replica takes to apply each write. Writes are applied serially.", "从库串行回放每次写入的耗时。",
             ),
         read_wait: Span = time("read-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
             .named("Read wait timeout", "等待位点超时")
@@ -69,11 +69,11 @@ settings! {
         service: Span = time("service", Span::ZERO..=Span::seconds(1), Span::ZERO)
             .named("Service time", "单个请求的处理耗时")
             .help(
-                "How long each read, write or apply occupies a server, which handles one at a time.", "每次读、写或回放占用的时间；每个库串行处理。",
+                "Time per read, write or apply. Each server processes them serially.", "每次读、写或回放占用的时间；每个库串行处理。",
             ),
         requests: u32 = number("requests", 1..=400, 40)
             .named("Load duration", "负载时长")
-            .help("How long the random load lasts, in intervals of 15 ms.", "随机负载持续多少个 15 ms 的间隔。"),
+            .help("How long the random load lasts, in intervals of 15 ms.", "随机负载的持续时间，以 15 ms 为单位。"),
         writes: u8 = number("writes", 0..=100, 50)
             .named("Write ratio (%)", "写请求占比（%）")
             .help("The percentage of writes in the random load.", "随机负载中写请求的百分比。"),

@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 pub const SUMMARY: Text = Text::new(
     "The primary accepts writes; replicas apply its binlog and serve reads. Replication lag causes stale \
          reads, and a failover keeps only the writes that the promoted replica has received.",
-    "主库负责写，从库回放 binlog 并分担读。主从延迟会导致读到旧值；主从切换后，只有新主库收到过的写入才能保住。",
+    "主库负责写，从库回放 binlog 并分担读。主从延迟会导致读到旧值；主从切换后，只有新主库已收到的写入才会保留。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -27,11 +27,11 @@ pub const MODELLED: &[Text] = &[
         "五种读路由策略。客户端随请求带上自己的位点。",
     ),
     Text::new(
-        "Failover by a single monitor, which needs responses from all servers but one. Fencing uses a lease.",
+        "Failover by a single monitor, which needs responses from all but one server. Fencing uses a lease.",
         "由单个监控节点做主从切换，最多允许一个库不响应。用租约隔离旧主库。",
     ),
     Text::new(
-        "The old primary rejoining, and truncation of its divergent log.",
+        "Rejoining of the old primary, and truncation of its divergent log.",
         "旧主库恢复后重新加入，并截断分叉的日志。",
     ),
 ];
@@ -62,7 +62,7 @@ fn is_server(node: NodeId, topology: &Topology) -> bool {
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: LARGE_WRITE,
-        name: Text::new("Make the next write a large transaction", "下一次写入是大事务"),
+        name: Text::new("Make the next write a large transaction", "将下一次写入设为大事务"),
         help: Text::new(
             "On the primary: replicas take 1,000 times as long to apply it.",
             "作用于主库：从库回放这次写入的耗时是平常的 1000 倍。",

@@ -68,7 +68,7 @@ fn durable(here: &Text, cause: Cause) -> Text {
             say!("{here} persists {en} and reports “saved”", "{zh}已在{here:#}落盘，用户看到“已保存”")
         }
         Cause::Merge => say!("{here} persists the merged state", "{here:#}的合并结果落盘"),
-        Cause::Blank => say!("The disk of {here} is wiped too", "{here:#}的磁盘也清空了"),
+        Cause::Blank => say!("{here}'s disk is also wiped", "{here:#}的磁盘也清空了"),
     }
 }
 
@@ -96,7 +96,7 @@ fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
         }
         (State::AddWins(_), Update::Remove(item)) => {
             let dots = dots_of(before, item);
-            say!("only the observed tags are removed, {dots}", "只删除见过的标签 {dots}")
+            say!("only the observed tags are removed: {dots}", "只删除已观察到的标签 {dots}")
         }
         (State::TwoPhase { .. }, Update::Remove(_)) => Text::new("it leaves a permanent tombstone", "留下永久的墓碑"),
         (State::TwoPhase { removed, .. }, Update::Add(item)) if removed.contains(&item) => {
@@ -104,12 +104,12 @@ fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
         }
         (State::Union(_), Update::Remove(_)) => Text::new("it leaves no tombstone", "不留墓碑"),
         (State::Likes(_) | State::Stock { .. }, _) => {
-            say!("{here} increments its own entry and shows {shown}", "{here:#}递增自己那一项，现在显示：{shown_zh}")
+            say!("{here} increments its own entry and shows {shown}", "{here:#}递增自己的分量，现在显示：{shown_zh}")
         }
         (State::LastWrite(held), _) if before == after => {
             let time = stamp(held);
             say!(
-                "the local clock is not past the stored timestamp {time}, so the value remains {shown}",
+                "the local clock is not ahead of the stored timestamp {time}, so the value remains {shown}",
                 "本机时间没有超过已存的时间戳 {time}，结果仍是：{shown_zh}"
             )
         }
@@ -123,22 +123,22 @@ fn updated(here: &Text, update: Update, before: &State, after: &State) -> Text {
         _ => say!("{here} now shows {shown}", "{here:#}现在显示：{shown_zh}"),
     };
     let Text { en, zh } = update.text();
-    say!("The user of {here} chooses {en}: {how}", "{here:#}的用户执行{zh}，{how_zh}")
+    say!("The user on {here} performs {en}: {how}", "{here:#}的用户执行{zh}，{how_zh}")
 }
 
 fn refused(here: &Text, update: Update, value: &Value) -> Text {
     match update {
         Update::Remove(item) => {
             let Text { en, zh } = item.text();
-            say!("The user of {here} finds no {en} to remove", "{here:#}的清单上没有{zh}，用户无从删除")
+            say!("The user on {here} finds no {en} to remove", "{here:#}的清单上没有{zh}，无法删除")
         }
         _ if value.allows(update) => {
             say!(
                 "{here} refuses the sale: there is stock, but it has no quota",
-                "{here:#}看到还有库存，但自己没有配额，拒绝出售"
+                "{here:#}显示仍有库存，但本地没有配额，拒绝出售"
             )
         }
-        _ => say!("{here} refuses the sale: it is out of stock", "{here:#}看到已经没有库存，拒绝出售"),
+        _ => say!("{here} refuses the sale: it is out of stock", "{here:#}显示库存不足，拒绝出售"),
     }
 }
 
@@ -166,12 +166,12 @@ fn merged(here: &Text, from: &Text, before: &Snapshot, theirs: &Snapshot, after:
     let Text { en, zh } = remark(before, theirs, after).map_or(Text::NONE, |Text { en, zh }| say!(". {en}", "。{zh}"));
     if before.state.value() == after.state.value() {
         say!(
-            "{here} merges the state of {from} and still shows {shown}{en}",
+            "{here} merges {from}'s state and still shows {shown}{en}",
             "{here:#}合并{from:#}的状态，仍然显示：{shown_zh}{zh}"
         )
     } else {
         say!(
-            "{here} merges the state of {from} and shows {shown}{en}",
+            "{here} merges {from}'s state and shows {shown}{en}",
             "{here:#}合并{from:#}的状态，现在显示：{shown_zh}{zh}"
         )
     }
@@ -197,23 +197,26 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
             State::LastWrite(_) => say!("The later timestamp wins, and {en} is lost", "时间戳大的胜出，{zh}被丢弃"),
             State::TwoPhase { .. } => say!("The tombstone is permanent, so {en} is lost", "墓碑永久有效，{zh}被丢弃"),
             // With dots, an update is lost only if its dot is reused.
-            _ => say!("The tag of {en} is reused, so the update is lost", "{zh}的标签以前用过，因此被丢弃"),
+            _ => say!("The tag of {en} is reused, so the update is lost", "{zh}的标签与旧标签重复，更新被丢弃"),
         });
     }
     if let Some(item) = history.revived(&value) {
         let Text { en, zh } = item.text();
-        return Some(say!("The remove of {en} has no effect", "{zh}的删除失效了"));
+        return Some(say!("Removing {en} has no effect", "对{zh}的删除未生效"));
     }
     if before.history == *history {
         let stale = Item::ALL.into_iter().find(|item| theirs.state.value().has(*item) && !value.has(*item));
         return Some(match (&after.state, stale.map(Item::text)) {
             (state, _) if *state != before.state => {
-                Text::new("No update was new, yet the state has changed", "没有新的更新，状态却变了")
+                Text::new("The state changed without any new update", "没有新的更新，状态却变了")
             }
             (State::AddWins(_), Some(Text { en, zh })) => {
-                say!("The incoming tag for {en} has already been removed here", "对方的{zh}带着旧标签，本地已将其删除")
+                say!(
+                    "The incoming tag for {en} has already been removed here",
+                    "收到的{zh}带有旧标签，该标签已在本地删除"
+                )
             }
-            _ => Text::new("The message brings no new update", "这条消息没有带来新的更新"),
+            _ => Text::new("The message contains no new updates", "这条消息不含新的更新"),
         });
     }
     let is_new = |item: &Item| !before.history.contested().any(|earlier| earlier == *item);
@@ -221,14 +224,14 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
         (State::AddWins(_), _) => history.contested().find(is_new).map(Item::text).map(|Text { en, zh }| {
             say!(
                 "The remove did not observe this add of {en}, so the add wins",
-                "删除{zh}的一方没见过这次添加，所以添加胜出"
+                "删除{zh}时未观察到这次添加，因此添加优先"
             )
         }),
         (State::Names(_), Value::Names(names)) if names.len() > 1 => {
             Some(Text::new("The writes are concurrent, so all names are kept", "这些名字是并发写入的，所以都保留"))
         }
         (State::LastWrite(_), _) if !is_tie && !before.history.updates().is_empty() => {
-            Some(Text::new("Only the value with the later timestamp is kept", "只留下时间戳大的那个值"))
+            Some(Text::new("Only the value with the later timestamp is kept", "只保留时间戳较大的值"))
         }
         _ => None,
     }

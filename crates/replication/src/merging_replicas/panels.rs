@@ -43,7 +43,7 @@ fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<Letter> 
     let entry = |value| Letter { name: dots(set, &value), state: text(value), mood: Mood::Holding };
     let seen = (!set.context().is_empty()).then(|| Letter {
         name: set.context().written(identity_name),
-        state: Text::new("tags seen", "见过的标签"),
+        state: Text::new("tags seen", "已观察到的标签"),
         mood: Mood::Idle,
     });
     set_of(set.values()).into_iter().map(entry).chain(seen).collect()

@@ -19,17 +19,17 @@ pub mod claim {
             .source("Shapiro 2011: replicas that have had the same updates have equivalent states");
 
     pub const ARRIVES: Claim =
-        eventually("arrives", "Eventual delivery of every saved update", "已保存的更新都会传到每个副本")
-            .so_far("An update has not reached every replica", "有更新还没传到所有副本")
-            .broken("An update has not reached every replica", "有更新没能传到所有副本")
+        eventually("arrives", "Every saved update eventually reaches every replica", "已保存的更新最终同步到所有副本")
+            .so_far("An update has not reached every replica", "有更新尚未同步到所有副本")
+            .broken("An update has not reached every replica", "有更新未能同步到所有副本")
             .held("Every replica has every update", "每个副本都收到了全部更新")
             .source("Shapiro 2011: convergence assumes that every update reaches every replica");
 
     pub const IDEMPOTENT: Claim =
-        always("idempotent", "Idempotence: duplicates change nothing", "幂等性：重复消息不改变状态")
-            .so_far("No duplicate has changed a state so far", "目前重复消息没有改变状态")
-            .broken("A duplicate changed a state", "重复消息改变了状态")
-            .held("No duplicate changed a state", "重复消息没有改变状态")
+        always("idempotent", "Idempotence: duplicates have no effect", "幂等性：重复消息不改变状态")
+            .so_far("No duplicate has had an effect so far", "目前重复消息没有改变状态")
+            .broken("A duplicate changed a replica's state", "重复消息改变了状态")
+            .held("No duplicate had any effect", "重复消息没有改变状态")
             .source("Shapiro 2011: a merge is a least upper bound, so commutative, associative and idempotent");
 
     pub const NOTHING_LOST: Claim = always("nothing-lost", "No lost updates", "不丢失更新")
@@ -40,26 +40,26 @@ pub mod claim {
 
     pub const ADD_WINS: Claim =
         always("add-wins", "An add wins over a concurrent remove", "添加与删除并发时，添加优先")
-            .so_far("No add has lost to a concurrent remove", "目前添加没有输给并发的删除")
-            .broken("An add has lost to a concurrent remove", "添加输给了并发的删除")
-            .held("No add has lost to a concurrent remove", "添加没有输给并发的删除")
+            .so_far("No concurrent remove has overridden an add", "目前没有添加被并发删除覆盖")
+            .broken("A concurrent remove overrode an add", "添加被并发删除覆盖")
+            .held("No concurrent remove overrode an add", "没有添加被并发删除覆盖")
             .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
 
     pub const STAYS_REMOVED: Claim =
-        always("stays-removed", "Removed items stay removed until re-added", "删掉的条目，不重新添加就不会出现")
-            .so_far("No remove was undone so far", "目前没有删除失效")
+        always("stays-removed", "Removed items stay removed until re-added", "已删除的条目不会复活，除非重新添加")
+            .so_far("No removed item has reappeared", "目前没有条目复活")
             .broken("A removed item reappeared", "已删除的条目复活了")
-            .held("No remove was undone", "没有删除失效")
+            .held("No removed item reappeared", "已删除的条目均未复活")
             .source("Bieniusa 2012: an element is in the set only by an add that no remove has observed");
 
     pub const EXACT: Claim = always("exact", "Each update is counted exactly once", "收到的每次更新恰好计数一次")
         .so_far("Every count is exact", "目前各副本的计数都准确")
-        .broken("A count is wrong", "计数错了")
-        .held("Every count is exact", "各副本都算对了收到的更新")
+        .broken("A count is wrong", "计数错误")
+        .held("Every count is exact", "各副本的计数均准确")
         .source("Shapiro 2011: a counter's value is its increments less its decrements");
 
     pub const NOT_OVERSOLD: Claim = always("not-oversold", "No overselling", "不超卖")
-        .so_far("Nothing is oversold so far", "目前没有超卖")
+        .so_far("No overselling so far", "目前没有超卖")
         .broken("The stock was oversold", "库存超卖了")
         .held("Nothing was oversold", "没有超卖")
         .source("Balegas 2015: a bound holds if each replica spends only the rights that it has");
@@ -118,7 +118,7 @@ fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Made { dot, update, .. } = history.lost(value).next()?;
     let (author, Text { en, zh }) = (display_name(value.object(), dot.replica), update.text());
     Some(say!(
-        "{author} saved {en}, but {here} dropped it although no user undid it",
+        "{author} saved {en}, but {here} discarded it although no user reverted it",
         "{author:#}保存的{zh}没有被用户撤销，却被{here:#}丢弃了"
     ))
 }
@@ -134,7 +134,7 @@ fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
 fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
-        "{here} lists {en}, although it has received a remove for every add of it",
+        "{here} still has {en}, although it has received a remove for every add",
         "{zh}的每次添加都已被删除，{here:#}也收到了这些删除，清单上却还有{zh}"
     ))
 }
@@ -161,7 +161,7 @@ fn not_oversold(all: &mut History, view: &View) -> Judgement {
     let here = name(view, view.step.node);
     match all.counted(Object::Stock) {
         Value::Stock(..0) => Judgement::Broken(say!(
-            "{here} confirmed a sale after the whole stock was sold",
+            "{here} confirmed a sale after the stock had sold out",
             "库存已经卖完，{here:#}又确认卖出了一件"
         )),
         _ => Judgement::Unchanged,
@@ -220,6 +220,6 @@ fn arrives((all, outstanding): &mut (History, Outstanding<(NodeId, Made)>), view
     });
     outstanding.judge(missing, |(node, made)| {
         let (here, author, Text { en, zh }) = (name(view, node), name(view, made.dot.replica), made.update.text());
-        say!("{here} lacks {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
+        say!("{here} is missing {en}, which {author} saved", "{here:#}缺少{author:#}保存的{zh}")
     })
 }

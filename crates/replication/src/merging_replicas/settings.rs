@@ -14,7 +14,7 @@ settings! {
     pub struct Settings {
         plan: Plan = choice("users")
             .named("Workload", "用户行为")
-            .help("The shared data, and each user's updates to their local replica.", "用户共享什么数据，各自在自己的副本上做什么。"),
+            .help("The shared data, and each user's updates to their local replica.", "共享的数据，以及各用户对本地副本的更新。"),
         merge: Merge = choice("merge")
             .named("Merge rule", "合并规则")
             .help(
@@ -30,7 +30,7 @@ settings! {
             .named("Replication", "同步方式")
             .help(
                 "States are resent until acknowledged. An operation is sent once.",
-                "状态会一直重发，直到对方确认。操作只发一遍。",
+                "状态会持续重发，直到对方确认。操作只发送一次。",
             ),
         interval: Span = time("interval", Span::millis(20)..=Span::seconds(60), Span::millis(100))
             .named("Sync interval", "同步间隔")
@@ -69,7 +69,7 @@ pub enum Spread {
     #[word("gossip", "把状态随机发给一个副本")]
     Gossip,
     /// operation-based
-    #[word("operations", "每个操作发一遍")]
+    #[word("operations", "每个操作发送一次")]
     Operations,
 }
 
@@ -105,21 +105,21 @@ impl Settings {
         let object = self.object();
         let counts = matches!(object, Object::Likes | Object::Stock) && self.merge != Merge::LastWrite;
         let (en, zh) = if self.merge == Merge::TwoPhase && object != Object::List {
-            ("merge=two-phase needs users who share a list", "merge=two-phase 只适用于清单")
+            ("merge=two-phase requires a list workload", "merge=two-phase 只适用于清单")
         } else if self.merge == Merge::Shares && object != Object::Stock {
-            ("merge=shares needs users=sell", "merge=shares 需要 users=sell")
+            ("merge=shares requires users=sell", "merge=shares 需要 users=sell")
         } else if self.spread == Spread::Operations && !counts {
             (
-                "send=operations needs likes or stock, without merge=last-write",
+                "send=operations requires likes or stock, and excludes merge=last-write",
                 "send=operations 只适用于点赞或库存，且不能用 merge=last-write",
             )
         } else if self.mistake == Mistake::SumOnMerge && (!counts || self.spread == Spread::Operations) {
             (
-                "mistake=sum-on-merge needs likes or stock, sent as states, without merge=last-write",
+                "mistake=sum-on-merge requires state-based likes or stock, and excludes merge=last-write",
                 "mistake=sum-on-merge 只适用于按状态同步的点赞或库存，且不能用 merge=last-write",
             )
         } else if self.mistake == Mistake::Union && (object, self.merge) != (Object::List, Merge::KeepAll) {
-            ("mistake=union needs a list, and merge=keep-all", "mistake=union 只适用于清单，且需要 merge=keep-all")
+            ("mistake=union requires a list and merge=keep-all", "mistake=union 只适用于清单，且需要 merge=keep-all")
         } else {
             return None;
         };

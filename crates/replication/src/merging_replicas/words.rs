@@ -24,12 +24,9 @@ pub const MODELLED: &[Text] = &[
         "Registers: last write wins (LWW) by local clock, or multi-value.",
         "寄存器：按本地时钟的 LWW 寄存器，或多值寄存器。",
     ),
+    Text::new("A state is persisted before it is acknowledged or sent.", "状态先落盘，再提示“已保存”并发给其他副本。"),
     Text::new(
-        "A state is persisted before it is acknowledged or sent.",
-        "状态先落盘，然后才提示“已保存”，才发给其他副本。",
-    ),
-    Text::new(
-        "Properties are checked against each replica's causal history, which no merge reads.",
+        "Properties are checked against each replica's causal history, which merges never use.",
         "模拟器另外记录每个副本的因果历史，用于检查性质，合并不会读取它。",
     ),
 ];
@@ -64,21 +61,21 @@ macro_rules! interventions {
 
 interventions! {
     "add-milk" at Object::List: ("Add milk", "添加牛奶"),
-        ("The user puts milk on the list.", "用户把牛奶加入清单。");
+        ("The user adds milk to the list.", "用户把牛奶加入清单。");
     "remove-milk" at Object::List: ("Remove milk", "删除牛奶"),
-        ("The user removes milk, if this replica lists it.", "如果本副本的清单上有牛奶，用户就删掉它。");
+        ("The user removes milk, if it is on this replica's list.", "如果本副本的清单上有牛奶，用户就删掉它。");
     "add-eggs" at Object::List: ("Add eggs", "添加鸡蛋"),
-        ("The user puts eggs on the list.", "用户把鸡蛋加入清单。");
+        ("The user adds eggs to the list.", "用户把鸡蛋加入清单。");
     "remove-eggs" at Object::List: ("Remove eggs", "删除鸡蛋"),
-        ("The user removes eggs, if this replica lists them.", "如果本副本的清单上有鸡蛋，用户就删掉它。");
+        ("The user removes eggs, if they are on this replica's list.", "如果本副本的清单上有鸡蛋，用户就删掉它。");
     "like" at Object::Likes: ("Like", "点赞"),
         ("The user adds one like.", "用户点一个赞。");
     "sell" at Object::Stock: ("Sell one", "卖出一件"),
         ("The user sells one item, if this replica allows it.", "如果本副本允许，用户就卖出一件。");
     "restock" at Object::Stock: ("Restock one", "补货一件"),
-        ("This replica adds one unit of stock.", "本副本补进一件货。");
+        ("This replica adds one unit of stock.", "本副本的库存加一。");
     "rename" at Object::Name: ("Rename", "修改备注"),
-        ("The user renames the contact, overwriting every name this replica shows.", "用户改写备注，取代本副本显示的所有名字。");
+        ("The user renames the contact, overwriting every name this replica shows.", "用户修改备注，覆盖本副本显示的所有名字。");
     "reinstall" at Object::List, Object::Likes, Object::Stock, Object::Name: ("Reinstall the app", "重装应用"),
         ("The replica loses its memory and disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，从空白状态继续运行。");
 }

@@ -94,13 +94,13 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
     if moment.fired::<Timer>().is_some() {
         return match (after.settings.mistake, read_result(moment)) {
             (Mistake::Reachable, _) => Some(say!(
-                "{here} has no quorum, and wrongly proceeds with the replicas it can reach",
-                "{here:#}凑不够法定人数，却只按可达的副本继续"
+                "{here} has no quorum, but incorrectly proceeds with the reachable replicas",
+                "{here:#}未达到法定人数，却仅凭可达的副本继续执行"
             )),
             (_, value) => value.map(|value| {
                 say!(
                     "{here} has no quorum, and falls back to its cached value, {value}",
-                    "{here:#}凑不够法定人数，降级返回缓存值 {value}"
+                    "{here:#}未达到法定人数，降级返回缓存值 {value}"
                 )
             }),
         };
@@ -111,8 +111,8 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
         (Message::Client(_), ..) if moment.sends("ask") => {
             let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
             say!(
-                "{here} queries the other replicas. It needs {needed} of {all}, counting itself",
-                "{here:#}查询其他副本的版本：算上自己，需要 {all} 个中的 {needed} 个"
+                "{here} queries the other replicas. It needs {needed} of {all}, including itself",
+                "{here:#}查询其他副本的版本：需要 {all} 个中的 {needed} 个响应（含自身）"
             )
         }
         (Message::Ask { .. }, ..) => {
@@ -140,26 +140,26 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
                 (Some((_, Phase::Asking { .. })), ..) => {
                     say!(
                         "{here} receives {sender}'s version, but has no quorum yet",
-                        "{here:#}收到{sender:#}的版本，还没凑够法定人数"
+                        "{here:#}收到{sender:#}的版本，尚未达到法定人数"
                     )
                 }
                 (_, Some(value), _) => {
                     say!(
                         "{here} has a quorum, and assigns x = {value} a higher version",
-                        "{here:#}凑够法定人数，为 x = {value} 分配更大的版本号"
+                        "{here:#}达到法定人数，为 x = {value} 分配更大的版本号"
                     )
                 }
                 (Some((_, Phase::Storing { version: Version { value, .. }, .. })), ..) => {
                     say!(
                         "The latest value, {value}, may not be on a quorum yet, so {here} writes it back first",
-                        "最新值 {value} 的副本数可能还不够，{here:#}先回写"
+                        "最新值 {value} 可能尚未写入足够多的副本，{here:#}先回写"
                     )
                 }
                 (None, _, value) => {
                     let value = value?;
                     say!(
                         "{here} has a quorum, and returns its latest value, {value}",
-                        "{here:#}凑够法定人数，返回其中的最新值 {value}"
+                        "{here:#}达到法定人数，返回其中的最新值 {value}"
                     )
                 }
             }
@@ -169,7 +169,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             match now {
                 Some(_) => say!(
                     "{sender} acknowledges x = {value}, but {here} has no quorum yet",
-                    "{sender:#}已确认 x = {value}，{here:#}还没凑够法定人数"
+                    "{sender:#}已确认 x = {value}，{here:#}尚未达到法定人数"
                 ),
                 None => {
                     say!(
@@ -200,8 +200,8 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
     match moment.fired() {
         Some(Timer::Suspect) => {
             return Some(say!(
-                "{here} can't reach the leader and sees the lease as expired, so it starts an election",
-                "{here:#}联系不上 Leader，按本地时钟租约已到期，于是发起选举"
+                "{here} can't reach the leader and considers the lease expired, so it starts an election",
+                "{here:#}无法连接 Leader，且按本地时钟租约已到期，于是发起选举"
             ));
         }
         Some(_) => return before.deferred_vote.map(|_| votes()),
@@ -225,7 +225,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
         Message::Replicate { .. } => {
             say!(
                 "{here} accepts, and promises not to vote during {sender}'s lease",
-                "{here:#}接受，并承诺在{sender:#}的租约期内不投票"
+                "{here:#}接受请求，并承诺在{sender:#}的租约期内不投票"
             )
         }
         Message::Accepted { .. } if lease(before) != lease(after) => {
@@ -246,7 +246,10 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
             )
         }
         Message::Vote { .. } | Message::Accepted { .. } => {
-            say!("{here} receives {sender}'s response, which changes nothing", "{here:#}收到{sender:#}的响应，状态不变")
+            say!(
+                "{here} receives {sender}'s response; its state is unchanged",
+                "{here:#}收到{sender:#}的响应，状态不变"
+            )
         }
         Message::Client(_) | Message::Forward { .. } if leads(after) => match read_result(moment) {
             Some(value) if moment.view().now(moment.step().node) < lease(after)?.0 => {
@@ -316,7 +319,7 @@ fn merge_event(moment: &Moment, here: &Text, sender: &Text, content: &Content) -
             "{received} 的时间戳更大，{here:#}用它覆盖 {had}"
         ),
         () if after == before => {
-            say!("{here} already has everything that {sender} sent", "{sender:#}发来的数据，{here:#}都已经有了")
+            say!("{here} already has everything that {sender} sent", "{here:#}已有{sender:#}发来的全部数据")
         }
         () if has != received => {
             say!(

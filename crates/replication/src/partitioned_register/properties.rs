@@ -10,7 +10,7 @@ use faultline_components::register::properties::{available, linearizable};
 use faultline_protocol::prelude::*;
 
 pub const CONVERGED: Claim =
-    eventually("converged", "Convergence: live replicas end up with the same value", "最终一致性：存活的副本最终收敛")
+    eventually("converged", "Convergence: live replicas eventually agree", "最终一致性：存活的副本最终收敛")
         .so_far("Replicas have not converged yet", "副本尚未收敛")
         .broken("Replicas did not converge", "副本没有收敛")
         .held("Replicas have converged", "副本已收敛")
@@ -18,7 +18,7 @@ pub const CONVERGED: Claim =
 pub const NOTHING_LOST: Claim = eventually("nothing-lost", "No acknowledged write is lost", "已确认的写入不会丢失")
     .so_far("An acknowledged write is missing", "有已确认的写入缺失")
     .broken("An acknowledged write was lost", "已确认的写入丢失了")
-    .held("No acknowledged write was lost", "已确认的写入都没丢")
+    .held("No acknowledged write was lost", "已确认的写入均未丢失")
     .source("a value may be overwritten only by a write that saw it or overlapped it in time");
 
 pub static PROPERTIES: &[Property] = &[
@@ -84,7 +84,7 @@ fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &V
     outstanding.judge(lost.first().copied(), |value| {
         say!(
             "The write of {value} was acknowledged, then overwritten by a write that had not seen it",
-            "写入 {value} 已确认，却被另一次没见过它的写入覆盖"
+            "写入 {value} 已确认，却被另一次未观察到它的写入覆盖"
         )
     })
 }

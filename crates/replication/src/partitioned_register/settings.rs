@@ -21,7 +21,7 @@ settings! {
         lease: Span = time("lease", Span::millis(1)..=Span::seconds(60), Span::seconds(1))
             .named("Lease duration", "租约时长")
             .help(
-                "How long a follower withholds its vote. The leader relies on 90% of it, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
+                "How long a follower withholds its vote. The leader uses only 90% of it, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
             ),
         clients: Clients = choice("clients")
             .named("Workload", "客户端负载")
@@ -29,14 +29,14 @@ settings! {
         requests: u32 = number("requests", 1..=400, 40)
             .named("Requests", "请求数")
             .help(
-                "For the random load: requests per client, 15 ms apart. One is skipped if the previous one is pending.", "随机读写时每个客户端的请求数，间隔 15 ms；上一个请求未返回则跳过。",
+                "For the random load: requests per client, 15 ms apart. A request is skipped if the previous one is pending.", "随机读写时每个客户端的请求数，间隔 15 ms；上一个请求未返回则跳过。",
             ),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Client timeout", "客户端超时")
             .help("How long a client waits for a response.", "客户端等待响应的时长。"),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY.help(
-            "One-way latency between servers. From a client to its server it is 1/20 of that.", "服务器之间的单程延迟。客户端到就近服务器的延迟是它的 1/20。",
+            "One-way latency between servers. Client-to-server latency is 1/20 of this.", "服务器之间的单程延迟。客户端到就近服务器的延迟是它的 1/20。",
         ),
         fsync: Span = FSYNC,
         mistake: Mistake = mistakes(),
@@ -72,7 +72,7 @@ pub enum Strategy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Quorums {
     /// majority reads and writes
-    #[word("majority", "读写都过多数派")]
+    #[word("majority", "读写都需多数派")]
     Majority,
     /// write all, read one
     #[word("write-all", "写全部，读一个")]
@@ -91,7 +91,7 @@ pub enum Clients {
     #[word("write-at-once", "两边并发写")]
     WriteAtOnce,
     /// two reads during a write
-    #[word("read-meanwhile", "写入期间先后读两台")]
+    #[word("read-meanwhile", "写入期间先后读两台服务器")]
     ReadMeanwhile,
     /// a write, then two reads
     #[word("read-later", "写入后再读两次")]
@@ -119,7 +119,7 @@ pub enum Mistake {
     #[mistake("early-answer", "刷盘前就返回 ACK", LINEARIZABLE)]
     EarlyAnswer,
     /// reads fall back to a cache
-    #[mistake("cache", "凑不够多数派就读缓存", LINEARIZABLE)]
+    #[mistake("cache", "达不到多数派时读缓存", LINEARIZABLE)]
     Cache,
     /// the leader reads without a lease
     #[mistake("no-lease", "Leader 读时不检查租约", LINEARIZABLE)]
@@ -175,16 +175,16 @@ impl Settings {
         let has_quorums = matches!(self.way, Strategy::Majority | Strategy::WriteBack);
         match self.mistake {
             Mistake::NoLease if self.way != Strategy::Lease => {
-                Some(Text::new("mistake=no-lease needs way=lease", "mistake=no-lease 需要 way=lease"))
+                Some(Text::new("mistake=no-lease requires way=lease", "mistake=no-lease 需要 way=lease"))
             }
             Mistake::NoWriter | Mistake::Reachable | Mistake::EarlyAnswer | Mistake::Cache if !has_quorums => {
                 Some(Text::new(
-                    "this mistake needs way=write-back or way=majority",
+                    "this mistake requires way=write-back or way=majority",
                     "这个错误需要 way=write-back 或 way=majority",
                 ))
             }
             _ => (self.quorums != Quorums::Majority && !has_quorums).then_some(Text::new(
-                "other quorums need way=write-back or way=majority",
+                "other quorum sizes require way=write-back or way=majority",
                 "改法定人数需要 way=write-back 或 way=majority",
             )),
         }

@@ -7,14 +7,13 @@ use faultline_components::register::{self, Verb};
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "The CAP theorem on one replicated value. During a partition, a server either waits for a quorum and is \
-         unavailable (CP), or responds locally and may be stale (AP). Seven strategies face the same partition.",
+    "The CAP theorem on one replicated value. During a partition, a server either waits for a quorum and is unavailable (CP), or responds locally and may return stale data (AP). Compare seven strategies under the same partition.",
     "用一个多副本的值演示 CAP 定理。网络分区时，服务器要么等待多数派，牺牲可用性（CP）；要么直接响应，牺牲一致性（AP）。同一次分区，对比七种策略。",
 );
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "A read/write register, with two clients, each next to its own server.",
+        "A read/write register and two clients, each connected to its nearest server.",
         "一个可读写的寄存器；两个客户端各连一台就近的服务器。",
     ),
     Text::new(
@@ -34,7 +33,7 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Compare-and-set, increments and transactions: they need consensus, not just write-back.",
-        "CAS、自增和事务：它们只靠回写不够，需要共识算法。",
+        "CAS、自增和事务：仅靠回写无法实现，需要共识算法。",
     ),
     Text::new(
         "Retries: a dropped request is not resent, and a client never switches servers.",

@@ -72,7 +72,7 @@ pub enum Timer {
     #[word("silence" = "replica timeout", "副本超时", "协调节点不再等没有响应的节点。")]
     Silence { ticket: Ticket },
     /// The next attempt to replay a hint is due.
-    #[word("hand-off" = "handoff", "补发定时", "该尝试补发 hint 了。")]
+    #[word("hand-off" = "handoff", "定时补发", "该尝试补发 hint 了。")]
     HandOff { number: u32, replica: NodeId },
     /// A tombstone's grace period ends.
     #[word("purge", "墓碑到期", "墓碑的保留期已满。")]

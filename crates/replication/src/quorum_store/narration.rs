@@ -75,7 +75,7 @@ impl Scene<'_> {
                 Some(Stage::Comparing) if self.misses_difference(*ticket, versions) => {
                     let contents = versions.told();
                     say!(
-                        "{from} has {contents} with the same timestamp, so {me} misses the difference",
+                        "{from} has {contents} with the same timestamp, so {me} doesn't detect the mismatch",
                         "{from:#}上是{contents:#}，值不同但时间戳相同，{me:#}误以为副本一致"
                     )
                 }
@@ -83,7 +83,9 @@ impl Scene<'_> {
                     let contents = versions.told();
                     say!("{me} reads {contents} from {from}", "{me:#}从{from:#}读到{contents:#}")
                 }
-                _ => say!("The response from {from} is too late to count", "{from:#}的响应来晚了，不再计入"),
+                _ => {
+                    say!("The response from {from} arrives too late and is ignored", "{from:#}的响应到达过晚，不再计入")
+                }
             },
             Message::Taken { .. } if self.moment.writes("hint-removed") => {
                 say!("{from} acknowledges the hint, and {me} deletes it", "{from:#}已确认 hint，{me:#}将其删除")
@@ -107,7 +109,7 @@ impl Scene<'_> {
     fn coordinates(&self, verb: Verb) -> Text {
         let (me, settings) = (self.me, self.after.settings());
         let Some(ticket) = self.after.opened_since(self.before) else {
-            return say!("{me} ignores a duplicate or outdated request", "{me:#}忽略重复或过期的请求");
+            return say!("{me} ignores a duplicate or stale request", "{me:#}忽略重复或过期的请求");
         };
         let Some(write) = self.after.write(ticket).filter(|_| verb != Verb::Read) else {
             let r = settings.r;
@@ -122,7 +124,7 @@ impl Scene<'_> {
         let (needed, to) = (write.needed, self.moment.names(write.missing.iter().map(|(replica, _)| replica)));
         let made = match (write.versions.stamp().map(clock_reading), verb) {
             (Some(stamp), Verb::Write(value)) => {
-                say!("{me} gives {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
+                say!("{me} assigns {value} the timestamp {stamp}", "{me:#}给 {value} 打上时间戳 {stamp}")
             }
             (Some(stamp), _) => {
                 say!("{me} creates a tombstone with timestamp {stamp}", "{me:#}生成墓碑，时间戳 {stamp}")
@@ -132,7 +134,7 @@ impl Scene<'_> {
                 say!("{me} creates a version with version vector {vector}", "{me:#}生成新版本，版本向量为 {vector}")
             }
         };
-        say!("{made}. It goes to {to}, and {needed} must acknowledge", "{made:#}，写往{to:#}，需要 {needed} 个确认")
+        say!("{made}. It is sent to {to}, and {needed} must acknowledge", "{made:#}，写往{to:#}，需要 {needed} 个确认")
     }
 
     fn merges(&self, from: &Text, sent: &Versions) -> Text {
@@ -203,15 +205,18 @@ impl Scene<'_> {
         let Some(write) = self.before.write(ticket) else {
             return match self.after.read(ticket) {
                 Some(_) => {
-                    say!("{me} has too few responses and tries fallback nodes", "{me:#}收到的响应不够，改读备用节点")
+                    say!(
+                        "{me} has too few responses and tries fallback nodes",
+                        "{me:#}收到的响应不足，转而读取备用节点"
+                    )
                 }
                 None => say!("{me} stops waiting for the other replicas", "{me:#}不再等其余的副本"),
             };
         };
         let unresponsive = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
         let then = match (self.after.write(ticket), self.moment.writes("hinted")) {
-            (Some(_), true) => Text::new("tries fallback nodes, itself included", "改写备用节点，包括自己"),
-            (Some(_), false) => Text::new("tries fallback nodes", "改写备用节点"),
+            (Some(_), true) => Text::new("tries fallback nodes, including itself", "转而写入备用节点（含自身）"),
+            (Some(_), false) => Text::new("tries fallback nodes", "转而写入备用节点"),
             (None, true) => Text::new("stores the write as a hint", "把这次写入存成 hint"),
             (None, false) => Text::new("stores no hint", "不存 hint"),
         };
@@ -235,19 +240,20 @@ impl Scene<'_> {
         self.moment.sent::<Message>().find_map(|(client, message)| {
             let client = self.moment.display_name(client);
             match message {
-                Message::Client(ClientMessage::Done { .. }) => Some(say!(
-                    "The quorum is reached, so {me} acknowledges the write",
-                    "确认数已够，{me:#}返回写入成功"
-                )),
-                Message::Client(ClientMessage::Value { values, .. }) if self.hides_siblings(values) => {
-                    Some(say!("{me} gives {client} only the first sibling", "{me:#}只把第一个并发版本交给{client:#}"))
+                Message::Client(ClientMessage::Done { .. }) => {
+                    Some(say!("Quorum is reached, so {me} acknowledges the write", "已达到 Quorum，{me:#}返回写入成功"))
                 }
+                Message::Client(ClientMessage::Value { values, .. }) if self.hides_siblings(values) => Some(say!(
+                    "{me} returns only the first sibling to {client}",
+                    "{me:#}只向{client:#}返回第一个并发版本"
+                )),
                 Message::Client(ClientMessage::Value { .. }) => {
                     Some(say!("{me} responds to {client}", "{me:#}随即响应{client:#}"))
                 }
-                Message::Client(_) => {
-                    Some(say!("The quorum is not reached, so {client} gets an error", "响应数不够，向{client:#}报错"))
-                }
+                Message::Client(_) => Some(say!(
+                    "Quorum is not reached, so {client} gets an error",
+                    "未达到 Quorum，向{client:#}返回错误"
+                )),
                 _ => None,
             }
         })
@@ -267,7 +273,7 @@ impl Scene<'_> {
             .receivers("repair")
             .map(|to| say!("{me} sends the merged version to {to}", "{me:#}把合并结果写回{to:#}"));
         let own = (is_reading && self.moment.writes("stored"))
-            .then(|| say!("{me} repairs its local data", "{me:#}修复自己的数据"));
+            .then(|| say!("{me} repairs its local data", "{me:#}修复本地数据"));
         sentences([own, others])
     }
 }

@@ -13,19 +13,19 @@ pub const JOINED: Span = Span::millis(15);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Clients {
     /// one writes, and reads at the last replica
-    #[word("write-read", "先写入，再到最后一个副本读")]
+    #[word("write-read", "先写入，再读最后一个副本")]
     WriteRead,
     /// one writes, another reads twice
-    #[word("two-reads", "一个写，另一个连读两次")]
+    #[word("two-reads", "一个客户端写，另一个连读两次")]
     TwoReads,
     /// one writes twice, and reads
     #[word("two-writes", "连写两次，再读")]
     TwoWrites,
     /// two write, and read a second later
-    #[word("two-writers", "两个各写一次，一秒后再读")]
+    #[word("two-writers", "两个客户端各写一次，一秒后再读")]
     TwoWriters,
     /// two read, change and write one value
-    #[word("cart", "两个同时读、改、写")]
+    #[word("cart", "两个客户端并发读、改、写")]
     Cart,
     /// one writes, deletes, and reads
     #[word("delete", "写入、删除，再读")]
@@ -37,7 +37,7 @@ pub enum Clients {
     #[word("staleness", "反复先写后读")]
     Staleness,
     /// two read and write at random
-    #[word("load", "两个随机读写")]
+    #[word("load", "两个客户端随机读写")]
     Load,
 }
 

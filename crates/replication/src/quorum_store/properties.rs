@@ -14,30 +14,29 @@ use faultline_sim::sorted::SortedSet;
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const FRESH: Claim =
-        always("fresh", "No stale reads after an acknowledged write", "读到的值不比已确认的写入旧")
-            .so_far("No stale read so far", "目前没有读到旧值")
-            .broken("A read missed an acknowledged write", "写入已确认，却读到旧值")
-            .held("No read was stale", "没有读到旧值")
-            .source("DeCandia 2007, §4.5: with R + W > N, read and write quorums overlap");
+    pub const FRESH: Claim = always("fresh", "No stale reads after an acknowledged write", "写入确认后不会读到旧值")
+        .so_far("No stale read so far", "目前没有读到旧值")
+        .broken("A read missed an acknowledged write", "写入已确认，却读到旧值")
+        .held("No read was stale", "没有读到旧值")
+        .source("DeCandia 2007, §4.5: with R + W > N, read and write quorums overlap");
     pub const KEPT: Claim = always("kept", "Durability: no acknowledged write is lost", "持久性：已确认的写入不丢失")
-        .so_far("No acknowledged write is lost so far", "目前没有丢失已确认的写入")
-        .broken("An acknowledged write is lost", "已确认的写入丢了")
-        .held("No acknowledged write was lost", "已确认的写入都没丢")
+        .so_far("No acknowledged write lost so far", "目前没有丢失已确认的写入")
+        .broken("An acknowledged write is lost", "已确认的写入丢失")
+        .held("No acknowledged write was lost", "已确认的写入均未丢失")
         .source("DeCandia 2007, §4.4: what is put into a cart is never forgotten");
-    pub const STAYS_DELETED: Claim = always("stays-deleted", "Deleted data stays deleted", "删掉的数据不会复活")
+    pub const STAYS_DELETED: Claim = always("stays-deleted", "Deleted data stays deleted", "已删除的数据不会复活")
         .so_far("No data resurrected so far", "目前没有数据复活")
-        .broken("Deleted data was resurrected", "删掉的数据复活了")
-        .held("No data was resurrected", "删掉的数据没有复活")
+        .broken("Deleted data was resurrected", "已删除的数据复活了")
+        .held("No data was resurrected", "已删除的数据没有复活")
         .source("Cassandra repair: promised if it runs within gc_grace_seconds");
     pub const CONVERGED: Claim = eventually("converged", "Replicas eventually converge", "各副本最终一致")
-        .so_far("The replicas differ for now", "各副本暂时不一致")
+        .so_far("The replicas have not converged yet", "各副本暂时不一致")
         .broken("The replicas still differ", "各副本仍然不一致")
         .held("The replicas have converged", "各副本一致")
         .source("Vogels 2009: once updates stop, all reads come to return the last value");
     pub const NO_HINTS: Claim = eventually("no-hints-left", "All hints are eventually cleared", "hint 最终全部清空")
-        .so_far("A hint is pending", "还有 hint 等着补发")
-        .broken("A hint is still pending", "仍有 hint 没补发")
+        .so_far("A hint is pending", "还有 hint 待补发")
+        .broken("A hint is still pending", "仍有 hint 未补发")
         .held("No hint is pending", "没有待补发的 hint")
         .source("Cassandra hints: replayed when the replica is back, or dropped on expiry");
 }
@@ -78,7 +77,7 @@ fn fresh(freshness: &mut Freshness, view: &View) -> Judgement {
     };
     let found = listed(&found);
     Judgement::Broken(say!(
-        "A read returned {found}, although the write of {missed} was acknowledged before it began",
+        "A read returned {found}, although the write of {missed} was acknowledged before the read began",
         "写入 {missed} 在读请求发出前就已确认，读到的却是 {}",
         found.zh
     ))
@@ -91,7 +90,7 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> Judgement {
     }
     losses.lost(clients_overwrite).first().map_or(Judgement::Unchanged, |value| {
         Judgement::Broken(say!(
-            "The write of {value} was acknowledged, but no disk has it or any write that saw it",
+            "The write of {value} was acknowledged, but neither it nor a causally later write is on any disk",
             "写入 {value} 已确认，但它和基于它的后续写入都不在任何磁盘上"
         ))
     })
@@ -106,7 +105,7 @@ fn stays_deleted(has_deleted: &mut SortedSet<NodeId>, view: &View) -> Judgement 
     match versions.values().first().filter(|_| has_deleted.contains(&view.step.node)) {
         Some(value) => Judgement::Broken(say!(
             "A replica that had deleted {value} stores it again",
-            "已经删掉 {value} 的副本，又把它存了回来"
+            "副本删除 {value} 后，又重新写入了该值"
         )),
         None => Judgement::Unchanged,
     }
@@ -130,6 +129,6 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
 fn no_hints(outstanding: &mut Outstanding<()>, view: &View) -> Judgement {
     let has_hints = view.nodes().filter_map(|node| disk(view, node)).any(|disk| !disk.hints.is_empty());
     outstanding.judge(has_hints.then_some(()), |()| {
-        Text::new("A node still has a hint for a replica that missed a write", "有节点还替错过写入的副本存着 hint")
+        Text::new("A node still has a hint for a replica that missed a write", "有副本错过了写入，对应的 hint 仍未补发")
     })
 }

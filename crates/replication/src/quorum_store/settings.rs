@@ -34,16 +34,16 @@ settings! {
             .named("Workload", "客户端行为")
             .help("The requests that the clients send.", "客户端发出哪些请求。"),
         wait: Span = time("wait", Span::ZERO..=MINUTES_10, Span::millis(10))
-            .named("Wait (t)", "间隔 t")
+            .named("Delay (t)", "间隔 t")
             .help(
-                "The time between a script's steps, such as from a write's acknowledgement to the read.",
+                "The time between client steps, such as from a write's acknowledgement to the next read.",
                 "客户端前后两步的间隔，比如写入确认后隔多久再读。",
             ),
         requests: u32 = number("requests", 1..=10_000, 40)
             .named("Requests", "请求数")
             .help(
-                "For repeating workloads: write-read pairs, or 15 ms intervals.",
-                "反复请求时：先写后读的轮数，或随机读写的时间片数（每片 15 ms）。",
+                "For repeating workloads: the number of write-read pairs or 15 ms intervals.",
+                "用于循环负载：先写后读的轮数，或随机读写的时间片数（每片 15 ms）。",
             ),
         is_sloppy: bool = either("quorum", const { &[
             word("strict", "strict", "严格"),
@@ -70,7 +70,7 @@ settings! {
         ] })
             .named("Conflict resolution", "冲突处理")
             .help(
-                "Timestamps choose one version. Version vectors keep all concurrent ones.",
+                "Timestamps keep one version. Version vectors keep all concurrent versions.",
                 "按时间戳只留一个，或按版本向量保留所有并发版本。",
             )
             .source(
@@ -101,10 +101,10 @@ settings! {
         repair_every: Span = time("repair-every", Span::ZERO..=Span::days(10), Span::ZERO)
             .named("Repair interval", "反熵修复周期")
             .help(
-                "Replica 1 runs anti-entropy repair, three times. 0 means manual only.",
+                "Replica 1 runs three anti-entropy repairs at this interval. 0 means manual only.",
                 "副本 1 定期比对所有副本，共三轮。设为 0 则只能手动触发。",
             )
-            .source("Cassandra repair: an operator starts it", "Cassandra repair：需要运维人员发起"),
+            .source("Cassandra repair: started by an operator", "Cassandra repair：需要运维人员发起"),
         not_found_counts: bool = unless("not-found", const { &[
             word("counts", "counts toward R", "计入 R"),
             word("waits", "waits for the others", "继续等其他副本"),
@@ -115,13 +115,13 @@ settings! {
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Request timeout", "请求超时")
             .help(
-                "The client's timeout. A coordinator waits 40% of it for replicas, then as long for fallbacks.",
+                "The client's timeout. A coordinator waits 40% of it for replicas, then another 40% for fallbacks.",
                 "客户端的超时时间。协调节点用其中 40% 等待副本，再用同样长的时间等待备用节点。",
             ),
         delays: Delays = choice("delays")
             .named("Measured delays", "实测延迟")
             .help(
-                "Delays fitted to production, in place of latency and disk time.",
+                "Distributions fitted to production data replace network and disk latency.",
                 "用生产环境拟合出的延迟分布，取代网络延迟和刷盘时间。",
             )
             .cited("Bailis 2012"),
@@ -129,7 +129,7 @@ settings! {
             .named("Cross-DC latency", "跨机房延迟")
             .help(
                 "One-way latency to a second data centre with half of the replicas. 0 means one data centre.",
-                "后一半副本在另一个机房，单程需要这么久。0 表示只有一个机房。",
+                "到第二个机房的单程延迟，一半副本位于该机房。0 表示只有一个机房。",
             ),
         latency_model: LatencyModel = LATENCY_MODEL,
         latency: Span = LATENCY,

@@ -23,9 +23,8 @@ pub const MODELLED: &[Text] = &[
         "hint、读修复、反熵修复和墓碑。小时和天都缩短成了秒。",
     ),
     Text::new(
-        "A write is lost if no disk has it or a causally later write. A greater timestamp alone does not justify \
-         overwriting it.",
-        "一次写入及其因果后继都不在任何磁盘上，才算丢失。仅仅时间戳更大，不算正当的覆盖。",
+        "A write is lost if neither it nor a causally later write is on any disk. A higher timestamp alone does not justify overwriting it.",
+        "一次写入及其因果后继都不在任何磁盘上，才算丢失。仅凭时间戳更大而覆盖，也算丢失。",
     ),
 ];
 
@@ -36,7 +35,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "摘要和 Merkle 树：副本直接返回完整数据。读请求像 Dynamo 那样询问全部 N 个副本，Cassandra 起初只问 R 个。",
     ),
     Text::new(
-        "Failure detection: every request waits for unresponsive replicas again.",
+        "Failure detection: every request waits for unresponsive replicas.",
         "故障检测：每个请求都要重新等待没有响应的副本。",
     ),
     Text::new(
@@ -74,9 +73,9 @@ pub static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: LOSE_DISK,
-        name: Text::new("Lose the disk", "磁盘损坏，换上空盘"),
+        name: Text::new("Wipe the disk", "磁盘损坏，换上空盘"),
         help: Text::new(
-            "Its data and hints are lost. With siblings, this applies only to a node that has coordinated no write.",
+            "The node loses its data and hints. With siblings, this applies only to a node that has not coordinated any write.",
             "本地数据和 hint 全部丢失。保留并发版本时，只对没协调过写入的节点生效。",
         ),
         applies: is_server,

@@ -42,7 +42,7 @@ fn client_card(view: &View, client: Option<&Client>) -> Card {
         let is_charged = times_charged(view, client.customer()) > 0;
         Some(match (client.belief(), client.response) {
             (Belief::Paid, Some(Reply::Paid(receipt))) if receipt.customer != client.customer() => {
-                Text::new("Wrong receipt", "回执发错")
+                Text::new("Wrong receipt", "回执错发")
             }
             (Belief::Paid, Some(Reply::Paid(receipt))) if receipt.amount != client.request.amount => {
                 Text::new("Wrong amount", "金额不符")

@@ -28,7 +28,7 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         ),
         count("requests", "Requests sent", "发出的请求数", requests),
         count("conflicts", "“In progress” responses (409)", "“处理中”（409）的次数", conflicts),
-        count("store-calls", "Round trips to storage", "访问存储的次数", to_store + to_redis),
+        count("store-calls", "Storage round trips", "访问存储的次数", to_store + to_redis),
         count("commits", "Transactions committed", "提交的事务数", commits),
         count("provider-calls", "Calls to the provider", "调用支付渠道的次数", to_provider),
     ]

@@ -57,8 +57,8 @@ fn at_node(moment: &Moment) -> Option<Text> {
             "支付渠道扣款，这一步不在本地事务里",
         )),
         Some(Message::Collect { .. }) => Some(Text::new(
-            "The provider recognises the key and returns the first charge",
-            "支付渠道认出这个键，返回第一次扣款的结果",
+            "The provider recognises the key and returns the original charge",
+            "支付渠道识别出重复的键，返回首次扣款的结果",
         )),
         Some(Message::Redis(Redis::Ask { command, .. })) => in_redis::executes(moment, command, here),
         Some(Message::Redis(Redis::Everything { .. } | Redis::Changed { .. })) => {
@@ -79,7 +79,7 @@ fn charged(moment: &Moment) -> Option<Text> {
         times => {
             say!(
                 "Another {amount} is charged, making {times} charges for one order",
-                "又扣了 {amount}：一笔订单扣款 {times} 次"
+                "再次扣款 {amount}：同一笔订单共扣款 {times} 次"
             )
         }
     })
@@ -89,7 +89,7 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
     let (en, zh) = match (step, commits) {
         (Step::InsertAndCharge, true) => (
             "The key is new, so the record and the charge commit in one transaction",
-            "这是新键：幂等记录和扣款在同一个事务里提交",
+            "键不存在，幂等记录和扣款在同一个事务里提交",
         ),
         (Step::InsertAndCharge, false) => {
             ("The insert hits a duplicate key, so the charge is rolled back", "唯一键冲突，扣款随事务一起回滚")
@@ -105,9 +105,11 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
         (Step::DeleteToken, true) => {
             ("The token is deleted, so later requests will be rejected", "Token 已删除，之后的请求都会被拒绝")
         }
-        (Step::DeleteToken, false) => ("The token has already been deleted", "Token 已经被删掉了"),
+        (Step::DeleteToken, false) => ("The token has already been deleted", "Token 已被删除"),
         (Step::Claim, true) => ("The key is claimed and marked “in progress”", "占位成功，记录状态为“处理中”"),
-        (Step::TakeOver, true) => ("The claim gets a new owner and the next version", "占位换了持有者，版本号加一"),
+        (Step::TakeOver, true) => {
+            ("The claim changes owner and its version is incremented", "占位的持有者变更，版本号加一")
+        }
         (Step::FinishAndCharge, true) => (
             "The version matches, so the response and the charge commit in one transaction",
             "版本号匹配，响应和扣款在同一个事务里提交",
@@ -117,7 +119,7 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
         }
         (Step::Release, true) => ("The claim is released, so a retry can take over", "占位已释放，重试可以接管"),
         (_, false) => {
-            ("The record has changed since it was read, so the write is rejected", "记录已经被改过，这次写入被拒绝")
+            ("The record has changed since it was read, so the write is rejected", "记录在读取后已被修改，写入被拒绝")
         }
         _ => return None,
     };
@@ -140,7 +142,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
     };
     Some(match (received, step) {
         (Message::Request(Request { verb: Verb::Close, .. }), _) => say!(
-            "{here} tries to insert “closed” under the payment's own key",
+            "{here} tries to insert a “closed” record under the payment's key",
             "{here:#}用这笔支付的键插入一条“已关单”记录"
         ),
         (Message::Request(_), Step::Charge) => {
@@ -154,14 +156,14 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
             "{here:#}的补偿任务发现一笔无人处理的支付，重新发起"
         ),
         (Message::Redis(_), Step::CallProvider) => say!(
-            "SET NX succeeds, so {here} calls the provider and passes the idempotency key on",
+            "SET NX succeeds, so {here} calls the provider with the idempotency key",
             "SET NX 成功，{here:#}带着幂等键调用支付渠道"
         ),
         (Message::Redis(Redis::Answer { reply: redis::Reply::Ok, .. }), _) => {
             say!("SET NX succeeds, so {here} charges", "SET NX 成功，{here:#}于是扣款")
         }
         (_, Step::InsertAndCharge) => {
-            say!("{here} sends the insert and the charge as one transaction", "{here:#}把插记录和扣款放进同一个事务")
+            say!("{here} sends the insert and the charge as one transaction", "{here:#}在同一个事务里插入记录并扣款")
         }
         (_, Step::Charge) => say!("{here} charges without checking again", "{here:#}接着扣款，不再做检查"),
         (_, Step::Insert | Step::Record | Step::Finish) => {
@@ -200,7 +202,7 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
         Reply::Mismatch => {
             say!(
                 "The key was used with a different amount, so {here} rejects the request",
-                "这个键对应的是另一个金额，{here:#}拒绝"
+                "该键已用于其他金额，{here:#}拒绝请求"
             )
         }
         Reply::InProgress => {
@@ -233,7 +235,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             ),
             Verb::Close => say!(
                 "The payment may still arrive, so {here} asks to close it",
-                "支付请求可能还在路上，{here:#}于是请求关单"
+                "支付请求可能仍在途中，{here:#}于是请求关单"
             ),
             Verb::Pay if timed_out => {
                 say!(
@@ -256,7 +258,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     let (before, _) = moment.ran::<Client>()?;
     if (before.belief(), client.belief()) == (Belief::Waiting, Belief::Unknown) {
         return Some(say!(
-            "{here} runs out of attempts, and the outcome is unknown",
+            "{here} exhausts its retries, and the outcome is unknown",
             "{here:#}重试次数用尽，支付结果未知"
         ));
     }
@@ -284,7 +286,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
         (Reply::Failed, _) => {
             say!(
                 "{here} receives an error and can't tell whether it was charged",
-                "{here:#}收到错误，但看不出有没有扣款"
+                "{here:#}收到错误，无法判断是否已扣款"
             )
         }
         _ => return None,

@@ -23,26 +23,27 @@ pub mod claim {
             .source("goods ship once a payment is confirmed");
     pub const NOT_LOCKED_OUT: Claim =
         eventually("not-locked-out", "No unpaid order is locked out", "未支付的订单不会一直被拒")
-            .so_far("Rejected, not charged yet", "重试被拒，还没扣款")
-            .broken("An unpaid order was locked out", "没付成，重试却被当成重复")
-            .held("No order was locked out", "没有人被误判为重复提交")
+            .so_far("Rejected, not charged yet", "重试被拒，尚未扣款")
+            .broken("An unpaid order was locked out", "未支付的订单被误判为重复提交")
+            .held("No order was locked out", "没有订单被误判为重复提交")
             .source("a retry must be able to complete a failed attempt");
-    pub const SAME_ANSWER: Claim = always("same-answer", "A retry gets the original receipt", "重试得到同一张回执")
+    pub const SAME_ANSWER: Claim = always("same-answer", "A retry gets the original receipt", "重试返回首次请求的回执")
         .so_far("One result per key so far", "目前同一个键的结果一致")
         .broken("One key got two different results", "同一个键得到两种结果")
         .held("No key got two different results", "同一个键的结果始终一致")
         .source("IETF Idempotency-Key draft: a retry gets the result of the completed operation");
     pub const RIGHT_AMOUNT: Claim =
         always("right-amount", "The confirmed amount matches the request", "确认的金额与请求一致")
-            .so_far("No wrong amount so far", "目前没有金额不符")
+            .so_far("No amount mismatch so far", "目前没有金额不符")
             .broken("The wrong amount was confirmed", "返回成功，金额却不符")
             .held("No wrong amount was confirmed", "没有出现金额不符")
             .source("IETF Idempotency-Key draft: a key with another payload gets 422");
-    pub const OWN_RECEIPT: Claim = always("own-receipt", "Customers get their own receipts", "用户只拿到自己的回执")
-        .so_far("No misdirected receipt so far", "目前没有发错回执")
-        .broken("A customer got another's receipt", "用户拿到了别人的回执")
-        .held("No receipt was misdirected", "没有发错回执")
-        .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
+    pub const OWN_RECEIPT: Claim =
+        always("own-receipt", "Customers receive only their own receipts", "用户只会收到自己的回执")
+            .so_far("No misdirected receipt so far", "目前没有发错回执")
+            .broken("A receipt went to the wrong customer", "用户收到了他人的回执")
+            .held("No receipt was misdirected", "没有发错回执")
+            .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
     pub const UNPAID_IS_TRUE: Claim =
         always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付就不会扣款")
             .so_far("No false “not paid” so far", "目前没有误报未支付")
@@ -89,7 +90,7 @@ fn charged_once(_: &mut (), view: &View) -> Judgement {
     match charges_at(view, view.step.node).find(|charge| !charged.insert(charge.customer)) {
         Some(Receipt { amount, .. }) => Judgement::Broken(say!(
             "an order that is already paid is charged another {amount}",
-            "订单已经付过款，又被扣了 {amount}"
+            "订单已支付，又被扣款 {amount}"
         )),
         None => Judgement::Unchanged,
     }
@@ -112,7 +113,7 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
     outstanding.judge(unpaid, |customer| {
         say!(
-            "customer {customer} is rejected as a duplicate of a request that charged nothing",
+            "customer {customer}'s retry is rejected as a duplicate, but the original request was never charged",
             "用户 {customer} 的重试被拒，而之前的请求并没有扣款"
         )
     })
@@ -135,8 +136,8 @@ fn right_amount(_: &mut (), view: &View) -> Judgement {
     match sent_response(view) {
         Some((Request { amount: requested, .. }, Reply::Paid(Receipt { amount, .. }))) if requested != amount => {
             Judgement::Broken(say!(
-                "a request for {requested} gets “paid” with a receipt for {amount}",
-                "请求支付 {requested}，得到的却是 {amount} 那笔的“支付成功”"
+                "a request for {requested} reports success with a receipt for {amount}",
+                "请求支付 {requested}，返回成功，但回执金额为 {amount}"
             ))
         }
         _ => Judgement::Unchanged,
@@ -147,7 +148,7 @@ fn own_receipt(_: &mut (), view: &View) -> Judgement {
     match sent_response(view) {
         Some((Request { customer: requester, .. }, Reply::Paid(Receipt { customer, .. }))) if requester != customer => {
             Judgement::Broken(say!(
-                "customer {requester} is sent the receipt of customer {customer}",
+                "customer {requester} receives customer {customer}'s receipt",
                 "用户 {customer} 的回执发给了用户 {requester}"
             ))
         }
@@ -159,7 +160,7 @@ fn unpaid_is_uncharged(_: &mut (), view: &View) -> Judgement {
     match shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0) {
         Some(customer) => Judgement::Broken(say!(
             "customer {customer} is shown “not paid” but is charged",
-            "用户 {customer} 看到“未支付”，钱却被扣了"
+            "用户 {customer} 看到“未支付”，实际却已扣款"
         )),
         None => Judgement::Unchanged,
     }

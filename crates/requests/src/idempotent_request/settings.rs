@@ -28,7 +28,7 @@ settings! {
         timeout: Span = time("timeout", Span::millis(200)..=Span::seconds(600), Span::seconds(1))
             .named("Request timeout", "请求超时")
             .help(
-                "How long the client waits for a response. After a 409 or 500, backoff starts at twice this.",
+                "How long the client waits for a response. After a 409 or 500, backoff starts at twice this value.",
                 "客户端等待响应的时长。收到 409 或 500 后指数退避，从两倍时长开始。",
             ),
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(2))
@@ -46,7 +46,7 @@ settings! {
         retention_hours: u32 = number("retention-hours", 1..=168, 24)
             .named("Response TTL, in hours", "响应的 TTL（小时）")
             .help(
-                "With a Redis strategy: how long the stored response is kept. A later retry is a new request.",
+                "With a Redis strategy: how long the stored response is kept. A later retry counts as a new request.",
                 "Redis 方案中，响应保存多久。过期之后的重试会被当成新请求。",
             )
             .source("Stripe keeps keys for at least 24 hours", "Stripe 至少保留 24 小时"),
@@ -72,7 +72,7 @@ settings! {
             word("database", "the strategy's own store", "方案自带的存储"),
             word("redis", "Redis (SET NX)", "Redis（SET NX）"),
         ] })
-            .named("Key store", "幂等键存放在")
+            .named("Key store", "幂等键存储")
             .help(
                 "Moves the key of “insert, then charge” from the database to Redis. The two Redis strategies \
                  always use Redis.",
@@ -126,13 +126,13 @@ pub enum OnTimeout {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Errors {
     /// the retry finishes the work
-    #[word("resumed", "重试接着做完")]
+    #[word("resumed", "重试时继续处理")]
     Resumed,
     /// the retry gets the same error
     #[word("stored", "重试得到同一个错误")]
     Stored,
     /// the retry is a new payment
-    #[word("forgotten", "重试算一笔新支付")]
+    #[word("forgotten", "重试视为新支付")]
     Forgotten,
 }
 
@@ -154,7 +154,7 @@ pub enum Mistake {
     #[mistake("shared-keys", "幂等键不区分用户", claim::OWN_RECEIPT)]
     SharedKeys,
     /// a retry only gets “duplicate”
-    #[mistake("no-reply", "对重试只回“重复提交”", claim::SAME_ANSWER)]
+    #[mistake("no-reply", "重试只返回“重复提交”", claim::SAME_ANSWER)]
     NoReply,
     /// releases a claim without an owner check
     #[mistake("release-any", "释放占位时不校验持有者", claim::ONCE)]

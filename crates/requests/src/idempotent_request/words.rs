@@ -17,7 +17,7 @@ pub const SUMMARY: Text = Text::new(
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "Twelve strategies for deduplicating retries. A fault can follow any statement.",
+        "Twelve strategies for deduplicating retries. A fault can occur after any statement.",
         "十二种识别重试的方案，任意两步之间都可能出故障。",
     ),
     Text::new(
@@ -85,17 +85,14 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: THROW,
         name: Text::new("The next step throws", "下一步将抛出异常"),
-        help: Text::new(
-            "The request fails; committed writes are not undone.",
-            "请求以出错结束，已提交的内容不会撤销。",
-        ),
+        help: Text::new("The request fails; committed writes are not undone.", "请求失败，已提交的写入不会回滚。"),
         applies: is_instance,
         arguments: &[],
     },
     Intervention {
         key: SWEEP,
         name: Text::new("The sweeper runs", "执行补偿任务"),
-        help: Text::new("Completes payments whose claims have expired.", "把占位已过期的支付接着做完。"),
+        help: Text::new("Completes payments whose claims have expired.", "继续处理占位已过期的支付。"),
         applies: is_instance,
         arguments: &[],
     },
@@ -112,7 +109,10 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "fail-over",
         name: Text::new("Fail over to the replica", "升为主库"),
-        help: Text::new("The replica is promoted with only the keys it has received.", "从库带着现有的键升为主库。"),
+        help: Text::new(
+            "The replica is promoted with only the keys it has received.",
+            "从库升为主库，只保留已同步的键。",
+        ),
         applies: |node, topology| topology.name(node) == "r2",
         arguments: &[],
     },

@@ -48,7 +48,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
             let long = match found {
                 Some(Row::Fence { .. }) => Text::new("stale generation", "拒绝：generation 过期"),
                 _ if is_early(call.step, *found) => Text::new("rejected: too early", "拒绝：前一步未到"),
-                _ => Text::new("rejected: stale", "拒绝：已过时"),
+                _ => Text::new("rejected: stale", "拒绝：已过期"),
             };
             MessageLabel::new(long, Text::new("rejected", "拒绝"))
         }

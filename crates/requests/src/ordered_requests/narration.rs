@@ -37,7 +37,7 @@ fn at_client(moment: &Moment) -> Option<Text> {
     Some(match moment.fired()? {
         ClientTimer::Next(_) => say!("The client sends {step}", "客户端接着发出{step:#}"),
         ClientTimer::Resend { .. } => {
-            say!("The client gets no acknowledgement and resends {step}", "没收到确认，客户端重发{step:#}")
+            say!("The client gets no acknowledgement and resends {step}", "客户端未收到确认，重发{step:#}")
         }
     })
 }
@@ -67,7 +67,7 @@ fn sender(moment: &Moment) -> Option<Text> {
 fn at_router(moment: &Moment) -> Option<Text> {
     if let StepKind::Disconnected(peer) = moment.step().kind {
         let peer = moment.display_name(peer);
-        return Some(say!("The router stops sending to {peer}", "接入服务摘除{peer:#}"));
+        return Some(say!("The router stops routing to {peer}", "接入服务摘除{peer:#}"));
     }
     let from = sender(moment)?;
     let to = moment.sent().find_map(|(to, message)| matches!(message, Message::Do(_)).then(|| moment.display_name(to)));
@@ -82,7 +82,7 @@ fn at_router(moment: &Moment) -> Option<Text> {
         }
         (Message::Register, _) => say!("{from} is registered with the router", "{from:#}已在接入服务注册"),
         (Message::Done(_), None) => {
-            say!("The router records that {from} has finished a step", "接入服务记下{from:#}做完了一步")
+            say!("The router records that {from} has finished a step", "接入服务记录{from:#}已完成一个步骤")
         }
         (Message::Done(_), Some(to)) => {
             say!(
@@ -105,14 +105,14 @@ fn at_broker(moment: &Moment) -> Option<Text> {
     if let Some(Record::<Step>::Generation(number)) = moment.durable().filter(|_| moment.sends("assigned")) {
         return Some(say!(
             "Generation {number} starts from the committed offsets",
-            "消费组第 {number} 代开始，从已提交的位移读起"
+            "消费组进入 generation {number}，从已提交的位移开始消费"
         ));
     }
     let Message::Broker(message) = moment.delivered()? else { return None };
     let (from, has_response) = (sender(moment)?, moment.sent::<Message>().next().is_some());
     Some(match message {
         BrokerMessage::Join if moment.writes("generation") => {
-            say!("{from} joins, which completes the group", "{from:#}加入，成员到齐了")
+            say!("{from} joins, and the group is complete", "{from:#}加入，消费组成员已到齐")
         }
         BrokerMessage::Join if !has_response => {
             say!("{from} joins and waits for the other members", "{from:#}已加入，等待其他成员")
@@ -141,7 +141,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         ),
         BrokerMessage::Commit { .. } if has_response => Text::new(
             "The broker rejects the offset commit, but can't fence database writes",
-            "消息队列拒绝这次位移提交，但它管不到数据库",
+            "消息队列拒绝这次位移提交，但无法阻止数据库写入",
         ),
         BrokerMessage::Lock { acquire, .. } if !acquire.is_empty() => {
             let (_, Message::Broker(BrokerMessage::Locked { acquired, .. })) = moment.sent().next()? else {
@@ -174,7 +174,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
     match moment.delivered()? {
         Message::Broker(BrokerMessage::Assigned { partitions, .. }) => Some(assigned(partitions, here)),
         Message::Broker(BrokerMessage::Locked { acquired, renewed }) if acquired.len() + renewed.len() > 0 => {
-            Some(say!("{here} learns which queue locks it holds", "{here:#}得知哪些队列已为自己锁定"))
+            Some(say!("{here} learns which queue locks it holds", "{here:#}得知自己持有哪些队列锁"))
         }
         Message::Do(_) | Message::Broker(BrokerMessage::Deliver { .. }) => {
             let new = after.last().filter(|new| job(before, new.number).is_none())?;
@@ -191,7 +191,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
                 Reply::Ok => {
                     Some(say!("{here} acquires the lock and starts {step}", "{here:#}拿到锁，开始处理{step:#}"))
                 }
-                Reply::Nil => Some(say!("The lock is held, so {step} is retried later", "锁被占用，{step:#}稍后再抢")),
+                Reply::Nil => Some(say!("The lock is held, so {step} is retried later", "锁被占用，{step:#}稍后重试")),
                 _ => None,
             }
         }
@@ -199,15 +199,15 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
             let step = call.step.name();
             Some(match found {
                 _ if is_early(call.step, *found) => {
-                    say!("The previous step is missing, so {step} must wait", "前一步还没执行，{step:#}只能等")
+                    say!("The previous step is missing, so {step} must wait", "前一步尚未执行，{step:#}需要等待")
                 }
                 Some(Row::Fence { .. }) => say!(
                     "A newer generation has written, so {here} drops {step}",
-                    "新一代消费者已经写过，{here:#}丢弃{step:#}"
+                    "已有更高 generation 的写入，{here:#}丢弃{step:#}"
                 ),
                 _ => say!(
-                    "The stored version is at least as new, so {here} drops {step}",
-                    "订单的版本已不低于这一步，{here:#}丢弃{step:#}"
+                    "The stored version is the same or newer, so {here} drops {step}",
+                    "订单已有相同或更高的版本，{here:#}丢弃{step:#}"
                 ),
             })
         }

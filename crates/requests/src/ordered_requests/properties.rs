@@ -10,7 +10,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 pub mod claim {
     use faultline_protocol::prelude::*;
 
-    pub const IN_ORDER: Claim = always("in-order", "No step is applied after a later one", "同一订单的步骤不乱序")
+    pub const IN_ORDER: Claim = always("in-order", "An order's steps are applied in sequence", "同一订单的步骤不乱序")
         .so_far("Nothing is out of order so far", "目前没有乱序")
         .broken("An earlier step overwrote a later one", "旧步骤覆盖了新步骤")
         .held("Nothing was applied out of order", "没有出现乱序")
@@ -27,13 +27,13 @@ pub mod claim {
         .held("Every accepted step is applied", "已受理的步骤都已执行")
         .source("a client does not retry an accepted request");
     pub const ENDS_RIGHT: Claim =
-        eventually("ends-right", "Each order reaches its final state", "订单最终停在最后一步")
-            .so_far("An order is not final yet", "有订单还没到最后一步")
+        eventually("ends-right", "Each order reaches its final state", "每笔订单都会到达最终状态")
+            .so_far("An order is not final yet", "有订单尚未到达最终状态")
             .broken("An order was left in a stale state", "有订单停在了旧状态")
             .held("Every order is up to date", "订单都是最新状态")
             .source("each step sets the full state, so the last one decides");
     pub const OTHERS_GO_ON: Claim =
-        eventually("others-go-on", "A failing order blocks no other", "一笔订单失败不阻塞其他订单")
+        eventually("others-go-on", "A failing order never blocks others", "一笔订单失败不阻塞其他订单")
             .so_far("Other orders are unfinished", "其他订单还没处理完")
             .broken("Other orders were blocked too", "其他订单也被阻塞")
             .held("The other orders are up to date", "其他订单都已处理完")

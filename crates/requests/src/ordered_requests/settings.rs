@@ -45,7 +45,7 @@ settings! {
         ] })
             .named("Routing key", "路由键")
             .help(
-                "Half the orders belong to one large seller; the rest have a seller each.",
+                "Half the orders belong to one large seller; the rest each have a different seller.",
                 "一半订单属于同一个大卖家，其余各属不同的卖家。",
             ),
         instances: u8 = number("instances", 1..=4, 2)
@@ -60,7 +60,7 @@ settings! {
         work: Span = time("work", Span::millis(1)..=Span::seconds(60), Span::millis(10))
             .named("Processing time", "处理耗时")
             .help(
-                "How long an update takes; an insert takes three times as long, a delete half.",
+                "How long an update takes. An insert takes three times as long, a delete half as long.",
                 "修改的耗时；插入是它的三倍，删除是一半。",
             ),
         gap: Span = time("gap", Span::millis(1)..=Span::seconds(60), Span::millis(5))
@@ -76,7 +76,7 @@ settings! {
             word("at-once", "immediate", "立即切换"),
             word("drained", "after draining", "排空后切换"),
         ] })
-            .named("Key handover", "键的交接")
+            .named("Key handover", "键的迁移方式")
             .help(
                 "Whether the router buffers a key's steps while another instance still has unfinished ones.",
                 "别的实例还没处理完某个键时，接入服务是否先暂存这个键的新请求。",
@@ -113,14 +113,14 @@ settings! {
             .named("Session timeout", "会话超时")
             .help(
                 "With Kafka: a consumer loses its partitions after this long without a heartbeat.",
-                "使用 Kafka 时，消费者这么久没有心跳就失去分区。",
+                "使用 Kafka 时，消费者超过该时长没有心跳，分区就会被收回。",
             )
             .cited("Apache Kafka: session.timeout.ms"),
         heartbeat: Span = time("heartbeat", Span::millis(500)..=Span::seconds(600), Span::seconds(3))
             .named("Heartbeat interval", "心跳间隔")
             .help(
                 "With Kafka: how often a consumer sends a heartbeat, which is also how it learns of a rebalance.",
-                "使用 Kafka 时，消费者多久发一次心跳；重平衡也由此得知。",
+                "使用 Kafka 时，消费者发送心跳的间隔；它也通过心跳感知重平衡。",
             )
             .cited("Apache Kafka: heartbeat.interval.ms"),
         failing: Failing = choice("fails")
@@ -198,7 +198,7 @@ pub enum OnFailure {
     #[word("wait", "原地重试，阻塞队列")]
     Wait,
     /// skip after three attempts
-    #[word("skip", "试三次后跳过")]
+    #[word("skip", "尝试三次后跳过")]
     Skip,
     /// requeue and continue
     #[word("requeue", "重新入队，其余照常处理")]

@@ -12,8 +12,7 @@ use faultline_protocol::prelude::*;
 pub const SUMMARY: Text = Text::new(
     "Insert, update, delete: with several instances and threads, an order's steps can be reordered. Either route each \
      order to one queue or partition, or add sequence numbers and let the database reject out-of-order writes.",
-    "插入、修改、删除：多实例、多线程处理时，同一订单的步骤会乱序。要么让每笔订单只走一条路（一个队列或分区），\
-     要么给步骤编号，由数据库拒绝顺序不对的写入。",
+    "插入、修改、删除：多实例、多线程处理时，同一订单的步骤会乱序。要么把每笔订单路由到同一个队列或分区，要么给步骤加序号，由数据库拒绝乱序的写入。",
 );
 
 pub const MODELLED: &[Text] = &[
@@ -26,9 +25,8 @@ pub const MODELLED: &[Text] = &[
         "Kafka 的分区器、生产者序号、generation 和全量（eager）重平衡。",
     ),
     Text::new(
-        "The queue locks of RocketMQ's classic client (the 4.x API): 60 s at the broker, trusted for 30 s, \
-         renewed every 20 s.",
-        "RocketMQ 经典客户端（4.x API）的队列锁：Broker 保留 60 秒，客户端只信 30 秒，每 20 秒续期。",
+        "The queue locks of RocketMQ's classic client (the 4.x API): valid for 60 s at the broker and 30 s at the client, renewed every 20 s.",
+        "RocketMQ 经典客户端（4.x API）的队列锁：Broker 端有效期 60 秒，客户端 30 秒，每 20 秒续期。",
     ),
     Text::new(
         "Each step writes the order's full state; a delete leaves a versioned tombstone.",
@@ -38,9 +36,8 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "Pulling: here the broker assigns and pushes, even to a paused consumer. A real one pulls, and resumes with \
-         only what it had already fetched.",
-        "拉取：这里由 Broker 分配并推送，消费者停顿时也照推。真实的消费者主动拉取，恢复时手里只有停顿前拉取的消息。",
+        "Pull-based consumption: here the broker assigns and pushes, even to a paused consumer. A real consumer pulls, and resumes with only what it had already fetched.",
+        "拉取模式：这里由 Broker 分配并推送，消费者停顿时也不例外。真实的消费者主动拉取，恢复时只持有停顿前拉取的消息。",
     ),
     Text::new(
         "Reordering of an idempotent producer's first batch. Kafka 3.8 accepts any sequence number from a producer \
@@ -49,10 +46,9 @@ pub const NOT_MODELLED: &[Text] = &[
         "幂等生产者首批消息的乱序。Kafka 3.8 的分区对没见过的生产者接受任意序号，首批发送失败时，第二批可能先写入。\
          这里首批单独发送，确认后才发后面的。",
     ),
-    Text::new("Batches: an offset is committed after each step.", "批量：这里每处理一步就提交位移。"),
+    Text::new("Batching: here an offset is committed after each step.", "批量处理：这里每处理一步就提交位移。"),
     Text::new(
-        "A fenced handover on the hash ring, where the database checks the ring's epoch. Only Kafka's generations \
-         fence here.",
+        "A fenced handover on the hash ring, where the database checks the ring's epoch. Here only Kafka's generations provide fencing.",
         "哈希环上带 fencing 的交接，即由数据库校验环的 epoch。这里只有 Kafka 的 generation 能用于 fencing。",
     ),
     Text::new(

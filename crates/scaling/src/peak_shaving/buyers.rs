@@ -139,7 +139,7 @@ impl Role for Buyers {
     fn face(&self, _disk: &Diskless) -> Face {
         match self.waiting.len() {
             0 => Face::new("Idle", "空闲", Mood::Idle),
-            count => Face { word: say!("{count} waiting", "{count} 人在等"), mood: Mood::Waiting },
+            count => Face { word: say!("{count} waiting", "{count} 人等待"), mood: Mood::Waiting },
         }
     }
 }

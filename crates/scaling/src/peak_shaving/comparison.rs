@@ -19,11 +19,10 @@ pub static COMPARISON: Comparison = Comparison {
     family: Family::Scaling,
     question: Text::new(
         "One burst: how many requests get a result, and how soon?",
-        "同一波流量高峰：多少请求能拿到结果，要等多久？",
+        "同一波流量高峰下，多少请求能拿到结果，要等多久？",
     ),
     about: Text::new(
-        "24 buyers arrive at 50 requests/s, and the database handles 20. Each makes up to three attempts with a 500 ms \
-         timeout. Each number is the median across seeds, and opens the run behind it.",
+        "24 buyers arrive at 50 requests/s, and the database handles 20. Each buyer makes up to three attempts with a 500 ms timeout. Each number is the median across seeds, and links to its run.",
         "24 个买家以 50 QPS 到达，数据库每秒处理 20 单。超时 500 毫秒，每人最多请求三次。\
          每个数字都是不同随机种子下的中位数，点击可打开对应的运行。",
     ),
@@ -45,7 +44,7 @@ pub static COMPARISON: Comparison = Comparison {
     trials: &[
         Trial {
             title: Text::new("Enough stock", "库存充足"),
-            note: Text::new("With 24 units, Redis filters out no requests.", "24 件库存，Redis 拦不下任何请求。"),
+            note: Text::new("With 24 units, Redis filters out no requests.", "库存为 24 件，Redis 不会拦截任何请求。"),
             loads: &[Load::of(Text::NONE, &[BURST, "stock=24"])],
             columns: COLUMNS,
         },
@@ -56,7 +55,7 @@ pub static COMPARISON: Comparison = Comparison {
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three units and a lost order", "只有三件，还丢了一单"),
+            title: Text::new("Three units and a lost order", "只有三件，且丢失一单"),
             note: Text::new("The first order is dropped as it leaves the gateway.", "第一单从网关发出后丢失。"),
             loads: &[Load { name: Text::NONE, link: &[BURST, "stock=3"], accident: Some(0) }],
             columns: &[Column::Cost("answered"), Column::Cost("unsold")],

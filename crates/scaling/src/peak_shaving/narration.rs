@@ -56,10 +56,10 @@ fn at_buyers(moment: &Moment) -> Option<Text> {
         }
         Reply::Repeated => say!("Buyer {buyer} sees “duplicate request”", "买家 {buyer} 看到“请勿重复提交”"),
         _ if after.waits(buyer) => say!(
-            "Buyer {buyer} ignores the response to an attempt that has timed out",
+            "Buyer {buyer} ignores a late response to a timed-out attempt",
             "买家 {buyer} 的这次请求已超时，响应被丢弃"
         ),
-        Reply::Bought => say!("Buyer {buyer} sees “bought”", "买家 {buyer} 看到“抢购成功”"),
+        Reply::Bought => say!("Buyer {buyer} gets a confirmation", "买家 {buyer} 看到“抢购成功”"),
         Reply::SoldOut => say!("Buyer {buyer} sees “sold out”", "买家 {buyer} 看到“已售罄”"),
         Reply::Failed => {
             say!("Buyer {buyer} learns that the queued order has failed", "买家 {buyer} 排队后看到“抢购失败”")
@@ -90,7 +90,7 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
             )
         }
         (_, Message::Take(_)) => {
-            say!("The gateway asks Redis to reserve a unit for buyer {buyer}", "网关为买家 {buyer} 向 Redis 预扣库存")
+            say!("The gateway asks Redis to reserve a unit for buyer {buyer}", "网关请求 Redis 为买家 {buyer} 预扣库存")
         }
         (_, Message::Get(_)) => {
             say!("The gateway first reads the stock for buyer {buyer}", "网关先为买家 {buyer} 查询库存")
@@ -104,7 +104,7 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
         }
         (_, Message::PutBack(_)) => say!(
             "The queue rejected buyer {buyer}'s order, so the gateway releases the reservation",
-            "队列拒绝了买家 {buyer}，网关回补预扣的库存"
+            "买家 {buyer} 的订单被队列拒绝，网关回补预扣的库存"
         ),
         (Message::Rejected(_), _) => {
             say!("The gateway returns “busy” to buyer {buyer}", "网关向买家 {buyer} 返回“系统繁忙”")
@@ -119,7 +119,7 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
             )
         }
         (Message::Queued(_), Message::Answer { reply: Reply::Bought, .. }) => say!(
-            "The gateway returns “bought” to buyer {buyer}, although the order is only queued",
+            "The gateway reports success to buyer {buyer}, although the order is only queued",
             "订单刚入队，网关就向买家 {buyer} 返回“抢购成功”"
         ),
         (Message::Queued(_), _) => {
@@ -155,26 +155,26 @@ fn at_redis(moment: &Moment) -> Option<Text> {
         ),
         (Message::Decrement(_), _) => {
             say!(
-                "DECR for buyer {buyer} doesn't check the stock: {left} left",
+                "DECR for buyer {buyer} runs without a stock check: {left} left",
                 "买家 {buyer} 的 DECR 不校验库存：剩 {left} 件"
             )
         }
         (_, Some(Message::SomeLeft(_))) => say!(
-            "GET for buyer {buyer} finds {left} left, but reserves nothing",
-            "买家 {buyer} 的 GET 查到剩 {left} 件，但没有预扣"
+            "GET for buyer {buyer} reads a stock of {left}, but reserves nothing",
+            "买家 {buyer} 的 GET 读到库存为 {left}，但没有预扣"
         ),
         (_, Some(Message::NoneLeft(_))) => {
             say!("{here} has no stock left for buyer {buyer}", "{here:#}已无库存，买家 {buyer} 预扣失败")
         }
         (_, Some(Message::Marked(_))) => {
             say!(
-                "Buyer {buyer} already has a marker, so this request reserves nothing",
+                "Buyer {buyer} already has a deduplication marker, so nothing is reserved",
                 "买家 {buyer} 已有去重标记，这次请求不扣库存"
             )
         }
         (Message::PutBack(_), _) if left == before.left => {
             say!(
-                "This request from buyer {buyer} has no marker, so nothing is released",
+                "Buyer {buyer}'s request has no deduplication marker, so nothing is released",
                 "买家 {buyer} 的这次请求没有去重标记，不回补"
             )
         }
@@ -210,11 +210,14 @@ fn at_broker(moment: &Moment) -> Option<Text> {
     }
     Some(match (moment.delivered()?, first_sent(moment)) {
         (Message::Publish(Ticket { buyer, .. }), Some(Message::Rejected(_))) => {
-            say!("The queue is full, so it rejects buyer {buyer}'s order at once", "队列已满，立即拒绝买家 {buyer}")
+            say!(
+                "The queue is full, so it rejects buyer {buyer}'s order immediately",
+                "队列已满，立即拒绝买家 {buyer} 的订单"
+            )
         }
         (Message::Publish(Ticket { buyer, .. }), Some(_)) => {
             say!(
-                "A worker is free, so the queue delivers buyer {buyer}'s order at once",
+                "A worker is idle, so the queue delivers buyer {buyer}'s order immediately",
                 "有空闲线程，买家 {buyer} 的订单立即投递"
             )
         }
@@ -296,7 +299,7 @@ fn order_arrives(moment: &Moment, database: &OrderDatabase) -> Option<Text> {
     Some(if waiting > 0 {
         say!(
             "All workers are busy, so buyer {buyer}'s order waits at position {waiting}",
-            "线程全忙，买家 {buyer} 排在第 {waiting} 位"
+            "没有空闲线程，买家 {buyer} 的订单排在第 {waiting} 位"
         )
     } else if moment.sends("ack") {
         say!(

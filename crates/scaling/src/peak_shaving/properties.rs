@@ -21,9 +21,9 @@ pub mod claim {
         .held("No duplicate orders", "没有重复下单")
         .source("the purchase limit; retries and redeliveries must be idempotent");
     pub const BOUGHT_IS_TRUE: Claim =
-        always("bought-means-order", "A confirmed purchase is never rejected", "显示抢购成功就不会被拒单")
+        always("bought-means-order", "A confirmed purchase is never rejected", "已确认的抢购不会被拒单")
             .so_far("No false confirmation so far", "目前没有误报成功")
-            .broken("A confirmed purchase was rejected", "显示抢购成功，却没有货")
+            .broken("A confirmed purchase was rejected", "已确认的抢购被拒单")
             .held("No purchase was falsely confirmed", "没有误报抢购成功")
             .source("RFC 9110, §15.3.3: an accepted request may still be rejected when it is processed");
     pub const IN_TIME: Claim = always("in-time", "No request times out", "请求不会超时")
@@ -32,15 +32,15 @@ pub mod claim {
         .held("No request timed out", "没有请求超时")
         .source("Little 1961: queueing delay is the backlog divided by the throughput");
     pub const NOT_OVERRUN: Claim =
-        always("not-overrun", "Database concurrency never exceeds its workers", "数据库的并发请求不超过线程数")
-            .so_far("The database keeps up so far", "目前数据库没有堆积")
-            .broken("Requests piled up at the database", "请求堆积在数据库")
-            .held("Nothing piled up at the database", "数据库没有堆积")
+        always("not-overrun", "Database concurrency never exceeds the worker count", "数据库的并发请求不超过线程数")
+            .so_far("No database backlog so far", "目前数据库没有请求堆积")
+            .broken("Requests queued at the database", "请求堆积在数据库")
+            .held("No requests queued at the database", "数据库没有请求堆积")
             .source("the purpose of load levelling");
     pub const NOT_LOST: Claim = always("not-lost", "No queued order is lost", "已入队的订单不会丢失")
         .so_far("No queued order lost so far", "目前没有丢单")
         .broken("A queued order was lost", "已入队的订单丢失")
-        .held("No queued order was lost", "已入队的订单都没丢")
+        .held("No queued order was lost", "已入队的订单均未丢失")
         .source("an ack lets the broker delete the message");
     pub const ANSWERED: Claim = eventually("answered", "Every queued order gets a result", "已入队的订单都有结果")
         .so_far("A queued order is pending", "还有订单没有结果")
@@ -49,14 +49,14 @@ pub mod claim {
         .source("“accepted” promises a result");
     pub const COUNTS_AGREE: Claim =
         eventually("counts-agree", "Redis and the database are eventually consistent", "Redis 和数据库的库存最终一致")
-            .so_far("Redis and the database differ", "两边库存暂时不一致")
-            .broken("Redis and the database diverged", "两边库存持续不一致")
-            .held("Redis and the database agree", "两边库存一致")
+            .so_far("Redis and the database differ", "Redis 与数据库暂不一致")
+            .broken("Redis and the database diverged", "Redis 与数据库持续不一致")
+            .held("Redis and the database agree", "Redis 与数据库一致")
             .source("too low a count in Redis undersells; too high a count admits orders that will fail");
     pub const PUT_BACK_ONCE: Claim = always(
         "put-back-once",
         "A reservation is released at most once",
-        "一件库存最多回补一次",
+        "每次预扣最多回补一次",
     )
     .so_far("No double release so far", "目前没有重复回补")
     .broken("A reservation was released twice", "库存被重复回补")
@@ -70,9 +70,9 @@ pub mod claim {
         .held("No paid order was closed", "没有误关订单")
         .source("its unit would be sold twice");
     pub const LAST_PIECES_FOUND: Claim =
-        always("last-pieces-found", "No order is rejected while any bucket has stock", "还有库存就不会拒单")
+        always("last-pieces-found", "No order is rejected while any bucket has stock", "任一分桶有库存时不拒单")
             .so_far("No false sell-out so far", "目前没有误报售罄")
-            .broken("An order was rejected with stock left", "还有库存，却拒了单")
+            .broken("An order was rejected with stock left", "仍有库存时订单被拒绝")
             .held("No false sell-out", "没有误报售罄")
             .source("the buckets together are one stock");
 }
@@ -142,7 +142,10 @@ fn bought_is_true((confirmed, dropped): &mut (BTreeSet<Ticket>, BTreeSet<Ticket>
     confirmed.retain(|ticket| !disk.has_order(ticket.buyer));
     let falsely_confirmed = confirmed.iter().find(|ticket| disk.has_refused(ticket.buyer) || dropped.contains(ticket));
     broken_by(falsely_confirmed.map(|Ticket { buyer, .. }| {
-        say!("buyer {buyer} sees “bought”, but the order is rejected", "买家 {buyer} 看到“抢购成功”，订单却被拒绝")
+        say!(
+            "buyer {buyer} gets a confirmation, but the order is rejected",
+            "买家 {buyer} 看到“抢购成功”，订单却被拒绝"
+        )
     }))
 }
 
@@ -161,7 +164,7 @@ fn not_overrun(_: &mut (), view: &View) -> Judgement {
     let running = view.node::<OrderDatabase>(view.step.node).and_then(|(database, _)| database);
     broken_by(running.and_then(|database| database.pool.waiting.front()).map(|job| {
         let buyer = job.ticket.buyer;
-        say!("buyer {buyer}'s order arrives while all workers are busy", "买家 {buyer} 的请求到达时，线程已经全忙")
+        say!("buyer {buyer}'s order arrives while all workers are busy", "买家 {buyer} 的请求到达时，已没有空闲线程")
     }))
 }
 

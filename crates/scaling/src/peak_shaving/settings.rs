@@ -33,7 +33,7 @@ settings! {
             ),
         chance: Chance = choice("random")
             .named("Randomness", "随机因素")
-            .help("Which times are exponentially distributed.", "哪些时间服从指数分布。"),
+            .help("Which durations are exponentially distributed.", "哪些时间服从指数分布。"),
         timeout: Span = time("timeout", Span::millis(20)..=Span::seconds(3_600), Span::seconds(3))
             .named("Client timeout", "客户端超时")
             .help("How long a buyer waits for the result of one attempt.", "买家等待单次请求结果的最长时间。"),
@@ -62,7 +62,7 @@ settings! {
             ),
         update: Update = choice("update")
             .named("Stock check in the database", "数据库扣库存")
-            .help("How a transaction checks that a unit is left.", "事务如何校验库存。"),
+            .help("How a transaction checks the remaining stock.", "事务如何校验库存。"),
         hold: Span = time("hold", Span::ZERO..=Span::seconds(10), Span::ZERO)
             .named("Row lock hold time", "行锁持有时间")
             .help(
@@ -71,7 +71,7 @@ settings! {
             ),
         rows: u32 = number("rows", 1..=10, 1)
             .named("Stock buckets", "库存分桶数")
-            .help("The stock is split evenly across rows, and buyers are hashed to a row.", "库存均分到几行，按买家哈希选一行。"),
+            .help("The stock is split evenly across rows, and buyers are hashed to a row.", "库存均分到多行，按买家哈希到其中一行。"),
         has_replica: bool = off("replica")
             .named("Redis replica", "Redis 从库")
             .help("The primary responds first, then replicates asynchronously.", "主库先返回，再异步复制给从库。")
@@ -116,10 +116,10 @@ pub enum Policy {
     #[word("oldest-first", "先进先出，队满拒绝新请求")]
     OldestFirst,
     /// FIFO; when full, drop the oldest
-    #[word("drop-oldest", "先进先出，队满丢弃最早的")]
+    #[word("drop-oldest", "先进先出，队满丢弃最早的订单")]
     DropOldest,
     /// FIFO; drop orders that would time out
-    #[word("drop-late", "先进先出，丢弃将超时的")]
+    #[word("drop-late", "先进先出，丢弃将超时的订单")]
     DropLate,
     /// LIFO
     #[word("newest-first", "后进先出")]

@@ -35,7 +35,7 @@ pub const MODELLED: &[Text] = &[
 
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A database that slows down under overload: every transaction costs the same, even a rejected order.",
+        "Database slowdown under overload: here every transaction takes the same time, even for a rejected order.",
         "数据库过载后变慢：这里每个事务耗时相同，拒单也不例外。",
     ),
     Text::new(
@@ -57,7 +57,7 @@ pub const NOT_MODELLED: &[Text] = &[
         "哨兵和从库重新同步。主从切换后重启的节点仍会连旧主库。",
     ),
     Text::new(
-        "Scheduled payment, expiry and reconciliation: you trigger each by hand.",
+        "Scheduled payment, expiry and reconciliation: you trigger each manually.",
         "支付、关单和对账的定时任务：这里都是手动触发。",
     ),
 ];

@@ -10,7 +10,7 @@ pub static COMPARISON: Comparison = Comparison {
     family: Family::Scaling,
     question: Text::new(
         "Four shards become five: what moves, how long are writes blocked, and what is lost?",
-        "4 个分片扩到 5 个：要迁多少，停写多久，会丢什么？",
+        "4 个分片扩到 5 个：迁移多少数据，停写多久，会丢什么？",
     ),
     about: Text::new(
         "The backfill copies 100 rows/s, and messages take 0.5 to 1.5 ms. Placement is ID mod N unless stated \
@@ -19,9 +19,7 @@ pub static COMPARISON: Comparison = Comparison {
          每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Use a backfill with CDC: nothing is lost, and writes block for milliseconds. Stopping writes is as safe, but \
-         the downtime lasts the whole copy. All dual-write variants can resurrect deleted rows. Consistent hashing or \
-         slots move a fifth of the rows instead of four fifths.",
+        "Use a backfill with CDC: nothing is lost, and writes block for milliseconds. Stopping writes is equally safe, but downtime lasts for the whole copy. All dual-write variants can resurrect deleted rows. Consistent hashing or slots move a fifth of the rows instead of four fifths.",
         "首选全量复制加增量同步：数据不丢，停写只有毫秒级。停写迁移同样可靠，但复制多久就停多久。\
          三种双写都会让删除的数据复活。用一致性哈希或槽，迁移量从五分之四降到五分之一。",
     ),

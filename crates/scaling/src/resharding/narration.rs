@@ -29,7 +29,7 @@ fn counted(count: usize, noun: &str) -> String {
 
 fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     if moment.fired() == Some(&Timer::Limit) {
-        return Some(say!("{here}'s write reaches the wait limit", "{here:#}的写入等待达到上限"));
+        return Some(say!("A write from {here} reaches the wait limit", "{here:#}的写入等待达到上限"));
     }
     if let Some((to, &Message::Request(Request { key, verb, .. }))) = moment.sent().next() {
         let to = moment.display_name(to);
@@ -70,7 +70,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             }
             (Verb::Read, Reply::ZeroRows) => Some(say!("{here} finds no row {key}", "{here:#}查不到第 {key} 行")),
             (Verb::SecondWrite(_), Reply::ZeroRows) => Some(say!(
-                "The second write affects 0 rows, and {here} continues",
+                "The second write affects 0 rows, but {here} continues",
                 "第二次写入影响 0 行，{here:#}继续执行"
             )),
             (_, Reply::Written(_)) => Some(say!("{here}'s write is acknowledged", "{here:#}的写入得到确认")),
@@ -238,7 +238,7 @@ fn loaded(moment: &Moment, changes: &[RowChange], before: &Shard, shard: &Shard,
                 );
             }
             (Some(_), None, _) => {
-                return say!("{here} deletes its replica of row {key}", "{here:#}删除第 {key} 行的副本");
+                return say!("{here} deletes its copy of row {key}", "{here:#}删除第 {key} 行的副本");
             }
             (Some(was), Some(Row { version, .. }), _) if was.version < version => {
                 return say!(
@@ -261,7 +261,7 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
         let (changes, rows) = (counted(count, "change"), counted(count, "row"));
         return match (mover.at.stage, moment.sends("load")) {
             (Stage::Copy, true) => Some(Text::new(
-                "Migrator sends the batch as it was when read",
+                "The migrator sends its snapshot of the batch",
                 "迁移程序发出这批数据，内容是读取时的快照",
             )),
             (Stage::Compare, true) => Some(say!(
@@ -269,10 +269,10 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
                 "校验发现 {count} 行不一致，按旧分片修复"
             )),
             (_, true) => {
-                Some(say!("Migrator replays {changes} from the binlog", "迁移程序回放 binlog 中的 {count} 条变更"))
+                Some(say!("The migrator replays {changes} from the binlog", "迁移程序回放 binlog 中的 {count} 条变更"))
             }
             (Stage::Stop, _) if is_new => Some(say!(
-                "Writes stay blocked until Migrator has replayed the last {changes}",
+                "Writes stay blocked until the migrator has replayed the last {changes}",
                 "还剩 {count} 条增量，追平之前保持停写"
             )),
             _ => reported(moment, mover),
@@ -280,7 +280,7 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
     }
     Some(match mover.at.stage {
         Stage::Switch if mover.layout.settings.way == Way::Slots => {
-            Text::new("Migrator tells the source nodes to release the slots", "迁移程序通知旧节点释放这些槽")
+            Text::new("The migrator tells the source nodes to release the slots", "迁移程序通知旧节点释放这些槽")
         }
         stage => entered(stage, mover.at.epoch),
     })
@@ -300,12 +300,12 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
         (_, 0, Message::Report { report: Report::Rows { .. }, .. }) => {
             let (count, rows) = (mover.rows, counted(mover.rows as usize, "row"));
             Some(say!(
-                "Migrator has read the batch and starts transferring {rows}",
-                "这一批读完了，{count} 行数据开始传输"
+                "The migrator has read the batch and starts transferring {rows}",
+                "本批读取完毕，开始传输 {count} 行数据"
             ))
         }
         (_, 0, _) if mover.at.stage == Stage::Copy => Some(Text::new(
-            "The batch is migrated, and Migrator waits to respect its rate limit",
+            "The batch is migrated, and the rate limit delays the next one",
             "这一批迁移完毕，迁移程序按限速等待",
         )),
         (_, 0, _) => None,
@@ -315,24 +315,24 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
 
 fn awaiting(count: usize) -> Text {
     let shards = counted(count, "more shard");
-    say!("One response arrives, with {shards} still to respond", "收到一个响应，还要等 {count} 个分片")
+    say!("One response arrives; still waiting for {shards}", "收到一个响应，还要等 {count} 个分片")
 }
 
 fn entered(stage: Stage, epoch: u32) -> Text {
     let (en, zh) = match (stage, epoch) {
-        (Stage::Import, _) => ("Migrator prepares the target nodes first", "迁移程序先让新节点做好准备"),
-        (Stage::Migrate, _) => ("Migrator then notifies the slots' source nodes", "迁移程序接着通知这些槽所在的旧节点"),
-        (Stage::Copy, _) => ("Migrator starts a backfill batch", "迁移程序开始复制一批存量数据"),
-        (Stage::Follow, _) => {
-            ("The backfill is complete, and Migrator starts replaying the binlog", "全量复制完毕，开始增量同步")
+        (Stage::Import, _) => ("The migrator prepares the target nodes first", "迁移程序先让新节点做好准备"),
+        (Stage::Migrate, _) => {
+            ("The migrator then notifies the slots' source nodes", "迁移程序接着通知这些槽所在的旧节点")
         }
-        (Stage::Stop, 0) => ("Migrator prepares to block writes", "迁移程序准备停写"),
-        (Stage::Stop, _) => ("Migrator blocks writes again to roll back", "为了回滚，迁移程序再次停写"),
-        (Stage::Compare, _) => ("Migrator verifies the new shards against the old", "迁移程序开始比对新旧分片"),
+        (Stage::Copy, _) => ("The migrator starts a backfill batch", "迁移程序开始复制一批存量数据"),
+        (Stage::Follow, _) => ("The backfill is complete, and binlog replay starts", "全量复制完毕，开始增量同步"),
+        (Stage::Stop, 0) => ("The migrator prepares to block writes", "迁移程序准备停写"),
+        (Stage::Stop, _) => ("The migrator blocks writes again to roll back", "为了回滚，迁移程序再次停写"),
+        (Stage::Compare, _) => ("The migrator verifies the new shards against the old", "迁移程序开始比对新旧分片"),
         (Stage::Assign, _) => {
             ("All keys have migrated, so the slots are assigned to the target nodes", "键已全部迁完，把槽分配给新节点")
         }
-        (Stage::Switch, _) => ("Migrator decides to cut over", "迁移程序决定切换路由"),
+        (Stage::Switch, _) => ("The migrator decides to cut over", "迁移程序决定切换路由"),
         (Stage::Undo, _) => ("The cutover times out and is aborted", "切换超时，放弃切换"),
         (Stage::Rest | Stage::Done, 1) => ("Every shard has the new routing table", "所有分片都已使用新路由"),
         (Stage::Rest | Stage::Done, _) => {
@@ -353,7 +353,7 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
             ),
             Work::List => Text::new(
                 "The seller's orders are on one shard, so the query goes only there",
-                "这个卖家的订单都在一个分片上，只查它",
+                "该卖家的订单都在一个分片上，只需查询该分片",
             ),
             Work::Page => Text::new(
                 "Each shard must return all rows up to the end of the page",
@@ -372,20 +372,20 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
     match (moment.delivered()?, analyst.awaited.len()) {
         (Message::Found(Found::Rows(_)), 0) => {}
         (Message::Found(Found::Counts(_)), 0) => {
-            return Some(Text::new("All shards have returned their counts", "所有分片都统计完了"));
+            return Some(Text::new("All shards have returned their counts", "所有分片均已返回统计结果"));
         }
-        (_, 0) => return Some(Text::new("App gets an error", "应用收到报错")),
+        (_, 0) => return Some(Text::new("The app gets an error", "应用收到报错")),
         (_, count) => return Some(awaiting(count)),
     }
     let (count, rows, kept) = (analyst.rows.len(), counted(analyst.rows.len(), "row"), analyst.page().count());
     Some(match work {
         Work::Page => {
-            say!("App sorts {rows} and keeps {kept}", "应用把 {count} 行排好序，只留下 {kept} 行")
+            say!("The app sorts {rows} and keeps {kept}", "应用对 {count} 行排序，只保留 {kept} 行")
         }
         Work::TwoKeys => Text::new(
             "Both keys are in one slot, and so on one node: a single command reads them",
             "两个键在同一个槽，也就在同一个节点上，所以一条命令就能读到",
         ),
-        _ => say!("The result is complete: {rows} from {shards}", "结果到齐：{asked} 个分片，共 {count} 行"),
+        _ => say!("The result is complete: {rows} from {shards}", "结果汇总完毕：{asked} 个分片，共 {count} 行"),
     })
 }

@@ -14,12 +14,12 @@ pub mod claim {
 
     pub const ROWS_INTACT: Claim = eventually(
         "rows-intact",
-        "No lost writes: every row ends up current on its shard",
+        "No lost writes: each row's shard eventually has its latest value",
         "每一行最终都在所属分片上，且是最新值",
     )
-    .so_far("A row is still missing its last write", "有一行还缺最新的写入")
+    .so_far("A row is still missing its last write", "有一行尚未同步最新写入")
     .broken("A committed write is lost", "已提交的写入丢失")
-    .held("Every row is at its shard, up to date", "每一行都在所属分片且最新")
+    .held("Every row is up to date on its shard", "每一行在所属分片上都是最新值")
     .source("a migration must not change the data");
     pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted rows stay deleted", "删除的数据不会复活")
         .so_far("A deleted row is still visible", "已删除的行暂时还在")
@@ -28,12 +28,12 @@ pub mod claim {
         .source("a migration must not change the data");
     pub const ONE_WRITER: Claim = always(
         "one-writer",
-        "Single writer: one shard at a time accepts a row's writes",
+        "Single writer: each row is writable on one shard at a time",
         "一行数据同一时刻只有一个分片可写",
     )
-    .so_far("No row has had two owners so far", "目前每行只有一处可写")
+    .so_far("No row has had two owners so far", "目前每行只有一个分片可写")
     .broken("Two shards accepted writes to one row", "两个分片都在写同一行")
-    .held("No row had two owners", "每行始终只有一处可写")
+    .held("No row had two owners", "每行始终只有一个分片可写")
     .source("Vitess stops writes at the source before the target accepts any");
     pub const NO_STEP_BACK: Claim = always("no-step-back", "Monotonic reads and read-your-writes", "单调读、读己之写")
         .so_far("No stale read so far", "目前没有读到旧值")
@@ -130,7 +130,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
     outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
-        say!("the shard that serves row {key} is missing its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
+        say!("the shard that owns row {key} is missing its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
     })
 }
 
@@ -154,7 +154,7 @@ fn one_writer(commits: &mut Commits, view: &View) -> Judgement {
     };
     written.into_iter().find(is_contested).map_or(Judgement::Unchanged, |key| {
         Judgement::Broken(say!(
-            "the former owner commits a write to row {key} after the new owner has",
+            "the former owner commits a write to row {key} after the new owner has written it",
             "第 {key} 行已在新分片写入，原来的分片却又提交了一次写入"
         ))
     })
@@ -180,7 +180,7 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
     }
     Judgement::Broken(say!(
         "the client reads a version of row {key} older than one it has already seen",
-        "客户端读到的第 {key} 行，比它之前见过的还旧"
+        "客户端读到的第 {key} 行，比之前读到的版本更旧"
     ))
 }
 

@@ -27,7 +27,7 @@ settings! {
             .help("The column that rows are sharded by; in Redis, the hash tag.", "按什么分片；在 Redis 里就是键的 hash tag。"),
         work: Work = choice("work")
             .named("Workload", "业务操作")
-            .help("Single writes target the first rows to migrate.", "单次写入针对的是最先迁移的那几行。"),
+            .help("Single writes target the rows that migrate first.", "单次写入针对的是最先迁移的那几行。"),
         begins: Span = time("begins", Span::ZERO..=Span::seconds(60), Span::millis(5))
             .named("First write at", "首次写入时刻")
             .help("The migration starts at 0.", "迁移从 0 时刻开始。"),
@@ -52,7 +52,7 @@ settings! {
             .cited("Vitess, SwitchTraffic: --timeout"),
         limit: Span = time("limit", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
             .named("Write wait limit", "写入等待上限")
-            .help("A longer wait counts as an outage.", "等得更久就算不可用。")
+            .help("A longer wait counts as an outage.", "等待超过该时长即视为不可用。")
             .source(
                 "Vitess, VTGate Buffering: up to 10 s per request with --enable-buffer, which is off by default",
                 "Vitess, VTGate Buffering：开启 --enable-buffer（默认关闭）后，每个请求最多缓冲 10 秒",
@@ -86,8 +86,8 @@ settings! {
             .named("Table routing", "分表算法")
             .help("How a row maps to a table within its shard.", "一行数据在库内落到哪张表。"),
         ids_in_steps: bool = unless("ids", const { &[
-            word("steps", "own offset, common increment", "起点不同，步长相同"),
-            word("from-one", "1, 2, 3 on every shard", "每个分片都从 1 自增"),
+            word("steps", "distinct offsets, same increment", "起点不同，步长相同"),
+            word("from-one", "each shard starts at 1", "每个分片都从 1 自增"),
         ] })
             .named("Auto-increment IDs", "自增 ID")
             .help("How shards assign IDs to inserted rows.", "各分片怎样给新插入的行分配 ID。"),

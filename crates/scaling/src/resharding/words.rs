@@ -36,15 +36,14 @@ pub const NOT_MODELLED: &[Text] = &[
         "迁移期间的插入和跨分片查询；按范围分片；迁移后清理旧数据。",
     ),
     Text::new(
-        "Binlog streaming: it is polled, and cutover starts regardless of lag. Vitess checks the lag first.",
-        "binlog 流式推送：这里按轮拉取，也不看延迟就开始切换。Vitess 会先检查延迟。",
+        "Binlog streaming: here the binlog is polled, and cutover starts regardless of lag. Vitess checks the lag first.",
+        "binlog 流式推送：这里采用轮询，且切换前不检查同步延迟。Vitess 会先检查延迟。",
     ),
     Text::new("Proxies: writes block at the shard.", "代理层：写入直接在分片上等待。"),
     Text::new(
         "Redis MIGRATE runs node to node and blocks both, slot by slot. Here all slots migrate at once, the migrator \
          relays the keys, only those keys block, and every write is fsynced.",
-        "Redis 的 MIGRATE 在节点间直接传输并阻塞两端，逐槽进行。这里所有槽同时开始，由迁移程序转运，\
-         只有这批键需要等待，且每次写入都落盘。",
+        "Redis 的 MIGRATE 在节点间直接传输并阻塞两端，逐槽进行。这里所有槽同时迁移，由迁移程序中转，只阻塞这批键，且每次写入都落盘。",
     ),
     Text::new(
         "Atomic slot migration in Redis 8.4 and Valkey 9, which copies and then streams changes, like CDC.",

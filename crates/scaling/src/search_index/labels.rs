@@ -76,7 +76,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
             with(Text::new("replicate", "复制"), &content)
         }
         Message::Replicated(_) => plain("ack", "ack"),
-        Message::StaleTerm(_) => plain("stale term", "任期过时"),
+        Message::StaleTerm(_) => plain("stale term", "任期过期"),
         Message::FailReplica { .. } => MessageLabel::new(
             Text::new("mark replica out of sync", "把副本移出同步集合"),
             Text::new("fail shard", "移除副本"),

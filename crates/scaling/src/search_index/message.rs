@@ -21,7 +21,7 @@ pub enum Message {
     #[word("replicated", "已复制", "副本分片已把这次写入记入 translog 并落盘。")]
     Replicated(u32),
     /// The write has a stale primary term: there is a newer primary.
-    #[word("stale-term" = "stale term", "任期过时", "这次写入属于旧任期，已经有新的主分片了。")]
+    #[word("stale-term" = "stale term", "任期过期", "这次写入属于旧任期，已经有新的主分片了。")]
     #[about]
     StaleTerm(Routing),
     /// The replica is not responding: remove it from the in-sync set.

@@ -21,21 +21,21 @@ pub mod claim {
             .held("The index agrees with the database", "索引与数据库一致")
             .source("the index is derived data: the database is the source of truth");
     pub const STAYS_DELETED: Claim = eventually("stays-deleted", "Deleted products stay deleted", "删除的商品不会复活")
-        .so_far("A deleted product is still found", "已删除的商品还能搜到")
+        .so_far("A deleted product is still searchable", "已删除的商品还能搜到")
         .broken("A deleted product stays in the index", "已删除的商品留在了索引里")
-        .held("No deleted product is found", "搜不到已删除的商品")
+        .held("No deleted product is searchable", "搜不到已删除的商品")
         .source("Elasticsearch Delete API: a deleted document's version is kept for index.gc_deletes");
     pub const FRESH: Claim = always(
         "bounded-lag",
         "Bounded staleness: searchable within replication lag plus one refresh",
-        "提交后，一个刷新间隔加同步延迟之内就能搜到",
+        "有界陈旧：提交后，在同步延迟加一个刷新间隔内可搜到",
     )
-    .so_far("No change is overdue so far", "目前没有变更超期")
+    .so_far("Staleness is within bounds so far", "目前同步延迟未超限")
     .broken("Searches were stale for too long", "搜索结果长时间是旧值")
-    .held("No change was overdue", "没有变更超期")
+    .held("Staleness stayed within bounds", "同步延迟始终未超限")
     .source("without faults, a change waits only for the indexer and one refresh");
     pub const FINDS: Claim =
-        always("saver-finds", "Read-your-writes: a search finds what was saved", "读己之写：保存后能搜到")
+        always("saver-finds", "Read-your-writes: searches reflect saved changes", "读己之写：保存后能搜到")
             .so_far("No saved change missed so far", "目前已保存的都能搜到")
             .broken("A search missed a saved change", "保存成功，却搜不到")
             .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
@@ -48,9 +48,9 @@ pub mod claim {
             .source("a document may be stale, but must come from a committed row");
     pub const KEPT: Claim =
         always("acknowledged-kept", "Durability: acknowledged writes are never lost", "持久性：已确认的写入不丢失")
-            .so_far("No acknowledged write is lost so far", "目前确认过的写入都在")
+            .so_far("No acknowledged write is lost so far", "目前已确认的写入均未丢失")
             .broken("An acknowledged write is lost", "已确认的写入丢失")
-            .held("No acknowledged write was lost", "确认过的写入没有丢")
+            .held("No acknowledged write was lost", "已确认的写入均未丢失")
             .source("Elasticsearch replication model: every in-sync copy has every acknowledged write");
     pub const NO_DIRTY_READ: Claim =
         always("no-dirty-read", "No dirty reads: a write that was read is never lost", "无脏读：被读到的写入不丢失")
@@ -148,7 +148,7 @@ fn stays_deleted((known, outstanding): &mut (CachedSettings, Outstanding<u8>), v
     let Some(tables) = history(view, &settings).pop() else { return Judgement::Unchanged };
     let found = hits(view, &settings).into_iter().map(|hit| hit.product.id).find(|id| tables.document(*id).is_none());
     outstanding.judge(found, |id| {
-        say!("product {id} is deleted in the database, and searches find it", "商品 {id} 在数据库里已删除，却还能搜到")
+        say!("product {id} is deleted in the database but still searchable", "商品 {id} 在数据库里已删除，却还能搜到")
     })
 }
 

@@ -12,15 +12,15 @@ settings! {
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")
             .named("Workload", "业务操作")
-            .help("What the application does. It ends with one more search.", "应用做什么。最后它还会搜索一次。"),
+            .help("The application's operations, followed by a final search.", "应用执行的操作，最后会再搜索一次。"),
         products: u8 = number("products", 1..=50, 1)
             .named("Products", "商品数量")
-            .help("The initial number of products, all in one category.", "一开始有多少件商品，都属于同一个分类。"),
+            .help("The initial number of products, all in one category.", "初始商品数量，均属于同一分类。"),
         versions: Versions = choice("versions")
             .named("Versioning", "版本控制")
             .help(
                 "Whether a write carries its row's version, and how the index checks it.",
-                "写索引时是否带上行版本号，索引对它有什么要求。",
+                "写索引时是否携带行版本号，以及索引如何校验。",
             )
             .cited("Elasticsearch Index API: version_type"),
         refresh: Refresh = choice("refresh")
@@ -29,14 +29,14 @@ settings! {
             .cited("Elasticsearch refresh parameter"),
         refresh_interval: Span = time("refresh-interval", Span::millis(100)..=Span::seconds(3_600), Span::seconds(1))
             .named("Refresh interval", "刷新间隔")
-            .help("The time from one periodic refresh to the next.", "两次定时刷新之间的时间。")
+            .help("The time between periodic refreshes.", "两次定时刷新之间的时间。")
             .cited("Elasticsearch index settings: index.refresh_interval"),
         lists_rows: bool = either("list", const { &[
             word("documents", "the index's documents", "索引里的文档"),
             word("rows", "database rows, looked up by ID", "按搜到的 ID 回表查询"),
         ] })
-            .named("The list shows", "列表数据来自")
-            .help("Where the application reads the displayed results from.", "应用拿什么当作搜索结果来展示。"),
+            .named("Result source", "列表数据来自")
+            .help("Where the application reads the displayed results from.", "应用展示的搜索结果从哪里读取。"),
         lag: Span = time("lag", Span::millis(1)..=Span::seconds(10), Span::millis(50))
             .named("Replication lag", "同步延迟")
             .help("How long a commit takes to reach the indexer.", "事务提交后多久到达同步程序。"),
@@ -44,7 +44,7 @@ settings! {
             .named("Workers", "同步线程数")
             .help(
                 "How many changes the indexer sends concurrently, even for the same row.",
-                "同步程序同时发送几条变更，不区分是不是同一行。",
+                "同步程序并发发送的变更数，同一行的变更也可能并发。",
             ),
         marks_deleted: bool = either("removal", const { &[
             word("delete", "hard delete", "物理删除文档"),
@@ -147,7 +147,7 @@ pub enum Mistake {
     #[mistake("partial", "只发送变化的字段", claim::FRESH)]
     Partial,
     /// the primary drops its replica without the master
-    #[mistake("alone", "主分片不经主节点就放弃副本", claim::KEPT)]
+    #[mistake("alone", "主分片绕过主节点剔除副本", claim::KEPT)]
     Alone,
 }
 

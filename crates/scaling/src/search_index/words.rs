@@ -40,7 +40,7 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Search-idle shards, which defer refresh until the next search, and the limit of 1,000 refresh listeners.",
-        "空闲分片把刷新推迟到下一次搜索，以及最多 1000 个写入等待刷新的上限。",
+        "搜索空闲的分片将刷新推迟到下次搜索的机制，以及 1000 个刷新监听器的上限。",
     ),
     Text::new(
         "Multiple shards, searches on replicas, recovery of a removed replica, and master election. You trigger \
@@ -97,7 +97,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("The next change is skipped", "将跳过下一条变更"),
         help: Text::new(
             "The indexer skips one change, as if it went to a dead-letter queue.",
-            "同步程序漏掉一条变更，就像它进了死信队列。",
+            "同步程序跳过一条变更，相当于该变更进入死信队列。",
         ),
         applies: |node, topology| topology.name(node) == "f",
         arguments: &[],
@@ -106,8 +106,8 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: FAIL_OVER,
         name: Text::new("Promote the replica", "把副本分片升为主分片"),
         help: Text::new(
-            "The master fails the primary over. Only an in-sync replica can be promoted.",
-            "主节点放弃原来的主分片。只有同步副本才能接替它。",
+            "The master triggers a failover. Only an in-sync replica can be promoted.",
+            "主节点切换主分片。只有同步副本才能升为主分片。",
         ),
         applies: |node, topology| topology.name(node) == "m",
         arguments: &[],

@@ -103,7 +103,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::Overloaded(_) => {
             (Text::new("overloaded: queue full", "过载：队列已满"), Text::new("overloaded", "过载"))
         }
-        Message::Late(_) => (Text::new("deadline exceeded", "超过截止时间"), Text::new("too late", "已过期")),
+        Message::Late(_) => (Text::new("deadline exceeded", "超过截止时间"), Text::new("expired", "已过期")),
         Message::BreakerOpen(_) => {
             (Text::new("rejected: breaker open", "拒绝：已熔断"), Text::new("rejected", "已熔断"))
         }

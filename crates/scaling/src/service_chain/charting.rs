@@ -112,7 +112,7 @@ impl Charting for Tally {
             chart(
                 "calls",
                 Text::new("Calls per second, by layer", "各层每秒收到的调用"),
-                Text::new("Sent to each node, retries included.", "发往各节点的调用，包含重试。"),
+                Text::new("Calls sent to each node, including retries.", "发往各节点的调用，包含重试。"),
                 Shape::Slopes,
                 self.nodes().skip(1).map(calls_at).collect(),
             ),
@@ -121,7 +121,7 @@ impl Charting for Tally {
                 Text::new("Database calls executed per second", "数据库每秒处理的调用"),
                 Text::new(
                     "Goodput counts a call only if every caller up to the user is still waiting when it finishes.",
-                    "执行完时，从直接调用方到用户都还在等待，才计入有效吞吐。",
+                    "调用完成时，从直接调用方到用户都仍在等待，才计入有效吞吐。",
                 ),
                 Shape::Slopes,
                 vec![
@@ -132,7 +132,7 @@ impl Charting for Tally {
             chart(
                 "backlog",
                 Text::new("Database backlog", "数据库积压的调用"),
-                Text::new("Calls that have arrived and have no response yet.", "已经到达、尚未响应的调用。"),
+                Text::new("Calls received but not yet answered.", "已经到达、尚未响应的调用。"),
                 Shape::Steps,
                 backlogs,
             ),

@@ -24,14 +24,14 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     let worker_limit = [
         figure(
             "queued-calls",
-            "Calls held back by the worker pool, a concurrency limit",
-            "被线程池（并发限制）挡住而排队的调用",
+            "Calls queued by the worker pool's concurrency limit",
+            "因线程池并发限制而排队的调用",
             Unit::Count,
             Some(queued_calls(trace, topology)),
         ),
         figure(
             "work-in-flight",
-            "Peak database work in flight (a retry storm lasts only above the timeout)",
+            "Peak in-flight database work (a retry storm persists only above the timeout)",
             "数据库在途工作量峰值（超过超时时间，重试风暴才会持续）",
             Unit::Micros,
             work_of(tally.in_flight_max, trace).map(Span::as_micros),

@@ -120,12 +120,12 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
             say!("{here} returns the error without retrying", "{here:#}不重试，直接返回错误")
         }
         _ if attempt >= settings.tries_at(me) => {
-            say!("{here} has no attempts left, and returns the error", "{here:#}重试次数用完，向上游返回错误")
+            say!("{here} exhausts its attempts and returns the error", "{here:#}重试次数用完，向上游返回错误")
         }
         Some(Message::Call(_)) => say!("{here} retries", "{here:#}发起重试"),
-        Some(Message::BreakerOpen(_)) => Text::new("The breaker blocks the retry", "重试被熔断器拦下"),
+        Some(Message::BreakerOpen(_)) => Text::new("The breaker blocks the retry", "重试被熔断器拦截"),
         Some(Message::Late(_)) if answer != Answer::Late => {
-            Text::new("The deadline leaves no time for a retry", "剩余时间不够再重试")
+            Text::new("The deadline leaves no time for a retry", "剩余时间不足，不再重试")
         }
         Some(Message::Error(_) | Message::Overloaded(_)) => {
             Text::new("The retry budget is exhausted", "重试预算不足，不再重试")
@@ -151,7 +151,7 @@ fn next_attempt(moment: &Moment, after: &Service, here: &Text) -> Option<Text> {
             "{here:#}退避结束，为请求 {request} 发起第 {attempt} 次调用"
         ),
         Message::BreakerOpen(_) => say!(
-            "{here}'s circuit breaker rejects request {request} at once",
+            "{here}'s circuit breaker is open, so request {request} fails fast",
             "{here:#}已熔断，请求 {request} 快速失败"
         ),
         Message::Late(_) => deadline_exceeded(here, request),
@@ -166,7 +166,7 @@ fn queue_is_full(here: &Text, request: u32) -> Text {
 fn deadline_exceeded(here: &Text, request: u32) -> Text {
     say!(
         "{here} rejects request {request} because its deadline can't be met",
-        "{here:#}认为请求 {request} 的剩余时间不够，不再处理"
+        "{here:#}判断请求 {request} 的剩余时间不足，拒绝处理"
     )
 }
 
@@ -192,7 +192,10 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
                 "{here:#}收到第 {number} 次调用，{waiting} 个在排队"
             ),
             None => {
-                say!("{here} receives call {number} and starts it at once", "{here:#}收到第 {number} 次调用，立即执行")
+                say!(
+                    "{here} receives call {number} and executes it immediately",
+                    "{here:#}收到第 {number} 次调用，立即执行"
+                )
             }
         });
     }
@@ -219,7 +222,7 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
     Some(match moment.sent().filter(|(_, message)| matches!(message, Message::Late(_))).count() {
         0 => outcome,
         late => {
-            both(&outcome, &say!("It skips {late} that can't meet the deadline", "跳过 {late} 个剩余时间不够的调用"))
+            both(&outcome, &say!("It skips {late} that can't meet the deadline", "跳过 {late} 个剩余时间不足的调用"))
         }
     })
 }

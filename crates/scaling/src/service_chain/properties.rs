@@ -14,7 +14,7 @@ pub mod claim {
 
     pub const FEW_CALLS: Claim = always(
         "few-calls",
-        "Database calls stay within one layer's attempts, or the retry budgets",
+        "Database calls never exceed one layer's attempts or the retry budgets",
         "数据库调用量不超过单层重试或预算的上限",
     )
     .so_far("Calls are within bounds so far", "目前调用量没有超限")
@@ -28,7 +28,7 @@ pub mod claim {
             .held("No work started for a timed-out call", "没有处理已超时的调用")
             .source("Google SRE, Cascading Failures: work done after the deadline is wasted");
     pub const RECOVERS: Claim =
-        eventually("recovers", "The system recovers: most requests succeed again", "系统最终恢复，多数请求成功")
+        eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
             .held("Most of the latest requests succeeded", "最近的请求多数成功")
@@ -117,7 +117,7 @@ fn few_calls(calls: &mut u64, view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "{calls} database calls have been sent, but the requests so far allow only {allowed}",
+        "The database has been sent {calls} calls, but the limit for the requests so far is {allowed}",
         "发往数据库的调用已有 {calls} 次，按目前的请求数最多只应有 {allowed} 次"
     ))
 }
@@ -166,7 +166,7 @@ fn goodput((done, answered_before): &mut (u32, u32), view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     Judgement::Broken(say!(
-        "While the database executed {GOODPUT_CALLS} calls, only {useful} of the requests succeeded",
+        "The database executed {GOODPUT_CALLS} calls, but only {useful} of the requests succeeded",
         "数据库处理了 {GOODPUT_CALLS} 次调用，同期成功的请求只有 {useful} 个"
     ))
 }

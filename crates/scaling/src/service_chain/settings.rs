@@ -24,7 +24,7 @@ settings! {
                 "A successful request costs 4 events plus 2 per service: 8 with two, 14 with five.",
                 "一次正常请求产生 4 个事件，每层再加 2 个：两层 8 个，五层 14 个。",
             )
-            .source("Brooker, Timeouts: five in its example", "Brooker, Timeouts 的例子是五层"),
+            .source("Brooker, Timeouts: the example has five", "Brooker, Timeouts 的例子是五层"),
         retries: Retries = choice("retries")
             .named("Retry policy", "重试策略")
             .help("Which services retry after an error or a timeout.", "出错或超时后，哪些服务会重试。"),
@@ -57,15 +57,15 @@ settings! {
             ),
         back_off: Span = time("back-off", Span::ZERO..=Span::seconds(60), Span::ZERO)
             .named("Backoff", "退避时间")
-            .help("The delay before the first retry. It doubles with each retry, up to five times.", "第一次重试前的等待，之后逐次翻倍，最多翻五次。")
-            .source("Dubbo retries at once", "Dubbo 会立即重试"),
+            .help("The delay before the first retry. It doubles with each retry, up to five times.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
+            .source("Dubbo retries immediately", "Dubbo 会立即重试"),
         jitter: bool = off("jitter")
             .named("Jitter", "随机抖动")
-            .help("Full jitter: each delay is random, between zero and the backoff.", "每次等待在零到退避时间之间随机取值。")
+            .help("Full jitter: each delay is random, between zero and the backoff.", "每次的等待时间在零到退避时间之间随机取值。")
             .cited("Brooker, Timeouts"),
         deadlines: bool = off("deadlines")
             .named("Deadline propagation", "超时传递（deadline）")
-            .help("Each call carries its remaining time, and work that can't meet it is dropped.", "每次调用都携带剩余时间，时间不够就不再处理。")
+            .help("Each call carries its remaining time, and is dropped if it can't finish in time.", "每次调用都携带剩余时间，时间不够就不再处理。")
             .cited("gRPC, Deadlines"),
         breakers: Breakers = choice("breaker")
             .named("Circuit breaker", "熔断器")
@@ -94,10 +94,10 @@ settings! {
             .help("A service with two dependencies can reserve half of its workers for each.", "有两个下游的服务，可以给它们各留一半线程。"),
         queue: u32 = number("queue", 0..=100_000, 10_000)
             .named("Queue limit", "队列长度上限")
-            .help("Applies to each service and database. A full queue sheds load at once.", "每个服务和数据库都有队列，满了立即拒绝。"),
+            .help("Applies to each service and database. A full queue rejects new calls.", "每个服务和数据库都有队列，满了立即拒绝。"),
         capacity: u32 = number("capacity", 1..=10_000, 10)
             .named("Database capacity (calls/s)", "数据库处理能力（QPS）")
-            .help("It executes one call at a time.", "数据库逐个处理调用。")
+            .help("The database executes one call at a time.", "数据库逐个处理调用。")
             .source(
                 "1,000 a second, scaled down 100 times. To scale back up, also multiply the request rate, the number \
                  of requests and the workers by 100",
@@ -105,10 +105,10 @@ settings! {
             ),
         rate: u32 = number("load", 1..=10_000, 3)
             .named("Request rate (requests/s)", "请求速率（QPS）")
-            .help("An open-loop load: requests keep arriving however slow the system is.", "开环负载：无论系统多慢，请求都照常到达。"),
+            .help("Open-loop load: requests keep arriving regardless of response time.", "开环负载：无论系统多慢，请求都照常到达。"),
         clicks: u32 = number("clicks", 1..=1_000_000, 30)
             .named("Requests", "请求总数")
-            .help("With ten or more, the run can be scaled up as a load test.", "达到十个时，可以放大规模做压测。"),
+            .help("With ten or more, the run can be scaled up as a load test.", "请求数达到 10 个时，可放大规模进行压测。"),
         is_random: bool = either("timing", const { &[
             word("even", "even", "均匀"),
             word("random", "random", "随机"),

@@ -56,8 +56,8 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: STALL,
         name: Text::new("Database stall", "数据库卡顿"),
         help: Text::new(
-            "For this long it queues calls but executes none, as if blocked on a lock.",
-            "这段时间里调用只排队、不处理，就像在等一把锁。",
+            "For this duration, calls are queued but not executed, as if blocked on a lock.",
+            "在此期间调用只排队、不执行，相当于阻塞在锁上。",
         ),
         applies: is_database,
         arguments: DURATION,
@@ -65,7 +65,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: FAIL,
         name: Text::new("Database errors", "数据库报错"),
-        help: Text::new("For this long it returns an error for every new call.", "这段时间里，新来的调用一律报错。"),
+        help: Text::new("For this duration, every new call returns an error.", "在此期间，所有新调用都返回错误。"),
         applies: is_database,
         arguments: DURATION,
     },

@@ -151,7 +151,7 @@ fn client_card(client: Option<&Client>, settings: &Settings) -> Card {
         let is_skewed = spread.is_some_and(Spread::is_skewed);
         let fullest = spread.map(|spread| fraction(spread.most, spread.total));
         card = card
-            .with(Text::new("top shard", "最满分片"), checked(fullest, is_skewed))
+            .with(Text::new("top shard", "最大分片"), checked(fullest, is_skewed))
             .field(Text::new("shard by", "分片规则"), literal(format!("ID mod {}", settings.shards)))
             .alert(is_skewed.then_some(Text::new("Skewed", "数据倾斜")));
     }

@@ -21,7 +21,7 @@ pub const FULLEST_EXPECTED: &str = "fullest-shard-expected";
 /// The number of chart periods in a short run; long runs have more.
 const PERIODS: u32 = 10;
 const REQUESTS_PER_PERIOD_MAX: u32 = 100;
-const FULLEST_NAME: Text = Text::new("Share of the fullest shard", "最满分片的占比");
+const FULLEST_NAME: Text = Text::new("Largest shard's share", "最大分片的数据占比");
 
 struct Fold {
     traffic: Traffic,
@@ -83,13 +83,16 @@ impl Fold {
         let shards = self.spread.counts.len() as u64;
         let mut series = vec![
             Series { name: Text::new("measured", "实测"), node: None, points: measured.clone() },
-            level(Text::new("if even", "均匀时"), (100 + shards / 2) / shards),
+            level(Text::new("uniform", "均匀时"), (100 + shards / 2) / shards),
         ];
         series.extend(self.expected.map(|share| level(Text::new("expected", "理论值"), share)));
         Chart {
             id: FULLEST.to_owned(),
             title: FULLEST_NAME,
-            note: say!("Of all IDs so far, by ID mod {shards}.", "统计到目前为止的全部 ID，按 ID 对 {shards} 取模。"),
+            note: say!(
+                "All IDs so far, sharded by ID mod {shards}.",
+                "统计到目前为止的全部 ID，按 ID 对 {shards} 取模。"
+            ),
             unit: Unit::Percent,
             shape: Shape::Steps,
             series,
@@ -149,7 +152,7 @@ impl Charting for Fold {
 }
 
 fn closed_form(share: u64) -> Measure {
-    let name = Text::new("Expected share of the fullest shard", "最满分片占比的理论值");
+    let name = Text::new("Largest shard's expected share", "最大分片占比的理论值");
     Measure::of(FULLEST_EXPECTED, name, Unit::Percent, Total::of(share), Ending::Quiescent)
 }
 

@@ -231,7 +231,7 @@ impl Role for Generator {
             (Stage::Registering, _) => Face::new("Registering", "注册中", Mood::Waiting),
             (Stage::StartFailed, _) => Face::new("Failed", "启动失败", Mood::Decided(Outcome::Abort)),
             (_, Some(Wait::Limit(_))) => Face::new("Syncing", "落盘中", Mood::Busy),
-            (_, Some(_)) => Face::new("Waiting", "等时钟", Mood::Waiting),
+            (_, Some(_)) => Face::new("Waiting", "等待中", Mood::Waiting),
             (_, None) => Face::new("Ready", "就绪", Mood::Idle),
         }
     }

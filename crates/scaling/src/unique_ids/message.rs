@@ -56,12 +56,12 @@ pub enum Timer {
     #[word("timeout", "请求超时", "客户端不再等这个 ID。")]
     Timeout(u32),
     /// The generator has waited, and reads its clock again.
-    #[word("clock" = "wait for the clock", "等时钟", "发号器等待结束，再读一次时钟。")]
+    #[word("clock" = "wait for the clock", "等待时钟", "发号器等待结束，再读一次时钟。")]
     Clock,
     /// The next time report is due.
     #[word("reporting", "定时上报", "该上报本机时间了。")]
     Reporting,
     /// The wait for a segment times out.
-    #[word("segment-wait" = "wait for a segment", "等号段", "请求不再等待新号段。")]
+    #[word("segment-wait" = "wait for a segment", "等待号段", "请求不再等待新号段。")]
     SegmentWait,
 }

@@ -52,7 +52,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
         (shown, _) if shown != *id => say!("JavaScript shows {id} as {shown}", "JavaScript 把 {id} 显示成了 {shown}"),
         (_, Some((difference, orders))) => say!(
             "The competitor's two IDs differ by {difference}; {orders} orders came after the first",
-            "对手的两个 ID 相差 {difference}；这期间实际有 {orders} 笔订单"
+            "竞争对手的两个 ID 相差 {difference}，其间实际有 {orders} 笔订单"
         ),
         _ => say!("Order {request} gets ID {id}", "订单 {request} 拿到 ID {id}"),
     })
@@ -79,7 +79,7 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
     }
     if count > 1 {
         return Some(say!(
-            "{here} serves {count} waiting orders, from {short} on",
+            "{here} assigns IDs to {count} pending orders, starting at {short}",
             "{here:#} 给等待中的 {count} 笔订单发号，从 {short} 开始"
         ));
     }
@@ -94,10 +94,10 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
             say!("The counter is persisted: {here} issues {id}", "计数器已落盘，{here:#} 发出 {id}")
         }
         _ if moment.sends("reserve") => {
-            say!("{here} issues {id} and prefetches the next segment", "{here:#} 发出 {id}，同时提前申请下一个号段")
+            say!("{here} issues {id} and prefetches the next segment", "{here:#} 发出 {id}，同时预取下一个号段")
         }
         (_, Some(before)) if id.value() > before.value() + 1 => {
-            say!("{here} switches segments: {before} is followed by {id}", "{here:#} 换到新号段：{before} 之后是 {id}")
+            say!("{here} switches segments: {before} is followed by {id}", "{here:#} 切换号段：{before} 之后是 {id}")
         }
         _ => say!("{here} issues {id} from its in-memory segment", "{here:#} 从内存里的号段发出 {id}"),
     })
@@ -140,7 +140,10 @@ fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
         }
         Reason::StartFailed => say!("{here} failed to start and issues no IDs", "{here:#} 启动失败，不发号"),
         Reason::NoSegment => {
-            say!("{here} rejects the request: it has no segment left", "{here:#} 拒绝发号：没有可用 ID，新号段也没取到")
+            say!(
+                "{here} rejects the request: its segments are exhausted",
+                "{here:#} 拒绝发号：没有可用 ID，新号段也没取到"
+            )
         }
     }
 }
@@ -152,11 +155,11 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
         let place = step.node.0 - settings.generator(0).0;
         let (worker, [a, b, c, d]) = (configured_worker(settings, place), ADDRESSES[usize::from(place)]);
         return Some(match (settings.way, settings.mistake, disk.limit) {
-            (Way::Leaf, ..) => say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心要机器号"),
+            (Way::Leaf, ..) => say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号"),
             (_, _, Some(limit)) => {
                 say!(
                     "{here} starts and treats timestamps up to {limit} ms as used",
-                    "{here:#} 启动，把 {limit} ms 及之前都当作已用过"
+                    "{here:#} 启动，将 {limit} ms 及之前的时间戳视为已使用"
                 )
             }
             (_, Mistake::AddressByte, _) => {
@@ -184,7 +187,7 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
                 "{here:#} 通过检查：时钟不早于最后上报的 {time} ms"
             )),
             (Some(time), false, true) => Some(say!(
-                "{here} is behind its report of {time} ms, catches the exception and starts anyway",
+                "{here}'s clock is behind its last report, {time} ms, but it catches the exception and starts anyway",
                 "{here:#} 的时钟早于上报的 {time} ms，但异常被捕获，照常启动"
             )),
             _ => None,
@@ -196,7 +199,7 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
     if let (Some(Timer::Clock), Some(Wait::Millisecond)) = (moment.fired(), generator.wait) {
         return Some(say!(
             "{here} keeps waiting for the next millisecond",
-            "{here:#} 的时钟还没走过序列号用完的那一毫秒，继续等"
+            "{here:#} 的序列号已耗尽，继续等待下一毫秒"
         ));
     }
     if moment.sends("report") {
@@ -208,14 +211,14 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
         (None, Wait::Sleep(span)) => {
             let span = span.short();
             say!(
-                "{here} detects a small clock rollback and waits twice as long: {span}",
+                "{here} detects a small clock rollback and waits twice the offset: {span}",
                 "{here:#} 发现时钟小幅回拨，等待两倍的时间：{span}"
             )
         }
         (None, Wait::Millisecond) => {
             say!(
                 "The sequence is exhausted: order {request} waits for the next millisecond",
-                "这一毫秒的序列号用完了，订单 {request} 等下一毫秒"
+                "当前毫秒的序列号已耗尽，订单 {request} 等待下一毫秒"
             )
         }
         (None, Wait::Limit(limit)) => {
@@ -230,15 +233,16 @@ fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
         (StepKind::Start, _) => Some(say!("{here} starts without a segment", "{here:#} 启动，尚无号段")),
         (StepKind::Disconnected(_), _) => Some(say!(
             "{here} loses its database connection, with {left} left in memory",
-            "{here:#} 连不上数据库，内存里还剩 {left} 个 ID"
+            "{here:#} 与数据库的连接断开，内存中还剩 {left} 个 ID"
         )),
         (_, Some(Message::Next { request })) => Some(say!(
-            "{here} has no ID: order {request} waits for a segment",
-            "{here:#} 没有可用 ID，订单 {request} 等新号段"
+            "{here} is out of IDs: order {request} waits for a segment",
+            "{here:#} 没有可用 ID，订单 {request} 等待新号段"
         )),
-        (_, Some(Message::Segment { .. })) => {
-            Some(say!("{here} receives a segment and has {left} IDs in memory", "{here:#} 内存里现在有 {left} 个 ID"))
-        }
+        (_, Some(Message::Segment { .. })) => Some(say!(
+            "{here} receives a segment and has {left} IDs in memory",
+            "{here:#} 收到号段，内存中现有 {left} 个 ID"
+        )),
         _ => None,
     }
 }
@@ -251,7 +255,7 @@ fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
             Message::Segment { ids } => {
                 let (first, last) = (ids.start, ids.end - 1);
                 Some(say!(
-                    "{here} persists the allocation of {first} to {last} to {to}",
+                    "{here} persists segment {first}–{last}, allocated to {to}",
                     "号段 {first} 到 {last} 已落盘，分配给 {to:#}"
                 ))
             }
@@ -259,7 +263,7 @@ fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
                 Some(say!("{here} assigns worker ID {worker} to {to}", "{here:#} 给 {to:#} 分配机器号 {worker}"))
             }
             Message::Worker { reported: Some(time), .. } => Some(say!(
-                "{here} recognises {to}, which last reported {time} ms",
+                "{here} finds {to} already registered, with a last report of {time} ms",
                 "{here:#} 查到 {to:#} 已注册，最后上报的是 {time} ms"
             )),
             _ => None,
@@ -267,9 +271,9 @@ fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
     }
     moment.written().next()?;
     match moment.delivered()? {
-        Message::Next { .. } => Some(say!("{here} advances its counter and persists it", "{here:#} 推进计数器并写盘")),
+        Message::Next { .. } => Some(say!("{here} advances its counter and persists it", "{here:#} 递增计数器并落盘")),
         Message::Reserve { length } => {
-            Some(say!("{here} advances its counter by {length}", "{here:#} 把计数器推进 {length}"))
+            Some(say!("{here} advances its counter by {length}", "{here:#} 将计数器增加 {length}"))
         }
         Message::Register { .. } => Some(say!("{here} records a new address", "{here:#} 登记一个新地址")),
         Message::Report { time } => {

@@ -24,14 +24,14 @@ pub mod claim {
         .held("Each generator's IDs increased", "各发号器的 ID 始终递增")
         .source("RFC 9562, §2.1: keys that are unordered scatter inserts across an index");
     pub const ORDERED: Claim = always("ordered", "IDs are globally monotonic", "全局递增：后发的 ID 更大")
-        .so_far("No later ID was smaller so far", "目前没有出现乱序")
-        .broken("A later ID was smaller", "后发的 ID 反而更小")
-        .held("No later ID was smaller", "没有出现乱序")
+        .so_far("No out-of-order ID so far", "目前没有出现乱序")
+        .broken("An ID was out of order", "后发的 ID 反而更小")
+        .held("No ID was out of order", "没有出现乱序")
         .source("often assumed; Snowflake promises only that IDs are roughly in the order of time");
     pub const ROUGHLY_ORDERED: Claim =
         always("roughly-ordered", "IDs are time-ordered within the clock skew", "趋势递增：乱序不超过时钟偏差")
             .so_far("Ordered within clock skew so far", "目前乱序不超过时钟偏差")
-            .broken("Disorder exceeded the clock skew", "乱序超过了时钟偏差")
+            .broken("Reordering exceeded the clock skew", "乱序超过了时钟偏差")
             .held("Ordered within the clock skew", "乱序没有超过时钟偏差")
             .source("Snowflake: the timestamp is in the highest bits");
     pub const IN_TIME: Claim = always("in-time", "Every order gets an ID in time", "每笔订单都及时拿到 ID")
@@ -39,20 +39,21 @@ pub mod claim {
         .broken("An order got no ID", "有订单没拿到 ID")
         .held("No request for an ID failed", "没有取号失败")
         .source("without an ID no row can be written");
-    pub const EVEN: Claim = always("even", "No shard gets over twice its share", "各分片的数据量不超过平均值的两倍")
+    pub const EVEN: Claim = always("even", "No shard exceeds twice the average", "各分片的数据量不超过平均值的两倍")
         .so_far("No data skew so far", "目前没有数据倾斜")
-        .broken("One shard got over twice its share", "有分片的数据量超过平均值的两倍")
-        .held("No shard got over twice its share", "没有数据倾斜")
+        .broken("A shard exceeded twice the average", "有分片的数据量超过平均值的两倍")
+        .held("No shard exceeded twice the average", "没有数据倾斜")
         .source("the fullest shard sets the limit; checked once shards average 25 IDs");
-    pub const EXACT: Claim = always("exact", "The client shows the ID that was sent", "客户端显示的就是发出的 ID")
-        .so_far("No precision lost so far", "目前没有 ID 丢失精度")
-        .broken("An ID lost precision", "客户端显示的 ID 变了")
-        .held("No ID lost precision", "没有 ID 丢失精度")
-        .source("RFC 8259, §6: JSON numbers are exact everywhere only up to 2⁵³ − 1");
-    pub const DISCREET: Claim = always("discreet", "IDs do not leak order volume", "从两个 ID 算不出订单量")
+    pub const EXACT: Claim =
+        always("exact", "The client displays IDs without precision loss", "客户端显示的 ID 不丢失精度")
+            .so_far("No precision lost so far", "目前没有 ID 丢失精度")
+            .broken("An ID lost precision", "有 ID 丢失精度")
+            .held("No ID lost precision", "没有 ID 丢失精度")
+            .source("RFC 8259, §6: JSON numbers are exact everywhere only up to 2⁵³ − 1");
+    pub const DISCREET: Claim = always("discreet", "IDs do not leak order volume", "ID 不泄露订单量")
         .so_far("Order volume not leaked so far", "目前订单量没有泄露")
         .broken("Two IDs leaked the order volume", "两个 ID 泄露了订单量")
-        .held("Order volume was not leaked", "ID 之差不等于订单量")
+        .held("Order volume was not leaked", "订单量没有泄露")
         .source("customers see their order numbers, and so does a competitor who orders");
 }
 
@@ -104,7 +105,7 @@ fn ordered(last: &mut Option<Id>, view: &View) -> Judgement {
     last.replace(id).filter(|before| *before > id).map_or(Judgement::Unchanged, |before| {
         let (id, before) = (id.short(), before.short());
         Judgement::Broken(say!(
-            "order {request} gets {id} after the greater {before} was issued",
+            "order {request} gets {id} after a larger ID, {before}, was issued",
             "更大的 {before} 已经发出，订单 {request} 才拿到 {id}"
         ))
     })
@@ -169,7 +170,7 @@ fn even(spread: &mut Option<Spread>, view: &View) -> Judgement {
     }
     let (most, total, shards) = (spread.most, spread.total, spread.counts.len());
     Judgement::Broken(say!(
-        "{most} of {total} IDs belong to one of {shards} shards",
+        "{most} of {total} IDs map to just one of {shards} shards",
         "{total} 个 ID 中，有 {most} 个落在 {shards} 个分片中的同一个上"
     ))
 }
@@ -194,7 +195,7 @@ fn discreet(_: &mut (), view: &View) -> Judgement {
     match client(view).and_then(competitors_guess) {
         Some((difference, orders)) if difference == orders.into() => Judgement::Broken(say!(
             "the competitor's IDs differ by {orders}, the number of orders since the first",
-            "对手的两个 ID 相差 {orders}，正是这期间的订单数"
+            "竞争对手的两个 ID 相差 {orders}，正是其间的订单数"
         )),
         _ => Judgement::Unchanged,
     }

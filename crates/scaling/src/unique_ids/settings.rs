@@ -20,28 +20,27 @@ settings! {
             .help("A database sequence always has one.", "数据库自增方案固定只有一个。"),
         requests: u32 = number("requests", 1..=5_000, 6)
             .named("Orders", "订单数")
-            .help("Each asks for one ID.", "每笔订单申请一个 ID。"),
+            .help("Each order requests one ID.", "每笔订单申请一个 ID。"),
         every: Span = time("every", Span::ZERO..=Span::seconds(3_600), Span::millis(10))
             .named("Time between orders", "订单间隔")
-            .help("10 ms is 100 a second. At 0 all come at once.", "10 ms 即每秒 100 笔；0 表示同时到达。"),
+            .help("10 ms is 100 orders a second. At 0, all arrive at once.", "10 ms 即每秒 100 笔；0 表示同时到达。"),
         is_poisson: bool = either("arrivals", const { &[
             word("even", "regular, round robin", "匀速到达，轮询发号器"),
             word("random", "Poisson, random generator", "随机到达，随机选发号器"),
         ] })
             .named("Arrivals", "到达方式")
-            .help("Random arrivals can be run as a load of any size.", "随机到达时，可以按任意请求量压测。"),
+            .help("With random arrivals, you can load-test at any scale.", "随机到达时，可以按任意请求量压测。"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Timeout", "请求超时")
-            .help("How long the client waits for an ID.", "客户端等一个 ID 的时长。"),
+            .help("How long the client waits for an ID.", "客户端等待 ID 的最长时间。"),
         remembers: bool = either("last-time", const { &[
             word("memory", "in memory", "内存里"),
             word("disk", "on disk, a second ahead", "磁盘上，预留一秒"),
         ] })
             .named("Last timestamp", "上次时间戳的存储")
             .help(
-                "Snowflake: on disk, a generator persists a timestamp limit before issuing IDs up to it, and \
-                 restarts above it.",
-                "雪花算法：记在磁盘上时，先把时间上限落盘再发号，重启后从上限之后开始。",
+                "Snowflake: with disk storage, a generator persists a timestamp limit, issues IDs up to it, and resumes above it after a restart.",
+                "雪花算法：存储在磁盘时，先将时间上限落盘再发号，重启后从上限之后开始。",
             )
             .source("Snowflake and Leaf keep it in memory", "Snowflake 和 Leaf 都只记在内存里"),
         enforces_check: bool = either("start-check", const { &[
@@ -59,32 +58,32 @@ settings! {
             ),
         sequences: u32 = number("per-millisecond", 2..=SEQUENCES, SEQUENCES)
             .named("IDs per millisecond", "每毫秒的 ID 数")
-            .help("Snowflake: how many values the sequence takes.", "雪花算法：序列号有多少个取值。")
+            .help("Snowflake: the number of sequence values.", "雪花算法：序列号有多少个取值。")
             .source("Snowflake: 12 bits", "Snowflake：12 位"),
         segment: u32 = number("segment", 2..=SEGMENT_MAX, 1_000)
             .named("Segment size", "号段长度")
             .help(
-                "From the third on, a segment doubles if the last was fetched less than 15 minutes ago.",
+                "From the third segment on, the size doubles if the last fetch was under 15 minutes ago.",
                 "从第三个号段起，距上次取号段不到 15 分钟，长度就翻倍。",
             )
             .source("Leaf, SegmentIDGenImpl", "规则来自 Leaf 的 SegmentIDGenImpl"),
         increment: u8 = number("increment", 1..=16, 3)
             .named("Step", "自增步长")
             .help(
-                "Databases start at 1, 2, … up to the step; a further one starts at 1 again.",
-                "各库依次从 1、2……起步，直到步长；再多出来的库又从 1 起步。",
+                "Offsets run from 1 up to the step; an extra database wraps around to 1.",
+                "各库的起始值依次为 1、2……直到步长；超出的库重新从 1 开始。",
             )
             .cited("auto_increment_increment"),
         shards: u32 = number("shards", 2..=1_024, 8)
             .named("Shards", "分片数")
-            .help("An order is stored on shard ID mod this number.", "订单按 ID 对分片数取模存放。"),
+            .help("An order's shard is its ID modulo this number.", "订单按 ID 对分片数取模存放。"),
         format: Format = choice("format")
             .named("Client ID format", "客户端的 ID 类型")
             .help("JavaScript's numbers are exact up to 2⁵³.", "JavaScript 的数字只在 2⁵³ 以内是精确的。"),
         has_competitor: bool = off("competitor")
-            .named("A competitor", "竞争对手")
+            .named("Competitor", "竞争对手")
             .help(
-                "Places the first order and the last, and subtracts their IDs.",
+                "Places the first and last orders, and subtracts their IDs.",
                 "下第一单和最后一单，再把两个 ID 相减。",
             ),
         mistake: Mistake = mistakes(),

@@ -30,7 +30,7 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new(
         "Leaf's segments: double buffering, prefetching at 10% used, and adaptive segment size.",
-        "Leaf 的号段：双 buffer、用掉一成就预取、长度动态翻倍和减半。",
+        "Leaf 的号段：双 buffer、消耗 10% 时预取、动态调整号段长度。",
     ),
     Text::new("Counters persisted before an ID is issued; random UUIDs.", "先落盘再发号的自增计数器；随机 UUID。"),
 ];
@@ -41,18 +41,18 @@ pub const NOT_MODELLED: &[Text] = &[
         "ZooKeeper 集群和会话：注册中心只有一台，订单发完后也不再上报。",
     ),
     Text::new(
-        "Running out of the 1,024 worker IDs, and Twitter's peer checks at startup.",
+        "Exhaustion of the 1,024 worker IDs, and Twitter's peer checks at startup.",
         "1,024 个机器号用完的情况，以及 Twitter 启动时对其他节点的检查。",
     ),
     Text::new(
-        "Threads: a generator that waits for its clock sleeps, and later requests queue behind.",
+        "Threads: a generator sleeps while waiting for its clock, and later requests queue up.",
         "多线程：发号器等时钟时直接休眠，后来的请求排队。",
     ),
     Text::new(
         "Throughput limits, database failover, and the index cost of random keys.",
         "吞吐量上限、数据库的主从切换，以及随机主键给索引带来的开销。",
     ),
-    Text::new("Retries: the client asks once for each order.", "重试：每笔订单只取一次号。"),
+    Text::new("Retries: the client sends one request per order.", "重试：每笔订单只取一次号。"),
 ];
 
 pub const TERMS: &[Term] = terms![Message::TERMS, Timer::TERMS, Record::TERMS, Advanced::TERMS, Registration::TERMS];

@@ -103,10 +103,10 @@ impl PropertyResult {
                 Text::new("undecided: still pending at the end of some runs", "未判定：部分运行结束时仍未达成")
             }
             PropertyResult::ViolatedIfPermanent => {
-                Text::new("violated if a fault is permanent", "故障一直不恢复时被违反")
+                Text::new("violated if a fault is permanent", "故障永不恢复时被违反")
             }
             PropertyResult::Violated => Text::new("violated", "被违反"),
-            PropertyResult::AlreadyViolated => Text::new("violated without a further fault", "不加故障就已被违反"),
+            PropertyResult::AlreadyViolated => Text::new("violated with no additional fault", "未注入额外故障即被违反"),
         }
     }
 }
@@ -122,7 +122,7 @@ impl KindCoverage {
 }
 
 impl Coverage {
-    pub const TITLE: Text = Text::new("What was and was not covered", "搜索覆盖了什么，没有覆盖什么");
+    pub const TITLE: Text = Text::new("Search coverage", "搜索覆盖范围");
 
     /// The coverage as a table: sections with a heading, and rows of a label and a value.
     pub fn table(&self) -> [(Text, Vec<(Text, Text)>); 3] {

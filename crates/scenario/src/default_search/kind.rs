@@ -49,7 +49,7 @@ impl FaultKind {
             FaultKind::OneWayPartition => Kind::OneWayPartition,
             FaultKind::Restart => Kind::Restart,
             FaultKind::ClockJump => Kind::ClockJump,
-            FaultKind::DiskStall => return (format!("do.{STALL}"), Text::new("disk stalls", "磁盘卡住")),
+            FaultKind::DiskStall => return (format!("do.{STALL}"), Text::new("disk stalls", "磁盘卡顿")),
             FaultKind::SlowLink => return slow,
             FaultKind::ClockRate => return rate,
             FaultKind::Intervention(index) => {

@@ -225,21 +225,21 @@ impl Budget {
                     }
                     None => say!("unknown fault kind", "未知的故障类型"),
                 };
-                kind.bad(no_kind, say!("Write one of {known}", "请写其中之一：{known}"))
+                kind.bad(no_kind, say!("Expected one of: {known}", "可选值：{known}"))
             })?;
             let node = node.map(|node| {
                 let names = topology.nodes.iter().map(|node| node.name).collect::<Vec<_>>().join(", ");
-                let no_node = say!("there is no such node", "没有这个节点");
+                let no_node = say!("there is no such node", "节点不存在");
                 topology
                     .named(node.text())
-                    .ok_or_else(|| node.bad(no_node, say!("Write one of {names}", "请写其中之一：{names}")))
+                    .ok_or_else(|| node.bad(no_node, say!("Expected one of: {names}", "可选值：{names}")))
             });
             let intervention = intervention.map(|key| {
                 let declared = protocol.interventions().iter().filter(|_| kind == Kind::Intervention);
                 let known = declared.clone().map(|declared| declared.key).collect::<Vec<_>>().join(", ");
                 let unknown = || {
                     let what = say!("the protocol defines no such fault", "该协议没有定义这种故障");
-                    key.bad(what, say!("Write do. and one of {known}", "请写 do. 加上其中之一：{known}"))
+                    key.bad(what, say!("Use “do.” followed by one of: {known}", "请在 do. 后加上以下之一：{known}"))
                 };
                 crate::alias::resolve(key.text(), declared.clone().map(|declared| declared.key)).ok_or_else(unknown)
             });
@@ -247,7 +247,7 @@ impl Budget {
                 Ok(number) if (1..=FAULTS_IN_ALL_MAX).contains(&number) => Ok(number),
                 _ => Err(most.bad(
                     say!("invalid fault count", "故障数无效"),
-                    say!("Write a number from 1 to {FAULTS_IN_ALL_MAX}", "请写 1 到 {FAULTS_IN_ALL_MAX} 的数"),
+                    say!("Expected an integer from 1 to {FAULTS_IN_ALL_MAX}", "应为 1 到 {FAULTS_IN_ALL_MAX} 的整数"),
                 )),
             });
             counted &= most.is_some();

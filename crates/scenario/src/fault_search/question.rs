@@ -87,7 +87,7 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
     });
     property.map_err(|why| {
         let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));
-        Piece::of(id).bad(say!("this {why}", "{}", why.zh), say!("Write one of {known}", "请写其中之一：{}", known.zh))
+        Piece::of(id).bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
     })
 }
 

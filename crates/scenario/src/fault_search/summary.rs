@@ -99,10 +99,10 @@ impl Question {
         let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
         let words = match protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
             true => Text::new(
-                "This mistake needs five servers, so a ten-second search may miss it. A recorded run shows it: ",
+                "This mistake only shows with five servers, so a ten-second search may miss it. See the recorded counterexample: ",
                 "这个错误需要五台服务器才会暴露，十秒的搜索未必能找到。可以查看已有的反例：",
             ),
-            false => Text::new("A recorded run shows it: ", "可以查看已有的反例："),
+            false => Text::new("See the recorded counterexample: ", "可以查看已有的反例："),
         };
         Some((words, listed))
     }
@@ -129,7 +129,7 @@ impl Break {
     /// The counterexample's size, in a sentence.
     pub fn sentence(&self) -> Text {
         if let Some(events) = self.order {
-            return say!("An interleaving of {events} events is enough", "{events} 个事件的一种交错即可触发");
+            return say!("An interleaving of {events} events triggers it", "只需 {events} 个事件的交错即可触发");
         }
         match self.added.len() {
             0 => Text::new("This run already violates it", "这次运行本身已违反该性质"),
@@ -164,11 +164,11 @@ impl Account {
             None => say!("Incomplete: stopped after {counted}", "搜索未完成：已停止，共运行 {runs} 次"),
             Some(0) => say!(
                 "Incomplete: stopped after {counted}; {nothing} so far, but not all single faults were tried",
-                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，但单个故障的情形尚未全部试过"
+                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，但尚未覆盖所有单故障情形"
             ),
             Some(covered) => say!(
                 "Incomplete: stopped after {counted}; {nothing} so far, and every run with at most {covered} of these faults was tried",
-                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，{covered} 个故障以内的情形都已试过"
+                "搜索未完成：已停止，共运行 {runs} 次；目前{nothing_zh}，已覆盖不超过 {covered} 个故障的所有情形"
             ),
         }
     }

@@ -125,7 +125,7 @@ fn read_query(link: &mut Link, query: Piece, catalogue: Catalogue) -> Read<()> {
             None if matches!(part.text(), "embed" | "readonly" | "loop") => (part, part),
             None => {
                 return Err(
-                    part.bad(Text::new("missing value", "缺少值"), Text::new("Write key=value", "请写成 key=value"))
+                    part.bad(Text::new("missing value", "缺少值"), Text::new("Use key=value", "请写成 key=value"))
                 );
             }
         };
@@ -243,7 +243,7 @@ fn read_range(value: Piece) -> Read<Range> {
     let bad = || {
         value.bad(
             Text::new("invalid time range", "时间范围无效"),
-            Text::new("Write start-end, as in 5ms-20ms", "格式为“起点-终点”，例如 5ms-20ms"),
+            Text::new("Use start-end, as in 5ms-20ms", "格式为“起点-终点”，例如 5ms-20ms"),
         )
     };
     let (from, to) = value.split('-').ok_or_else(bad)?;
@@ -265,7 +265,7 @@ fn read_sections(value: Piece) -> Read<Vec<String>> {
             return Err(section.bad(
                 Text::new("invalid section name", "栏目名无效"),
                 say!(
-                    "Write up to {SECTIONS_MAX} lower-case names, separated by commas",
+                    "Use up to {SECTIONS_MAX} lower-case names, separated by commas",
                     "请使用小写名称，以逗号分隔，最多 {SECTIONS_MAX} 个"
                 ),
             ));
@@ -301,7 +301,7 @@ fn read_digest(value: Piece) -> Read<u32> {
         _ => Err(value.bad(
             Text::new("invalid digest", "摘要无效"),
             Text::new(
-                "Write the first eight hexadecimal digits of the run's digest, or remove it",
+                "Use the first eight hex digits of the run's digest, or remove it",
                 "请填写运行摘要的前八位十六进制数字，或删除此项",
             ),
         )),

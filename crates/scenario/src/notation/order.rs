@@ -103,7 +103,7 @@ fn invalid_action(piece: Piece) -> Box<crate::parsing::ParseError> {
     piece.bad(
         Text::new("invalid action", "动作无效"),
         say!(
-            "Write a delivery, such as c:commit.1:p1, or one of: {examples}",
+            "Expected a message delivery, such as c:commit.1:p1, or one of: {examples}",
             "请填写要投递的消息（如 c:commit.1:p1），或以下之一：{examples_zh}"
         ),
     )

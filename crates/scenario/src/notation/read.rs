@@ -77,7 +77,7 @@ impl Notation<'_> {
             value.bad(
                 Text::new("missing time", "缺少故障时间"),
                 Text::new(
-                    "Write node@time or node@event, as in c@12ms or c@after:commit.1:p1",
+                    "Use node@time or node@event, as in c@12ms or c@after:commit.1:p1",
                     "格式为“节点@时刻”或“节点@事件”，例如 c@12ms 或 c@after:commit.1:p1",
                 ),
             )
@@ -104,7 +104,7 @@ impl Notation<'_> {
             Some((when, _)) => Err(when.bad(
                 Text::new("invalid injection point", "注入点无效"),
                 Text::new(
-                    "Write a time such as 12ms, or before: or after: followed by an event",
+                    "Use a time such as 12ms, or “before:” or “after:” followed by an event",
                     "请填写时刻（如 12ms），或在 before:、after: 后加上该节点的事件",
                 ),
             )),
@@ -135,8 +135,8 @@ impl Notation<'_> {
             piece.bad(
                 Text::new("invalid event", "事件无效"),
                 Text::new(
-                    "Write commit.1:p1 for a send, c:prepare.1 for a receive, or write:, durable: or timer: and a name",
-                    "发送写 commit.1:p1，接收写 c:prepare.1，其余写 write:、durable: 或 timer: 加名称",
+                    "Use commit.1:p1 for a send, c:prepare.1 for a receive, or “write:”, “durable:” or “timer:” followed by a name",
+                    "发送事件如 commit.1:p1，接收事件如 c:prepare.1，其他事件用 write:、durable: 或 timer: 加名称",
                 ),
             )
         })?;
@@ -202,7 +202,7 @@ impl Notation<'_> {
             return Err(piece.bad(
                 Text::new("invalid message", "消息格式无效"),
                 Text::new(
-                    "Write sender:message:receiver, as in c:commit.1:p1; add *2 for the second occurrence",
+                    "Use sender:message:receiver, as in c:commit.1:p1; add *2 for the second occurrence",
                     "格式为“发送方:消息:接收方”，例如 c:commit.1:p1；第二条同名消息加 *2",
                 ),
             ));

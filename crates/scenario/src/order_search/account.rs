@@ -179,7 +179,7 @@ impl Judged {
         match (self, kind) {
             (Judged::Holds, _) => Text::new("holds in every run searched", "在搜索过的所有运行中成立"),
             (Judged::Violated(steps), PropertyKind::Eventually) => {
-                say!("never happens in a run that begins with {counted}", "在一次以 {steps} 步开头的运行中永远不会发生")
+                say!("never happens in a run that begins with {counted}", "在某次运行的前 {steps} 步之后永远不会发生")
             }
             (Judged::Violated(steps), _) => say!("violated in {counted}", "{steps} 步后被违反"),
             (Judged::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),

@@ -73,7 +73,7 @@ impl Question {
             properties.push(scenario.property(id).map_err(|why| {
                 let known = listed(scenario.properties().map(|property| property.id));
                 Piece::of(id)
-                    .bad(say!("this {why}", "{}", why.zh), say!("Write one of {known}", "请写其中之一：{}", known.zh))
+                    .bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
             })?);
         }
         if self.properties.is_empty() {

@@ -67,8 +67,8 @@ static ABOUT: [About; 7] = [
         key: "index",
         name: Text::new("Search index", "搜索索引"),
         known_as: Text::same("Elasticsearch"),
-        does: Text::new("Serves searches instead of the database", "搜索不查数据库，改查索引"),
-        price: Text::new("1 s lag", "晚 1 秒搜到"),
+        does: Text::new("Offloads searches from the database", "搜索不查数据库，改查索引"),
+        price: Text::new("1 s lag", "延迟 1 秒"),
         buys: Text::new("No more full table scans", "搜索不再全表扫描"),
         costs: price(
             "search-index-saved-not-found",
@@ -80,7 +80,10 @@ static ABOUT: [About; 7] = [
             "A crash between dual writes leaves a stale price in the index",
             "双写中途宕机，索引里就一直是旧值",
         ),
-        advice: Text::new("Move searches, which scan whole tables, to a search index", "搜索要扫全表，交给搜索索引"),
+        advice: Text::new(
+            "Offload searches, which need full table scans, to a search index",
+            "搜索需要全表扫描，改由搜索索引承担",
+        ),
     },
     About {
         key: "cache",
@@ -88,7 +91,7 @@ static ABOUT: [About; 7] = [
         known_as: Text::same("Redis"),
         does: Text::new("Keeps hot data in memory", "把热点数据放进内存"),
         price: Text::new("stale data", "可能读到旧值"),
-        buys: Text::new("Popular product pages come from memory", "热门商品页不用查库"),
+        buys: Text::new("Hot product pages are served from memory", "热门商品页不用查库"),
         costs: price(
             "cache-beside-database-late-fill",
             "A stale price can be served for up to 60 s",
@@ -99,7 +102,7 @@ static ABOUT: [About; 7] = [
             "A cold cache sends every read to the database",
             "缓存冷启动时，请求全打到数据库",
         ),
-        advice: Text::new("Cache the popular products", "热门商品放进缓存"),
+        advice: Text::new("Cache hot products", "热门商品放进缓存"),
     },
     About {
         key: "split",
@@ -107,11 +110,11 @@ static ABOUT: [About; 7] = [
         known_as: Text::new("service split", "微服务"),
         does: Text::new("Separate product and order services and databases", "商品、订单各有服务器和数据库"),
         price: Text::new("dual writes", "订单跨两个库"),
-        buys: Text::new("Each service scales independently", "两边可以各自加机器"),
+        buys: Text::new("Each service scales independently", "各服务可独立扩容"),
         costs: price(
             "outbox-mistake-send-after-commit",
             "An order spans two databases, and may commit in only one",
-            "一笔订单写两个库，可能只写成一个",
+            "一笔订单跨两个库，可能只有一个库提交",
         ),
         breaks: price(
             "service-chain-243-calls",
@@ -127,12 +130,12 @@ static ABOUT: [About; 7] = [
         key: "copies",
         name: Text::new("Read replicas", "读写分离"),
         known_as: Text::new("replication", "主从复制"),
-        does: Text::new("The primary takes writes, and replicas serve reads", "主库管写，从库管读"),
+        does: Text::new("The primary takes writes, and replicas serve reads", "主库负责写，从库负责读"),
         price: Text::new("replication lag", "从库有延迟"),
-        buys: Text::new("Replicas share the reads", "读分摊到从库，读多就加从库"),
+        buys: Text::new("Reads are spread across replicas", "读分摊到从库，读多就加从库"),
         costs: price(
             "leader-follower-old-text",
-            "A replica lags, here by 0.2 s: you may not read your own write",
+            "Replication lag (0.2 s here) can break read-your-writes",
             "从库有延迟（这里是 0.2 秒），刚写入的数据可能读不到",
         ),
         breaks: price(
@@ -140,7 +143,7 @@ static ABOUT: [About; 7] = [
             "A primary failover can lose an acknowledged write",
             "主库宕机，刚确认的写入可能丢失",
         ),
-        advice: Text::new("Send reads to read replicas", "读写分离，读交给从库"),
+        advice: Text::new("Send reads to read replicas", "读写分离，读请求走从库"),
     },
     About {
         key: "shard",
@@ -148,11 +151,11 @@ static ABOUT: [About; 7] = [
         known_as: Text::new("by customer", "按用户分片"),
         does: Text::new("Shards orders by customer", "订单按用户分到多个库"),
         price: Text::new("scatter-gather", "跨库查询"),
-        buys: Text::new("Several databases share the writes", "写也分摊到多个库"),
+        buys: Text::new("Writes are spread across shards", "写也分摊到多个库"),
         costs: price(
             "resharding-ask-all-shards",
             "Listing a seller’s orders queries every shard",
-            "查一个卖家的订单，每个库都要查",
+            "查询卖家的订单需要访问所有分库",
         ),
         breaks: price(
             "resharding-fifth-shard",
@@ -170,15 +173,15 @@ static ABOUT: [About; 7] = [
         buys: Text::new("The queue absorbs bursts", "突发流量由队列削峰"),
         costs: price(
             "peak-shaving-accepted-then-failed",
-            "Queued is not committed: two buyers see “bought” for one unit",
-            "进了队列不等于买到：两人看到“抢购成功”，货只有一件",
+            "Queued is not committed: two buyers are told they got the same unit",
+            "入队不等于下单成功：两人看到“抢购成功”，库存却只有一件",
         ),
         breaks: price(
             "peak-shaving-endless-rush",
             "Under sustained overload, the backlog keeps growing",
             "持续过载时，消息积压不断增长",
         ),
-        advice: Text::new("Absorb bursts of orders with a message queue", "突发的下单用消息队列削峰"),
+        advice: Text::new("Absorb bursts of orders with a message queue", "用消息队列为突发订单削峰"),
     },
     About {
         key: "balancer",
@@ -186,10 +189,10 @@ static ABOUT: [About; 7] = [
         known_as: Text::same("nginx"),
         does: Text::new("Spreads requests over identical servers", "把请求分给多台相同的服务器"),
         price: Text::new("shared sessions", "会话要共享"),
-        buys: Text::new("More servers, without splitting the application", "不拆分应用也能加服务器"),
+        buys: Text::new("Scales out without splitting the application", "不拆分应用也能加服务器"),
         costs: price(
             "session-round-robin",
-            "A session kept in one server’s memory is unknown to the others",
+            "An in-memory session is not visible to other servers",
             "会话只存在一台服务器的内存里，换一台就要重新登录",
         ),
         breaks: price(

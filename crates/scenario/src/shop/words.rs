@@ -29,7 +29,7 @@ pub const EXPLANATION: [Text; 4] = [
     Text::new(
         "The throughput limit is measured in a run of 2,000 requests: it is the minimum, over all tiers, of capacity divided by work \
          per request. Latency rises steeply near the limit.",
-        "吞吐上限由一次 2,000 个请求的运行测得：用各层容量除以每个请求带来的工作量，取最小值。接近上限时，延迟会急剧上升。",
+        "吞吐上限通过运行 2,000 个请求测得：用各层容量除以单个请求的工作量，取最小值。接近上限时，延迟会急剧上升。",
     ),
     Text::new(
         "The flash sale adds 10,000 buyers for 100 units in the third second, on top of 1,000 requests/s. Each buyer tries to decrement \
@@ -37,10 +37,7 @@ pub const EXPLANATION: [Text; 4] = [
         "秒杀：平时 1,000 QPS，第 3 秒另有 1 万人抢 100 件，每人都要尝试扣减库存。有了队列，第 100 人之后由消费者直接返回“已售罄”，不再查库。",
     ),
     Text::new(
-        "The model is simple. The network takes no time, and the machines of a tier share one queue, as if behind an ideal load \
-         balancer, which is not counted as a machine. A replica replays each write at half its cost. Updating the index is free. \
-         Only orders are sharded, so one primary takes every stock update. Machine counts include no spares for failover. The \
-         capacities are round figures: measure your own and enter them.",
+        "The model is simplified. Network latency is zero, and the machines in a tier share one queue, as if behind an ideal load balancer, which is not counted as a machine. A replica replays each write at half the cost. Index updates are free. Only orders are sharded, so one primary handles every stock update. Machine counts include no spares for failover. Capacities are rough estimates: measure and enter your own.",
         "模型做了简化：网络不耗时；同一层的机器共用一个队列，相当于理想的负载均衡，负载均衡器不计入机器数；从库重放每次写入，代价减半；更新索引不计代价；\
          只有订单分库，扣库存都落在一个主库上；机器数不含故障切换所需的冗余。容量只是概数，请填入你自己压测的结果。",
     ),
@@ -145,7 +142,7 @@ impl Findings {
             (latency_text(outcome.median), latency_text(outcome.p99), grouped(outcome.gave_up.into()));
         let latency = match outcome.gave_up {
             0 => say!("Median latency is {median}, p99 {p99}.", "延迟中位数{median:#}，P99 {p99:#}。"),
-            _ => say!("Requests that time out: {timeouts}.", "{timeouts} 个请求超时。"),
+            _ => say!("Timed-out requests: {timeouts}.", "{timeouts} 个请求超时。"),
         };
         match self.strained_tier() {
             Some(usage) if usage.is_full() => self.of_overload(usage, &load),
@@ -165,7 +162,7 @@ impl Findings {
                 "A small shop: one server, one database, {load}. {latency} What if the load grows?",
                 "一个小店：一台服务器，一个数据库，{load:#}。{latency:#}流量再涨呢？"
             ),
-            None => say!("At {load} the shop keeps up. {latency}", "{load:#}，撑住了。{latency:#}"),
+            None => say!("At {load} the shop keeps up. {latency}", "{load:#}时系统运行正常。{latency:#}"),
         }
     }
 
@@ -188,19 +185,19 @@ impl Findings {
             {
                 let capacity = grouped(usage.capacity);
                 say!(
-                    "All hit the same stock row, whose database handles {capacity} queries/s. Buyers who time out: {buyer_timeouts}.",
-                    "所有请求都要更新同一行库存，数据库每秒只能读写 {capacity} 次。{buyer_timeouts} 个买家超时。"
+                    "All requests update the same stock row, in a database limited to {capacity} queries/s. Timed-out buyers: {buyer_timeouts}.",
+                    "所有请求都要更新同一行库存，数据库每秒只能读写 {capacity} 次。{buyer_timeouts} 个买家的请求超时。"
                 )
             }
             Some(usage) => {
                 let (name, capacity, unit) = (usage.part.name(), grouped(usage.capacity), usage.part.unit());
                 say!(
-                    "The bottleneck is the {name}, with a capacity of {capacity} {unit}. Requests that time out: {timeouts}.",
+                    "The bottleneck is the {name}, with a capacity of {capacity} {unit}. Timed-out requests: {timeouts}.",
                     "瓶颈是{name:#}：容量只有 {capacity} {unit:#}。{timeouts} 个请求超时。"
                 )
             }
             None => say!(
-                "Some responses are too slow. Requests that time out: {timeouts}.",
+                "Some responses are too slow. Timed-out requests: {timeouts}.",
                 "有些响应太慢，{timeouts} 个请求超时。"
             ),
         };
@@ -318,7 +315,7 @@ impl Design {
         say!(
             "Load-test for throughput and p99 latency, find the bottleneck, and scale that tier. {en}Reject any remaining excess \
              with rate limiting. Each step has a cost: check first that the business can accept it.",
-            "先压测，看 QPS 和 P99 延迟，找到瓶颈再动手。{zh}仍超出容量的请求靠限流挡住。每一步都有代价，先问业务能不能接受。"
+            "先压测，根据 QPS 和 P99 延迟找到瓶颈，再扩容该层。{zh}仍超出容量的请求通过限流拒绝。每一步都有代价，要先确认业务能否接受。"
         )
     }
 }

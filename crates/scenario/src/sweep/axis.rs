@@ -84,8 +84,8 @@ impl Axis {
     pub fn dimension(&self, scenario: &Scenario) -> Read<Dimension> {
         Dimension::all(scenario).find(|dimension| dimension.key() == self.key).ok_or_else(|| {
             let known = listed(Dimension::all(scenario).map(Dimension::key));
-            let what = Text::new("there is no such parameter", "没有这个参数");
-            Piece::of(&self.key).bad(what, say!("Write one of {known}", "请写其中之一：{}", known.zh))
+            let what = Text::new("unknown parameter", "参数不存在");
+            Piece::of(&self.key).bad(what, say!("Expected one of: {known}", "可选值：{}", known.zh))
         })
     }
 

@@ -85,8 +85,8 @@ impl Grid {
             Some((dimension, _)) => {
                 let name = dimension.name();
                 say!(
-                    "Each run has one fault, of the kind that “{name}” limits.",
-                    "每次运行只注入一个“{}”所限定的故障。",
+                    "Each run injects one fault of the kind bounded by “{name}”.",
+                    "每次运行只注入一个故障，类型与“{}”对应。",
                     name.zh
                 )
             }
@@ -94,7 +94,7 @@ impl Grid {
                 Text::new("Each run has up to two faults of any kind.", "每次运行注入最多两个任意类型的故障。")
             }
             None => Text::new(
-                "Each run has the scenario's faults and one more of any kind.",
+                "Each run injects the scenario's faults plus one more of any kind.",
                 "每次运行在场景自带的故障之外，再注入一个任意类型的故障。",
             ),
         };
@@ -128,12 +128,12 @@ impl Grid {
         let (title, all) = (&self.title, self.count(|outcome| !matches!(outcome, Outcome::Refused(_))));
         let line = match self.count(|outcome| matches!(outcome, Outcome::Violated(_))) {
             0 => say!(
-                "No violation of “{title}” was found in {all} settings.",
+                "No violation of “{title}” was found in {all} configurations.",
                 "{all} 组配置中没有发现违反“{}”的情况。",
                 title.zh
             ),
             some => say!(
-                "“{title}” is violated in {some} of {all} settings.",
+                "“{title}” is violated in {some} of {all} configurations.",
                 "{all} 组配置中有 {some} 组违反“{}”。",
                 title.zh
             ),
@@ -148,7 +148,9 @@ impl Grid {
         };
         match self.count(|outcome| matches!(outcome, Outcome::Pending | Outcome::Incomplete { .. })) {
             0 => line,
-            open => say!("{line} The search is incomplete in {open}.", "{}其中 {open} 组的搜索未完成。", line.zh),
+            open => {
+                say!("{line} The search is incomplete for {open} of them.", "{}其中 {open} 组的搜索未完成。", line.zh)
+            }
         }
     }
 }

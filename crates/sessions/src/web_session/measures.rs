@@ -36,7 +36,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
     let mean = |sum: u64, count: u64| (sum + count / 2).checked_div(count);
     let per_request = |count: u64| (count * 10 + requests / 2).checked_div(requests);
     vec![
-        line("logins-lost", "Forced logins", "用户被迫重新登录的次数", Unit::Count, Some(counts.logins_lost)),
+        line("logins-lost", "Forced re-logins", "用户被迫重新登录的次数", Unit::Count, Some(counts.logins_lost)),
         line(
             "cookie-bytes",
             "Mean cookie size (bytes)",

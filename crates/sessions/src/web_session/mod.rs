@@ -76,7 +76,7 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "leave",
         name: Text::new("Drain the server", "摘除流量"),
         help: Text::new(
-            "The server finishes its requests and gets no new ones, as before a deployment.",
+            "The server finishes in-flight requests and accepts no new ones, as before a deployment.",
             "处理完已有的请求，不再接收新请求，即发布前的优雅下线。",
         ),
         applies: is_server,
@@ -136,8 +136,8 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "evict",
         name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
-            "Redis is out of memory and evicts a key, chosen by its rank in key order.",
-            "内存已满，Redis 淘汰一个键来腾出空间；参数指定按键名排序的第几个。",
+            "Redis is out of memory and evicts a key, selected by its index in sorted order.",
+            "内存已满，Redis 淘汰一个键；参数为该键按键名排序的序号。",
         ),
         applies: |node, topology| topology.name(node) == STORE,
         arguments: &[Argument::number("place", "rank", "序号", 1..=20)],

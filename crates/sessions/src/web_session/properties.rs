@@ -13,52 +13,49 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 pub mod claim {
     use faultline_check::{Claim, always, eventually};
 
-    pub const STAYS: Claim = always(
-        "stays-logged-in",
-        "An active user is never asked to log in again",
-        "用户登录后只要一直在用，就不会被要求重新登录",
-    )
-    .so_far("Nobody is unexpectedly logged out yet", "还没有用户被意外登出")
-    .broken("A user was unexpectedly logged out", "有用户被意外登出")
-    .held("Nobody was unexpectedly logged out", "没有用户被意外登出")
-    .source("Tomcat, Clustering/Session Replication How-To");
+    pub const STAYS: Claim =
+        always("stays-logged-in", "An active user is never asked to log in again", "活跃用户不会被要求重新登录")
+            .so_far("No unexpected logout so far", "还没有用户被意外登出")
+            .broken("A user was unexpectedly logged out", "有用户被意外登出")
+            .held("No user was unexpectedly logged out", "没有用户被意外登出")
+            .source("Tomcat, Clustering/Session Replication How-To");
     pub const SEES: Claim = always(
         "sees-own-writes",
         "Read your writes: a page shows every confirmed item",
         "读己之写：已确认加入的商品，页面上都能看到",
     )
-    .so_far("Every page is complete so far", "页面目前都完整")
-    .broken("A page lacked confirmed items", "页面少了已加入的商品")
-    .held("Every page was complete", "页面都完整")
+    .so_far("No items missing so far", "目前页面没有缺少商品")
+    .broken("A page was missing confirmed items", "页面少了已加入的商品")
+    .held("No page was missing items", "页面没有缺少商品")
     .source("Terry and others, Session Guarantees, 1994: read your writes");
     pub const OUT_IS_OUT: Claim = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
-        .so_far("No session used after logout so far", "目前登出的会话都已失效")
-        .broken("A session worked after logout", "登出后会话仍然有效")
-        .held("No session worked after logout", "登出的会话都已失效")
+        .so_far("No session valid after logout so far", "目前登出的会话都已失效")
+        .broken("A session stayed valid after logout", "登出后会话仍然有效")
+        .held("No session stayed valid after logout", "登出的会话都已失效")
         .source("OWASP Web Security Testing Guide, WSTG-SESS-06: logout");
     pub const OWN_ONLY: Claim =
-        always("own-session-only", "No user sees another user's page", "任何人都看不到别人的页面")
-            .so_far("No page has leaked so far", "目前都只看到自己的页面")
-            .broken("A user saw another user's page", "有人看到了别人的页面")
-            .held("Users saw only their own pages", "都只看到自己的页面")
+        always("own-session-only", "No user sees another user's page", "用户不会看到他人的页面")
+            .so_far("No page has leaked so far", "目前没有越权访问")
+            .broken("A user saw another user's page", "有用户看到了他人的页面")
+            .held("Users saw only their own pages", "没有发生越权访问")
             .source("OWASP Web Security Testing Guide: session management");
     pub const KEPT: Claim = eventually(
         "updates-kept",
         "No lost updates: every replica eventually has all confirmed items",
         "不丢失更新：会话的每个副本最终都包含已确认的商品",
     )
-    .so_far("A session is incomplete for now", "有会话暂时不完整")
-    .broken("A session is incomplete", "有会话不完整")
-    .held("Every session is complete", "会话都完整")
+    .so_far("Some session data is missing so far", "有会话暂时缺少数据")
+    .broken("Session data was lost", "会话数据丢失")
+    .held("No session data was lost", "会话数据没有丢失")
     .source("Tomcat, Clustering/Session Replication How-To");
     pub const ANSWERED: Claim = eventually(
         "every-request-answered",
-        "Every request gets a response without an error",
+        "Every request gets a non-error response",
         "每个请求都得到正常响应，而不是错误页",
     )
-    .so_far("Not every user is served yet", "还有用户的请求没完成")
-    .broken("Not every user was served", "有用户没得到正常服务")
-    .held("Every user was served", "用户都得到正常服务")
+    .so_far("Some requests are still pending", "还有用户的请求没完成")
+    .broken("Not every request succeeded", "有请求未得到正常响应")
+    .held("Every request succeeded", "所有请求都得到正常响应")
     .source("RFC 9110, §15.6: a 5xx is a server error");
 }
 
@@ -290,7 +287,7 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
                 }
                 Some(_) => Some(say!("User {user} is still waiting for a response", "用户 {user} 还在等待响应")),
                 None if browser.is_done() => None,
-                None => Some(say!("User {user} has not finished yet", "用户 {user} 的操作还没有做完")),
+                None => Some(say!("User {user} has not finished yet", "用户 {user} 的操作尚未完成")),
             },
         });
         last.judge(outstanding, |why| why)

@@ -64,7 +64,7 @@ settings! {
             .help(
                 "An ad hoc cache in front of Redis: a server reuses the sessions that it has loaded, with no \
                  invalidation.",
-                "在 Redis 前面自建的缓存：服务器读过的会话留在本机内存，以后直接用本机的，别处的修改不会通知它。",
+                "在 Redis 前自建的缓存：服务器直接复用已加载的会话，没有失效机制。",
             ),
         /// Whether logged-out tokens are on a denylist in Redis.
         denylist: bool = either("revocation", const { &[
@@ -98,7 +98,7 @@ settings! {
             ),
         clicks: u32 = number("clicks", 0..=CLICKS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
-            .help("How many times each user adds to the session after logging in.", "每个用户登录后加几次商品。"),
+            .help("How many items each user adds to the session after logging in.", "每个用户登录后添加商品的次数。"),
         think: Span = time("think", Span::millis(1)..=HOUR, Span::seconds(7))
             .named("Think time", "思考时间")
             .help("The time between a response and the user's next request.", "从收到响应到发出下一个请求的时间。")
@@ -120,7 +120,7 @@ settings! {
             .named("Logout", "登出")
             .help(
                 "Whether users log out: never, after their last request, or while it is in flight.",
-                "用户是否登出：从不、最后一个请求之后，或它还在处理时。",
+                "用户何时登出：从不、最后一个请求之后，或该请求处理期间。",
             ),
         work: Span = time("work", Span::ZERO..=Span::seconds(10), Span::millis(20))
             .named("Processing time", "业务耗时")
@@ -169,10 +169,10 @@ settings! {
             .named("fsync", "落盘时间")
             .help("The duration of an fsync in Redis.", "Redis 一次落盘要多久。"),
         mistake: Mistake = choice("mistake")
-            .named("Mistake", "故意的错误")
+            .named("Mistake", "故意引入的错误")
             .help(
-                "A deliberate bug. Those about tokens and keys apply only when the session is in the cookie.",
-                "故意写进代码的错误；与令牌、密钥有关的，只在会话存于 Cookie 时起作用。",
+                "A deliberate bug. Token and key bugs apply only when the session is stored in the cookie.",
+                "故意引入的错误；令牌和密钥相关的错误只在会话存于 Cookie 时生效。",
             ),
     }
 }
@@ -246,7 +246,7 @@ pub enum Mistake {
     #[mistake("no-signature", "接受没有签名的令牌（alg=none）", claim::OWN_ONLY)]
     NoSignature,
     /// drops the old key on rotation
-    #[mistake("drops-old-key", "换密钥时立即停用旧密钥", claim::STAYS)]
+    #[mistake("drops-old-key", "轮换密钥时立即废弃旧密钥", claim::STAYS)]
     DropsOldKey,
     /// logout only clears the cookie
     #[mistake("clears-cookie-only", "登出时只清除 Cookie", claim::OUT_IS_OUT)]
@@ -350,7 +350,7 @@ impl Settings {
     /// The conflict between these settings, if any.
     pub fn conflict(&self) -> Option<Text> {
         (self.local_copy && self.keeping != Storage::Container).then_some(Text::new(
-            "The local cache needs keeping=store-container: set that, or local-copy=off",
+            "The local cache requires keeping=store-container; otherwise set local-copy=off",
             "本地缓存只能与 keeping=store-container 一起使用：请设 local-copy=off，或修改 keeping",
         ))
     }

@@ -8,9 +8,7 @@ pub(super) const SUMMARY: Text = Text::new(
      a cookie. With several servers there are four options: sticky sessions, session replication, a \
      shared store such as Redis, or a signed token (JWT). Each fails differently under crashes, \
      deployments, scale-out, concurrent requests and logout.",
-    "HTTP 是无状态的，应用把登录态和购物车存在会话（Session）里，用 Cookie 标识。多台服务器时有四种方案：\
-     粘性会话、会话复制、集中存到 Redis、签名令牌（JWT）。遇到宕机、发布、扩容、并发请求和登出，\
-     各有各的问题。",
+    "HTTP 是无状态的，应用把登录态和购物车存在会话（Session）里，用 Cookie 标识。多台服务器时有四种方案：粘性会话、会话复制、集中存到 Redis、签名令牌（JWT）。在宕机、发布、扩容、并发请求和登出时，它们的故障表现各不相同。",
 );
 
 pub(super) static MODELLED: &[Text] = &[
@@ -41,7 +39,7 @@ pub(super) static MODELLED: &[Text] = &[
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
         "RDB snapshots: by default Redis takes one after 1 to 60 minutes, too late to matter in these runs.",
-        "Redis 的快照（RDB）：默认每隔 1 到 60 分钟才写一次，这些运行都用不到。",
+        "Redis 快照（RDB）：默认 1 到 60 分钟才生成一次，对这些运行没有影响。",
     ),
     Text::new(
         "Tomcat's state transfer from one member, with a 60 s timeout: here a server waits for all members. \
@@ -90,7 +88,7 @@ const OTHERS: &[Term] = &[
         Text::new("keys", "密钥"),
         Text::new(
             "A server's configured signing key and accepted keys.",
-            "服务器用哪把密钥签名、接受哪些密钥，写在配置里。",
+            "服务器配置的签名密钥，以及验签时接受的密钥。",
         ),
     ),
     redis::GET,

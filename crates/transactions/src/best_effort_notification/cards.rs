@@ -53,7 +53,7 @@ fn notifier_card(settings: &Settings, notifier: Option<&Notifier>, disk: &Notice
     let is_early = attempts > 1 && gap.zip(gaps.get(usize::from(attempts) - 2)).is_some_and(|(gap, due)| gap < *due);
     let (kind, label, short) = match row.status {
         Status::Due(_) if is_early => {
-            let detail = Text::new("retries faster than its schedule", "重试间隔短于规定");
+            let detail = Text::new("retries ahead of schedule", "重试间隔短于规定");
             return flagged(card, Text::new("Too early", "过早重试"), detail);
         }
         Status::Due(_) => (

@@ -100,7 +100,7 @@ impl Definition for BestEffortNotification {
             at_once: settings.at_once,
             answer_timeout: settings.answer_timeout,
         };
-        let receiver = Text::new("Payments", "收款服务");
+        let receiver = Text::new("Payments", "支付服务");
         let nodes = vec![
             node::<Client<Message>>("cl", Text::new("Client", "客户端"), Position::Initiator, fsync, &client),
             node::<Sender>("a", Text::new("Stock", "库存服务"), Position::Service(1), fsync, settings),

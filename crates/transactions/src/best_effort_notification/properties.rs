@@ -13,8 +13,8 @@ use faultline_sim::sorted::SortedMap;
 /// Retries follow the schedule.
 pub const SCHEDULE: Claim = always(
     "keeps-to-its-schedule",
-    "Retries follow the schedule: none comes early, and none exceeds the limit",
-    "每次通知都不早于规定的时间，用完次数后不再通知",
+    "No retry is sent early or exceeds the attempt limit",
+    "重试不早于规定时间，也不超过最大次数",
 )
 .so_far("Every attempt is on schedule so far", "目前都按规定的时间通知")
 .broken("An attempt violated the schedule", "有通知违反了重试规则")
@@ -78,7 +78,7 @@ impl Keeps {
             Some((attempts, early)) => {
                 let early = early.short();
                 Judgement::Broken(say!(
-                    "the retry after attempt {attempts} for order {transaction:#} comes {early} too early",
+                    "the retry after attempt {attempts} for order {transaction:#} is sent {early} too early",
                     "订单 {transaction:#} 的第 {attempts} 次通知之后，下一次提前了 {early}"
                 ))
             }
@@ -95,7 +95,7 @@ fn confirmed_or_abandoned() -> Box<dyn Monitor> {
         }
         outstanding.judge(super::first_unsettled(view), |transaction| {
             say!(
-                "the notification of order {transaction:#} is neither confirmed nor given up",
+                "the notification for order {transaction:#} is neither confirmed nor abandoned",
                 "订单 {transaction:#} 既没有得到接收方确认，也没有放弃的记录"
             )
         })

@@ -33,7 +33,7 @@ settings! {
             .help(
                 "The provider whose rules the notifier follows: retry intervals, number of attempts, and which \
                  response counts as success.",
-                "按谁家的规则通知：每次间隔多久、一共几次、什么样的响应才算确认。",
+                "采用哪家支付平台的规则：重试间隔、通知次数，以及哪种响应算成功。",
             )
             .source(
                 "WeChat Pay, Payment notification: 15 s to 6 h, 24 h 4 min in all, confirmed by status 200 or 204; \
@@ -67,7 +67,7 @@ settings! {
             .help(
                 "How many times the receiver fails on each notification before succeeding. A failure changes nothing \
                  and returns status 500.",
-                "接收方对每条通知先失败几次才成功。失败时什么也不做，返回错误（状态码 500）。",
+                "每条通知在处理成功之前失败的次数。失败时不修改数据，返回状态码 500。",
             )
             .source("none", "无"),
         work: Span = time("work", Span::ZERO..=Span::seconds(600), Span::ZERO)

@@ -8,9 +8,7 @@ pub const SUMMARY: Text = Text::new(
      30 s and longer) until it is acknowledged or runs out of attempts. WeChat Pay's API v3 checks the HTTP status, \
      while Alipay checks the body. The receiver must verify the signature, be idempotent, and reconcile to recover \
      missed notifications.",
-    "发送方先提交，再通知接收方：立即、15 秒后、再 15 秒后、再 30 秒后，间隔越来越长，按公布的时间表重试，直到接收方\
-     确认，或者次数用完而放弃。怎样才算确认，各家不同：微信支付 API v3 看 HTTP 状态码，支付宝看响应内容。接收方要验签\
-     、要幂等，还要主动查询，补上漏掉的通知。",
+    "发送方先提交，再通知接收方，失败就按公布的递增间隔（15 秒、15 秒、30 秒……）重试，直到接收方确认或达到最大次数。确认方式因平台而异：微信支付 API v3 看 HTTP 状态码，支付宝看响应内容。接收方必须验签、保证幂等，并通过对账补上遗漏的通知。",
 );
 
 pub static MODELLED: &[Text] = &[
@@ -21,16 +19,16 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "A notifier behind a broker, with a durable table or, as a deliberate mistake, an in-memory queue.",
-        "消息队列后面的通知服务，待通知的记录存在磁盘上；作为故意的错误，也可以只放在内存里。",
+        "消息队列下游的通知服务：通知表持久化到磁盘，也可以故意改用内存队列。",
     ),
     Text::new(
-        "Wrong, late and lost responses; forged notifications and signatures; a query API and reconciliation.",
+        "Invalid, late and lost responses; forged notifications and signatures; a query API and reconciliation.",
         "响应出错、迟到或丢失；伪造的通知与验签；查询接口与对账。",
     ),
 ];
 
 pub static NOT_MODELLED: &[Text] = &[
-    Text::new("Cryptography: a signature is simply valid or invalid.", "密码学细节：这里签名只分正确与不正确。"),
+    Text::new("Cryptography: a signature is simply valid or invalid.", "密码学细节：这里的签名只区分有效和无效。"),
     Text::new(
         "Rate limits, multiple receivers, and late or incorrect statements.",
         "限流、多个接收方，以及迟到或有差错的对账单。",
@@ -86,6 +84,6 @@ const OWN: &[Term] = &[
     term(
         "forge",
         Text::new("forge", "伪造"),
-        Text::new("An attacker sends a notification in the sender's name.", "有人冒充发送方发来通知。"),
+        Text::new("An attacker sends a notification that impersonates the sender.", "攻击者冒充发送方发出通知。"),
     ),
 ];

@@ -41,7 +41,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         let card = broker_card(business, log, false);
         cards.push(match settings.mistake != Mistake::OutOfOrder && is_blocked(log) {
             true => {
-                let detail = Text::new("a failing message blocks the rest", "一条消息反复失败，堵住后面的消息");
+                let detail = Text::new("a failing message blocks the rest", "一条消息反复失败，阻塞后续消息");
                 flagged(card, Text::new("Blocked", "阻塞"), detail)
             }
             false => card,

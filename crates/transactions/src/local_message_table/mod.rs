@@ -102,7 +102,7 @@ impl Definition for LocalMessageTable {
             let title = Text::new("Broker", "消息队列");
             nodes.push(node::<Broker>("mq", title, Position::Store, fsync, &settings.broker()));
         }
-        let title = Text::new("Payments", "收款服务");
+        let title = Text::new("Payments", "支付服务");
         nodes.push(node::<Payments>("b", title, Position::Service(2), fsync, &settings.receiver()));
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
     }

@@ -58,8 +58,7 @@ impl Narrator<'_> {
             }
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "An order deducts stock in one database and charges in another. No transaction spans both, so a \
-                     message links them and must take effect exactly once",
+                    "An order deducts stock in one database and records a charge in another. No transaction spans both, so they are linked by a message that must take effect exactly once",
                     "一个订单在一个数据库扣库存、在另一个数据库收款，没有跨库事务：前者提交后要靠消息通知后者，而且只\
                      能生效一次",
                 )
@@ -72,7 +71,7 @@ impl Narrator<'_> {
                     say!("{here} restarts with an empty outbox", "{here:#}重启，消息表里没有未完成的消息",)
                 }
                 _ => say!(
-                    "{here} restarts; its outbox still has {rows} to finish",
+                    "{here} restarts; its outbox still has {rows} outstanding",
                     "{here:#}重启，消息表里还有 {rows} 条未完成的消息",
                 ),
             });
@@ -150,7 +149,7 @@ impl Narrator<'_> {
                     (false, _) => say!(
                         "{here} begins the local transaction for order {transaction:#} ({en}) without consulting \
                          Payments",
-                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），不询问收款服务",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），无需支付服务参与",
                     ),
                 })
             }
@@ -167,7 +166,7 @@ impl Narrator<'_> {
                 Some(match row {
                     Some(_) => say!(
                         "Payments has processed order {transaction:#}, so {here} marks the outbox row as done",
-                        "收款服务已处理订单 {transaction:#}，{here:#}把该行标记为完成",
+                        "支付服务已处理订单 {transaction:#}，{here:#}把该行标记为完成",
                     ),
                     None => say!(
                         "{here} receives a callback for order {transaction:#}, which has no pending outbox row",
@@ -176,9 +175,8 @@ impl Narrator<'_> {
                 })
             }
             consumer::Message::Refused { transaction } => Some(say!(
-                "Payments refuses order {transaction:#}. {here} has already committed and can't roll back, so it \
-                 flags the order for manual handling",
-                "收款服务拒绝了订单 {transaction:#}。{here:#}已提交，无法回滚，只能记录下来待人工处理",
+                "Payments rejects order {transaction:#}. {here} has already committed and can't roll back, so it flags the order for manual handling",
+                "支付服务拒绝了订单 {transaction:#}。{here:#}已提交，无法回滚，只能记录下来待人工处理",
             )),
         }
     }
@@ -207,7 +205,7 @@ impl Narrator<'_> {
                         "{here:#}先把 {count} 行标记为已发送，再发送：两步之间宕机就会丢消息",
                     ),
                     _ => say!(
-                        "{here} has {count} to send and marks each only after sending: at-least-once delivery",
+                        "{here} has {count} to send and marks each row only after sending it: at-least-once delivery",
                         "{here:#}有 {count} 行要发送，发完才标记：至少投递一次，可能重复",
                     ),
                 }
@@ -215,7 +213,7 @@ impl Narrator<'_> {
             Table::MarkSent { transaction, .. } => {
                 say!(
                     "{from} marks the outbox row of order {transaction:#} as sent",
-                    "{from:#}把订单 {transaction:#} 的行标记为已发送",
+                    "{from:#}把订单 {transaction:#} 的消息标记为已发送",
                 )
             }
             Table::Marked { transaction, .. } => match self.moment.sends("publish") {
@@ -225,7 +223,7 @@ impl Narrator<'_> {
                 ),
                 false => say!(
                     "Order {transaction:#} is marked as sent in the outbox, so {here} is done with it",
-                    "订单 {transaction:#} 在消息表里已记为已发送，{here:#}的工作完成",
+                    "订单 {transaction:#} 在消息表里已标记为已发送，{here:#}处理完毕",
                 ),
             },
         })
@@ -262,17 +260,16 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 已标记为已发送；收到回执之前，{here:#}保留该行",
             ),
             Record::Row(Change::Sent { transaction, .. }) => say!(
-                "Order {transaction:#} is marked as sent and {here} drops the row: the broker now owns delivery",
+                "Order {transaction:#} is marked as sent and {here} deletes the row: the broker is now responsible for delivery",
                 "订单 {transaction:#} 已标记为已发送，{here:#}不再保留：之后由消息队列负责",
             ),
             Record::Row(Change::Rejected { transaction }) => say!(
-                "{here} refuses order {transaction:#}: it is out of stock, and nothing is committed",
+                "{here} rejects order {transaction:#} as out of stock and commits nothing",
                 "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交任何数据",
             ),
             Record::Row(Change::Refused { transaction, .. }) => say!(
-                "Order {transaction:#} is recorded as refused by Payments: stock is deducted but nothing is charged, \
-                 which needs manual handling",
-                "订单 {transaction:#} 记为被收款服务拒绝：库存已扣，款未收到，待人工处理",
+                "Order {transaction:#} is recorded as rejected by Payments: stock is deducted but nothing is charged, so it needs manual handling",
+                "订单 {transaction:#} 记为被支付服务拒绝：库存已扣，款未收到，待人工处理",
             ),
             Record::Row(Change::Done { transaction, .. }) => say!(
                 "{here} persists order {transaction:#} as done and won't resend its message",
@@ -329,7 +326,7 @@ impl Narrator<'_> {
             let rows = disk.table.rows().count();
             return (rows > 0).then(|| {
                 say!(
-                    "{here} crashes; its outbox survives on disk, with {rows} to finish",
+                    "{here} crashes; its outbox survives on disk, with {rows} outstanding",
                     "{here:#}宕机；磁盘上的消息表还在，有 {rows} 条未完成的消息",
                 )
             });

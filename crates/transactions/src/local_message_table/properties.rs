@@ -14,14 +14,14 @@ use faultline_sim::sorted::SortedMap;
 pub const IN_ORDER: Claim = always(
     "in-order-for-each-product",
     "Per-key ordering: Payments applies each product's orders in the order that Stock committed them",
-    "按键有序：同一商品的订单，收款服务的执行顺序与库存服务的提交顺序一致",
+    "按 key 有序：同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
 )
-.so_far("No reordering so far", "同一商品的订单目前没乱序")
-.broken("A product's orders were reordered", "同一商品的订单乱序了")
-.held("Each product's orders stayed in order", "同一商品的订单没乱序")
+.so_far("No reordering so far", "同一商品的订单暂无乱序")
+.broken("Per-product ordering was violated", "同一商品的订单出现乱序")
+.held("Per-product ordering was preserved", "同一商品的订单保持有序")
 .source("Richardson, Microservices Patterns, 2018, §3.3; Debezium, Outbox Event Router");
 pub const OUTBOX_EMPTY: Claim =
-    eventually("the-table-empties", "The outbox eventually drains", "最终，消息表里没有未完成的消息")
+    eventually("the-table-empties", "The outbox eventually drains", "消息表里的消息最终都会处理完")
         .so_far("A message is pending in the outbox", "消息表里有待处理消息")
         .broken("A message is stuck in the outbox", "有消息滞留在消息表里")
         .held("The outbox is drained", "消息表里没有待处理消息")
@@ -65,7 +65,7 @@ impl InOrder {
                 let (product, first) = (row + 1, first.0);
                 return Judgement::Broken(say!(
                     "Payments applied order {transaction:#} before order {first}, which Stock committed first for product {product}",
-                    "商品 {product} 的订单 {first} 先提交，收款服务却先执行了订单 {transaction:#}"
+                    "商品 {product} 的订单 {first} 先提交，支付服务却先执行了订单 {transaction:#}"
                 ));
             }
         }
@@ -83,11 +83,11 @@ fn outbox_empty() -> Box<dyn Monitor> {
         let first = row.map(|(_, row)| (row.event.transaction, row.status));
         outstanding.judge(first, |(transaction, status)| match status {
             Status::New => say!(
-                "the message of order {transaction:#} is still in the outbox",
+                "the message for order {transaction:#} is still in the outbox",
                 "订单 {transaction:#} 的消息还没有发出"
             ),
             Status::Sent => say!(
-                "the message of order {transaction:#} was sent, but no callback has arrived",
+                "the message for order {transaction:#} was sent, but no callback has arrived",
                 "订单 {transaction:#} 的消息已发出，还没有收到回执"
             ),
         })

@@ -49,7 +49,7 @@ settings! {
         relays: u8 = number("relays", 1..=RELAYS_MAX as u32, 1)
             .named("Relays", "中继数量")
             .help("The number of relays that read the outbox.", "有几个中继读取消息表。")
-            .source("one preserves message order; two tolerate a crash", "一个能保持消息顺序，两个能容忍一个宕机"),
+            .source("one preserves message order; two tolerate a crash", "单个中继能保证消息顺序，两个可容忍单点故障"),
         locks_rows: bool = unless("row-locks", const { &[
             word("skip-locked", "skip locked", "跳过已锁的行"),
             word("none", "none", "不加锁"),
@@ -57,7 +57,7 @@ settings! {
             .named("Row locks", "行锁")
             .help(
                 "Whether a relay locks the rows it reads, so that other relays skip them (FOR UPDATE SKIP LOCKED).",
-                "中继取走的行是否加锁，让其他中继跳过它们（FOR UPDATE SKIP LOCKED）。",
+                "中继是否锁定读取的行，让其他中继跳过（FOR UPDATE SKIP LOCKED）。",
             )
             .cited("MySQL 8, PostgreSQL 9.5: SELECT … FOR UPDATE SKIP LOCKED"),
         poll_interval: Span = time("poll-interval", Span::millis(10)..=shared::TIME_MAX, Span::seconds(1))
@@ -86,14 +86,14 @@ settings! {
             .named("Rescan interval", "重扫间隔")
             .help(
                 "How long to wait for a callback before resending a message.",
-                "消息发出后多久没有回执就重发。",
+                "等待回执的时长，超时则重发消息。",
             )
-            .source("as dtm retries a branch: RetryInterval, 10 s", "与 dtm 重试分支相同：RetryInterval，10 s"),
+            .source("same as dtm's branch retry: RetryInterval, 10 s", "与 dtm 重试分支相同：RetryInterval，10 s"),
         publish_retry: Span = time("publish-retry", Span::millis(10)..=shared::TIME_MAX, Span::seconds(3))
             .named("Publish timeout", "发送超时")
             .help(
                 "How long a relay waits for the broker's acknowledgement before resending.",
-                "中继等多久没有得到消息队列的确认就重发。",
+                "中继等待消息队列确认的时长，超时则重发。",
             )
             .source("RocketMQ producer: sendMsgTimeout, 3 s", "RocketMQ 生产者：sendMsgTimeout，3 s"),
         redeliver: Span = shared::REDELIVER,
@@ -152,7 +152,7 @@ pub enum Mistake {
     #[mistake("acknowledge-first", "先确认消费，再收款", messaging::claim::IN_HANDS)]
     AcknowledgeFirst,
     /// the topic has no keys, so messages can be reordered
-    #[mistake("out-of-order", "主题不按键分区，消息可能乱序", properties::IN_ORDER)]
+    #[mistake("out-of-order", "Topic 不按 key 分区，消息可能乱序", properties::IN_ORDER)]
     OutOfOrder,
 }
 
@@ -258,7 +258,7 @@ impl Settings {
         if !self.callback {
             return Some(Text::new(
                 "transport=direct needs callback=on: only the receiver can confirm delivery",
-                "transport=direct 需要 callback=on：只有接收方能说明消息已经送达",
+                "transport=direct 需要 callback=on：只有接收方能确认消息已送达",
             ));
         }
         matches!(self.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit).then_some(Text::new(

@@ -4,9 +4,7 @@ use faultline_components::messaging::words;
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "The sender writes each message to an outbox table in the same local transaction as its business data. A relay \
-     publishes the rows to a broker and then marks them as sent, so delivery is at-least-once. A dedup table makes \
-     the receiver idempotent. If the receiver refuses an order, nothing rolls the sender back.",
+    "The sender writes each message to an outbox table in the same local transaction as its business data. A relay publishes the rows to a broker and then marks them as sent, so delivery is at-least-once. A dedup table makes the receiver idempotent. If the receiver rejects an order, the sender is not rolled back.",
     "发送方在同一个本地事务里写业务数据和消息表。中继把消息发到消息队列，成功后再标记，所以消息至少投递一次：不会丢，\
      但可能重复。接收方靠去重表保证幂等。如果接收方在业务上拒绝，发送方已提交的部分无法回滚。",
 );
@@ -15,7 +13,7 @@ pub static MODELLED: &[Text] = &[
     Text::new(
         "Both services' databases, with local transactions, the outbox, the dedup table, and disks that keep synced \
          writes.",
-        "两个服务各自的数据库与本地事务、其中的消息表和去重表，以及宕机后仍保留已落盘数据的磁盘。",
+        "两个服务各自的数据库，包括本地事务、消息表、去重表，以及宕机后保留已落盘数据的磁盘。",
     ),
     Text::new(
         "Relays that poll, with or without row locks, or use CDC; row IDs assigned before the commit.",
@@ -23,7 +21,7 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "A broker with a durable log, redelivery and per-key ordering; or direct calls with callbacks and rescans.",
-        "消息队列有持久日志、会重投、同一个键的消息有序；也可以不用消息队列，只靠回执与重扫。",
+        "消息队列支持持久化、重投和按 key 保序；也可以直接调用，依靠回执与重扫。",
     ),
     Text::new(
         "A globally unique order ID: clients retry with it, and services deduplicate on it.",
@@ -42,7 +40,7 @@ pub static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Multiple partitions and consumers, rebalancing, and CDC batching (Debezium: up to 500 ms).",
-        "主题的多个分区、多个消费者及其重平衡；捕获变更的中继在发送前的攒批（Debezium 默认最多 500 ms）。",
+        "多分区、多消费者及重平衡；CDC 的攒批（Debezium 默认最多 500 ms）。",
     ),
 ];
 

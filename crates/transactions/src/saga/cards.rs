@@ -47,7 +47,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Opti
                 Text::new("compensated the pivot", "补偿了不可撤销的步骤"),
             )
         } else if last(Operation::Action).any(|(transaction, later)| Some(transaction) == undone && later > step) {
-            let detail = Text::new("compensated before a later step", "先于后面的步骤补偿");
+            let detail = Text::new("compensated before a later step", "未按逆序补偿");
             flagged(card, Text::new("Wrong order", "顺序错误"), detail)
         } else if let Some(detail) = stuck {
             flagged(card, Text::new("Stuck", "卡住"), detail)
@@ -66,7 +66,7 @@ fn stuck(settings: &Settings, orchestrator: &Orchestrator, service: &Service) ->
     }
     match entry.course {
         Course::Forward(_) if settings.business().refuses == Some(service.number()) => {
-            Some(Text::new("refuses every retry", "每次重试都被拒绝"))
+            Some(Text::new("rejects every retry", "每次重试都被拒绝"))
         }
         Course::Back { .. } if service.lacks(entry.order) => {
             Some(Text::new("cannot compensate: already spent", "无法补偿：已被花掉"))
@@ -84,11 +84,11 @@ fn client_card(settings: &Settings, client: Option<&Client>, is_undone: &dyn Fn(
         return card;
     }
     let texted = client.and_then(Client::texted);
-    let card = card.optional(Text::new("SMS", "短信"), texted.map(|_| Text::new("on its way", "已发货")));
+    let card = card.optional(Text::new("SMS", "短信"), texted.map(|_| Text::new("shipped", "已发货")));
     if !texted.is_some_and(is_undone) {
         return card;
     }
-    let label = Text::new("told “on its way”, but it was undone", "被告知已发货，订单却已撤销");
+    let label = Text::new("told “shipped”, but rolled back", "被告知已发货，订单却已撤销");
     card.band(Some(Band::new(BandKind::FalseBelief, label, Text::new("misled", "通知有误"))))
         .alert(Some(Text::new("Misled", "通知有误")))
 }
@@ -163,7 +163,7 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, settings: &S
         Message::Finished { .. } | Message::Noted { .. } => (Text::same("ack"), None),
         Message::Happened { .. } => (Text::new("step done", "步骤完成"), None),
         Message::Unwound { .. } => (Text::new("roll back", "回滚"), None),
-        Message::Text { .. } => (Text::new("SMS", "短信"), Some(Text::new("on its way", "已发货"))),
+        Message::Text { .. } => (Text::new("SMS", "短信"), Some(Text::new("shipped", "已发货"))),
     };
     let is_response = matches!(message, Message::Done { .. } | Message::Compensated { .. });
     qualified(business.label(transaction, name, content), without_effect(moment).filter(|_| is_response))

@@ -74,8 +74,7 @@ static INTERVENTIONS: &[Intervention] = &[
         key: "spend",
         name: Text::new("The money is spent", "入账的钱被花掉"),
         help: Text::new(
-            "Everything that orders credited to this row is spent, for example on a supplier. A semantic lock \
-             prevents this.",
+            "All funds that orders credited to this row are spent, for example paid to a supplier. A semantic lock prevents this.",
             "订单在该行入账的钱全部被花掉，例如付给供应商。有语义锁的行不受影响。",
         ),
         applies: is_participant,

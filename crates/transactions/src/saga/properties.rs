@@ -13,17 +13,17 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// Compensation runs in reverse step order.
 pub const LAST_FIRST: Claim =
     always("last-step-is-undone-first", "Steps are compensated in reverse order", "按步骤的逆序补偿")
-        .so_far("Compensation order is correct so far", "目前都是逆序补偿")
+        .so_far("Compensation order is correct so far", "目前补偿顺序正确")
         .broken("Steps were compensated out of order", "补偿顺序错误")
-        .held("Steps were compensated in reverse", "都是逆序补偿")
+        .held("Steps were compensated in reverse", "均按逆序补偿")
         .source("Garcia-Molina, Salem 1987: T1 … Tj, Cj … C1");
 pub const NO_WAY_BACK: Claim = always(
     "no-way-back-after-the-pivot",
     "Nothing is compensated after the pivot",
     "关键步骤完成之后，不再补偿任何步骤",
 )
-.so_far("No compensation after the pivot so far", "目前没有越过关键步骤补偿")
-.broken("An order was undone after its pivot", "关键步骤之后仍做了补偿")
+.so_far("No compensation after the pivot so far", "关键步骤之后暂无补偿")
+.broken("Compensation ran after the pivot", "关键步骤之后仍做了补偿")
 .held("No compensation after the pivot", "关键步骤之后没有补偿")
 .source("Richardson 2018, §4.3: after the pivot only forward");
 pub const TOLD_THE_TRUTH: Claim = always(
@@ -107,7 +107,7 @@ impl ReverseOrder {
                             (service_name::<SagaProbe>(view, node), service_name::<SagaProbe>(view, *later));
                         return Judgement::Broken(say!(
                             "{here} compensated order {transaction:#} before {later}, whose step came later",
-                            "{}服务已补偿订单 {transaction:#}，后面{}服务的那一步却还没有撤销",
+                            "{}服务已补偿订单 {transaction:#}，但排在其后的{}服务尚未补偿",
                             here.zh,
                             later.zh
                         ));
@@ -174,8 +174,8 @@ impl NotificationIsFinal {
             heard.into_iter().chain(compensated).find(|it| self.told.contains(it) && self.compensated.contains(it));
         match wrong {
             Some(transaction) => Judgement::Broken(say!(
-                "the customer was told by SMS that order {transaction:#} is on its way, but it was rolled back",
-                "已短信告诉顾客订单 {transaction:#} 已发货，订单却被撤销：短信无法收回"
+                "the customer was told by SMS that order {transaction:#} had shipped, but it was rolled back",
+                "已发短信通知顾客订单 {transaction:#} 已发货，订单却被回滚：短信无法撤回"
             )),
             None => Judgement::Unchanged,
         }

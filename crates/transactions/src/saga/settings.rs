@@ -71,7 +71,7 @@ settings! {
         ] })
             .named("Guard", "防护")
             .help(
-                "How a service handles duplicate calls, null compensations and dangling actions.",
+                "How a service handles duplicate calls, null compensations and steps that arrive after their compensation.",
                 "服务如何处理幂等、空补偿和悬挂。",
             )
             .source("dtm: client/dtmcli/barrier.go", "dtm：client/dtmcli/barrier.go"),
@@ -88,21 +88,19 @@ settings! {
                 "Frank、Zahle 1998；Richardson 2018，§4.3。书中的“重读值”（reread value）更严格：发现变化就回滚 Saga，之后可以重新开始。",
             ),
         text_message: TextMessage = choice("text-message")
-            .named("Text message", "短信")
+            .named("SMS", "短信")
             .help(
-                "A text message to the customer cannot be unsent: it goes out with the first step, or when the saga \
-                 is over.",
+                "An SMS to the customer cannot be recalled. It is sent with the first step, or when the saga ends.",
                 "发给顾客的短信无法收回：随第一步发出，或在 Saga 结束时发出。",
             )
             .source(
-                "Richardson 2018, §4.3: what cannot be compensated comes after the pivot",
+                "Richardson 2018, §4.3: non-compensatable steps come after the pivot",
                 "Richardson 2018，§4.3：无法补偿的步骤排在关键步骤之后",
             ),
         saga_timeout: Span = time("saga-timeout", Span::millis(1)..=Span::seconds(7_200), Span::seconds(1_800))
             .named("Saga timeout", "Saga 超时")
             .help(
-                "How long the orchestrator goes forward before it starts compensating, even if a step’s outcome is \
-                 unknown.",
+                "How long the orchestrator runs steps before it starts compensating, even if a step’s outcome is unknown.",
                 "编排者向前执行的时限，超时就开始补偿，即使某一步的结果未知。",
             )
             .source(
@@ -255,7 +253,7 @@ impl Settings {
         let (pivot, steps) = (self.pivot, self.steps());
         if pivot > steps {
             return Some(say!(
-                "pivot={pivot} needs at least {pivot} services, and there are {steps}",
+                "pivot={pivot} needs at least {pivot} services, but there are only {steps}",
                 "pivot={pivot} 至少需要 {pivot} 个服务，而现在只有 {steps} 个"
             ));
         }

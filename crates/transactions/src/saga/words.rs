@@ -25,21 +25,21 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "The lack of isolation and its countermeasures: commutative updates, semantic locks and rereading the value.",
-        "隔离性的缺失，以及相应的对策：可交换更新、语义锁、写回旧值前先比较。",
+        "缺乏隔离性及其对策：可交换更新、语义锁、写回旧值前先比较。",
     ),
 ];
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Parallel steps, nested sagas, compensations that are not the exact inverse of their step.",
-        "并行步骤、嵌套 Saga、与步骤改动不对称的补偿。",
+        "并行步骤、嵌套 Saga，以及不是原步骤逆操作的补偿。",
     ),
     Text::new(
         "A message broker: events go directly between services. See transactional messages for a broker.",
-        "服务之间的消息中间件：事件由服务直接发给服务。带中间件的见事务消息。",
+        "消息中间件：这里事件在服务之间直接传递。使用中间件的方案见事务消息。",
     ),
     Text::new(
-        "A standby orchestrator: sagas wait until the only one restarts.",
+        "A standby orchestrator: here sagas wait until the single orchestrator restarts.",
         "备用编排者：唯一的编排者宕机后，Saga 要等它恢复。",
     ),
 ];
@@ -91,6 +91,9 @@ const OTHERS: &[Term] = &[
     term(
         "spent",
         Text::new("spent", "花掉（spent）"),
-        Text::new("An unrelated local transaction spends what orders credited.", "另一个本地事务花掉了订单入账的钱。"),
+        Text::new(
+            "An unrelated local transaction spends the funds credited by orders.",
+            "另一个本地事务花掉了订单入账的钱。",
+        ),
     ),
 ];

@@ -23,10 +23,10 @@ pub enum Message {
     #[word("registered", "已注册（registered）", "分支已进入协调者的日志，不会再被遗漏。")]
     Registered { transaction: Transaction, branch: NodeId },
     /// Checks the order and reserves its resources.
-    #[request("try", "尝试（try）", "检查能否满足订单，并预留所需资源。")]
+    #[request("try", "尝试（Try）", "检查能否满足订单，并预留所需资源。")]
     Try { transaction: Transaction, order: Order },
     /// The resources are reserved: a later Confirm must succeed.
-    #[word("tried", "try 成功（tried）", "资源已预留：之后的 confirm 必须成功。")]
+    #[word("tried", "Try 成功（tried）", "资源已预留：之后的 confirm 必须成功。")]
     Tried { transaction: Transaction },
     /// Nothing is reserved: a business check failed, or the fence rejected the Try.
     #[word("refused", "拒绝（refused）", "没有预留：业务检查失败，或被事务控制表拦截。")]
@@ -38,10 +38,10 @@ pub enum Message {
     #[request("give-up", "回滚（give-up）", "有 Try 失败或超时，请求全局回滚。")]
     GiveUp { transaction: Transaction },
     /// Consumes the reservation.
-    #[commit("confirm", "确认（confirm）", "使用已预留的资源。")]
+    #[commit("confirm", "确认（Confirm）", "使用已预留的资源。")]
     Confirm { transaction: Transaction, order: Order },
     /// Releases the reservation, if there is one.
-    #[abort("cancel", "取消（cancel）", "释放已预留的资源（如果有）。")]
+    #[abort("cancel", "取消（Cancel）", "释放已预留的资源（如果有）。")]
     Cancel { transaction: Transaction, order: Order },
     /// The branch has committed.
     #[word("confirmed", "已确认（confirmed）", "分支已提交。")]

@@ -71,17 +71,17 @@ static PROPERTY_LIST: [Property; 10] = [
 static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: "fail-confirm",
-        name: Text::new("Confirm starts failing", "confirm 开始抛异常"),
+        name: Text::new("Confirm starts failing", "Confirm 开始抛异常"),
         help: Text::new(
             "The service throws an exception on every Confirm of this order, although its Try succeeded.",
-            "从现在起，该服务对这个订单的 confirm 一律抛异常，尽管 try 已经成功。",
+            "从现在起，该服务对这个订单的 Confirm 一律抛异常，尽管 Try 已经成功。",
         ),
         applies: is_participant,
         arguments: TRANSACTION,
     },
     Intervention {
         key: "mend",
-        name: Text::new("The service is fixed", "confirm 恢复正常"),
+        name: Text::new("The service is fixed", "Confirm 恢复正常"),
         help: Text::new("The service can confirm this order again.", "该服务又能确认这个订单了。"),
         applies: is_participant,
         arguments: TRANSACTION,

@@ -55,10 +55,10 @@ settings! {
             .named("Takeover timeout", "接管超时")
             .help(
                 "How long an order may be idle before the standby takes it over.",
-                "备用协调者多久没有收到某个订单的消息就接管它。",
+                "订单停滞超过这段时间，备用协调者就会接管。",
             )
             .source(
-                "Seata 2.3: retryDeadThreshold, 130 s, but counted from the transaction’s begin",
+                "Seata 2.3: retryDeadThreshold, 130 s, but measured from the start of the transaction",
                 "Seata 2.3：retryDeadThreshold，130 s，但从事务开始时算起",
             ),
         latency_model: LatencyModel = shared::LATENCY_MODEL,
@@ -80,7 +80,7 @@ pub enum Guard {
     /// reservation check only
     ///
     /// Checks for an existing reservation and records nothing else.
-    #[mistake("reservations", "只看有没有预留记录", claim::NO_LATE_EFFECT)]
+    #[mistake("reservations", "只检查预留记录", claim::NO_LATE_EFFECT)]
     Reservations,
     /// none
     #[mistake("off", "无", claim::NO_EFFECT_TWICE)]

@@ -19,7 +19,7 @@ pub static MODELLED: &[Text] = &[
     Text::new(
         "Seata’s fence and dtm’s barrier, following their source (SpringFenceHandler, barrier.go). Seata’s deletion \
          of the row after a duplicate Try is an optional mistake.",
-        "Seata 的事务控制表与 dtm 的子事务屏障，按源码（SpringFenceHandler、barrier.go）实现。Seata 在 Try 重复时删除控制记录，这是一个可选的错误。",
+        "Seata 的事务控制表与 dtm 的子事务屏障，按源码（SpringFenceHandler、barrier.go）实现。Seata 在 Try 重复时删除控制记录的行为，可作为错误选项开启。",
     ),
     Text::new(
         "A coordinator that registers branches, times out, decides once and retries forever, and a standby that \
@@ -38,7 +38,7 @@ pub static NOT_MODELLED: &[Text] = &[
         "Row locks within a local transaction, nested transactions, side effects outside the database.",
         "本地事务内部的行锁、嵌套事务、在数据库之外产生副作用的业务。",
     ),
-    Text::new("Fence table cleanup, which Seata runs daily.", "事务控制表的定期清理：Seata 的清理周期是一天。"),
+    Text::new("Fence table cleanup, which Seata runs daily.", "事务控制表的定期清理：Seata 每天清理一次。"),
 ];
 
 pub static TERMS: &[Term] =

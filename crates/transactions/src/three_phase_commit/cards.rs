@@ -24,7 +24,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let mut card = business.coordinator_card(progress(business, coordinator, log));
     let ended = |vote: Vote| coordinator?.ended.outcome(vote.transaction);
     if sites.iter().any(|site| vote(world, site).and_then(ended) == Some(Outcome::Commit)) {
-        let detail = Text::new("forgot an unfinished commit", "提交未完成就清除了记录");
+        let detail = Text::new("forgot an unacked commit", "提交未完成就清除了记录");
         card = flagged(card, Text::new("Forgot", "过早清除"), detail);
     }
     let decided =
@@ -90,7 +90,7 @@ pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> Messa
         Body::Done { outcome } => (Text::same("ack"), Some(applied(outcome))),
         Body::StateRequest { .. } => (Text::new("state?", "询问状态"), None),
         Body::State { report, .. } => {
-            (report.state.name(), report.restarted.then_some(Text::new("restarted", "重启过")))
+            (report.state.name(), report.restarted.then_some(Text::new("restarted", "已重启")))
         }
     };
     business.label(message.transaction, name, content)

@@ -17,7 +17,7 @@ pub const NOBODY_LAGS: Claim = always(
     "Non-blocking rule: no commit until every operational participant is in PRECOMMIT",
     "非阻塞规则：未宕机的参与者都进入 PRECOMMIT 后才能提交",
 )
-.so_far("No commit preceded PRECOMMIT so far", "目前提交前都已进入 PRECOMMIT")
+.so_far("No commit before PRECOMMIT so far", "目前没有提前提交")
 .broken("Committed before all reached PRECOMMIT", "未全部进入 PRECOMMIT 就提交了")
 .held("All reached PRECOMMIT before a commit", "提交前都已进入 PRECOMMIT")
 .source("Skeen 1981: adjacent states");

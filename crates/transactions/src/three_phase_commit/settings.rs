@@ -34,7 +34,7 @@ settings! {
             word("can-commit", "phase 1 (canCommit)", "阶段 1（canCommit）"),
             word("pre-commit", "phase 2 (preCommit)", "阶段 2（preCommit）"),
         ] })
-            .named("Rejects in", "拒绝的阶段")
+            .named("Rejects in", "拒绝阶段")
             .help(
                 "Whether the rejecting database votes no on canCommit, or votes yes and then fails to execute \
                  preCommit.",
@@ -51,7 +51,7 @@ settings! {
                  coordinator uses it too.",
                 "协调者等待全部投票、全部 ack 的时间，超时则回滚。新协调者等待响应也用这个时间。",
             )
-            .source("arbitrary: no product has a default", "自定：没有产品提供默认值"),
+            .source("arbitrary: no product has a default", "自行设定：没有产品默认值可参考"),
         participant_timeout: Span = time("participant-timeout", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(6))
             .named("Participant timeout", "参与者超时")
             .help(
@@ -59,7 +59,7 @@ settings! {
                  plus the maximum message delay.",
                 "参与者等待协调者下一条消息的时间，必须大于阶段超时加最大消息延迟。",
             )
-            .source("arbitrary: twice the phase timeout", "自定：阶段超时的两倍"),
+            .source("arbitrary: twice the phase timeout", "自行设定：阶段超时的两倍"),
         stagger: Span = time("stagger", Span::ZERO..=Span::seconds(60), Span::millis(200))
             .named("Timeout stagger", "超时错开间隔")
             .help(
@@ -230,7 +230,7 @@ impl Settings {
         (self.mistake != Mistake::SmallQuorums && !intersect).then(|| {
             say!(
                 "commit-quorum and abort-quorum must add up to more than {databases}, or both could be reached at once",
-                "commit-quorum 与 abort-quorum 之和必须大于 {databases}，否则两者可能同时凑齐"
+                "commit-quorum 与 abort-quorum 之和必须大于 {databases}，否则两者可能同时满足"
             )
         })
     }

@@ -4,10 +4,7 @@ use faultline_components::atomic_commitment::parameters::{TRANSACTION, is_partic
 use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
-    "Two-phase commit with an extra round, so that a coordinator crash need not block. canCommit collects votes, \
-     preCommit announces that all voted yes, and doCommit commits. On a timeout, a database aborts before preCommit \
-     and commits after it, so two databases can disagree. A termination protocol prevents that after crashes, and \
-     quorums also in a partition.",
+    "Two-phase commit with an extra round, so that a coordinator crash need not block. canCommit collects votes, preCommit announces that all voted yes, and doCommit commits. On a timeout, a database aborts before preCommit and commits after it, so two databases can disagree. A termination protocol prevents that under crashes; quorums extend it to partitions.",
     "在两阶段提交上再加一轮，避免协调者宕机造成阻塞：canCommit 收集投票，preCommit 通知全票赞成，doCommit 正式提交。\
      数据库超时后自行决定：preCommit 之前回滚，之后提交，因此可能不一致。终止协议能应对宕机，\
      Quorum 还能应对网络分区。",
@@ -15,8 +12,7 @@ pub const SUMMARY: Text = Text::new(
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "canCommit only checks. A database executes, locks and logs undo and redo on preCommit, and can still reject \
-         it.",
+        "canCommit only validates. On preCommit, a database executes, locks and writes undo and redo logs, or can still reject.",
         "canCommit 只做检查：数据库收到 preCommit 才执行、加锁、写 undo 与 redo，此时仍可拒绝。",
     ),
     Text::new(
@@ -32,8 +28,7 @@ pub static MODELLED: &[Text] = &[
          或基于 PRECOMMIT 与 PREABORT 两个互斥状态的 Quorum。",
     ),
     Text::new(
-        "Recovery: the coordinator aborts unless it logged phase 2, which it otherwise reruns; a participant \
-         restarts its timeout. With a termination protocol, both query the others instead.",
+        "Recovery: the coordinator reruns phase 2 if it was logged, and otherwise aborts; a participant resets its timeout. With a termination protocol, both query the others instead.",
         "恢复：协调者没有阶段 2 的记录就回滚，有则重做阶段 2；参与者重新计时。启用终止协议时，两者改为先询问其他节点。",
     ),
     Text::new(
@@ -45,12 +40,12 @@ pub static MODELLED: &[Text] = &[
 
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
-        "A perfect failure detector. Here a timeout counts as a crash, which is what breaks the protocol.",
+        "A perfect failure detector. Here a timeout is treated as a crash, which is what breaks the protocol.",
         "完美的故障检测器。这里超时即视为宕机，问题正出在这里。",
     ),
     Text::new(
         "Finding the last node to fail after a total failure. Here recovery waits for all nodes.",
-        "全部宕机后判断谁最后宕机。这里要等所有节点都恢复。",
+        "全部宕机后确定最后宕机的节点。这里要等所有节点都恢复。",
     ),
     Text::new("Weighted votes, E3PC and Paxos Commit.", "加权投票、E3PC 和 Paxos Commit。"),
     Text::new(

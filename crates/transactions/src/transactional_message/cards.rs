@@ -35,7 +35,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let card = broker_card(business, log, true);
     cards.push(match log.waiting().any(|(_, entry)| !stock.has(entry.body.transaction)) {
         true => {
-            let detail = Text::new("delivers an uncommitted order", "投递了未提交订单的消息");
+            let detail = Text::new("delivers before the commit", "投递了未提交订单的消息");
             flagged(card, Text::new("Uncommitted", "提前投递"), detail)
         }
         false => card,

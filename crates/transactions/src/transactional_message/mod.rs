@@ -96,7 +96,7 @@ impl Definition for TransactionalMessage {
             let title = Text::new("Producer", "生产者");
             nodes.push(node::<Producer>("a2", title, Position::Service(3), fsync, settings));
         }
-        let (database, receiver) = (Text::new("Stock", "库存库"), Text::new("Payments", "收款服务"));
+        let (database, receiver) = (Text::new("Stock", "库存库"), Text::new("Payments", "支付服务"));
         nodes.extend([
             node::<Store>("db", database, Position::Service(1), fsync, settings),
             node::<Broker>("mq", Text::new("Broker", "消息队列"), Position::Store, fsync, &settings.broker()),

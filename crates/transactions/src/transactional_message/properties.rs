@@ -15,7 +15,7 @@ use faultline_protocol::prelude::*;
 pub const HALF_HIDDEN: Claim = always(
     "half-messages-stay-hidden",
     "Consumers never see an uncommitted half message",
-    "未提交的半消息，消费者看不到",
+    "未提交的半消息对消费者不可见",
 )
 .so_far("Only committed messages delivered so far", "目前只投递了已提交的消息")
 .broken("An uncommitted message was delivered", "投递了未提交的消息")
@@ -54,8 +54,8 @@ fn half_hidden() -> Box<dyn Monitor> {
             Some(Message::Broker(Brokered::Deliver { body, .. })) if !committed.contains(body.transaction.0) => {
                 let transaction = body.transaction;
                 Judgement::Broken(say!(
-                    "Payments received the message of order {transaction:#} before it was committed",
-                    "订单 {transaction:#} 的消息还没有提交，收款服务就收到了"
+                    "Payments received the message for order {transaction:#} before it was committed",
+                    "订单 {transaction:#} 的消息还没有提交，支付服务就收到了"
                 ))
             }
             _ => Judgement::Unchanged,
@@ -78,11 +78,14 @@ fn settled() -> Box<dyn Monitor> {
         let first = broker.and_then(|(server, disk)| first_unresolved(server.map_or(disk, Server::log)));
         outstanding.judge(first, |(transaction, is_half)| match is_half {
             true => say!(
-                "the half message of order {transaction:#} is neither committed, rolled back nor parked",
+                "the half message for order {transaction:#} has not been committed, rolled back or parked",
                 "订单 {transaction:#} 的半消息既没有提交或回滚，也没有搁置"
             ),
             false => {
-                say!("the message of order {transaction:#} is not consumed", "订单 {transaction:#} 的消息还没有被消费")
+                say!(
+                    "the message for order {transaction:#} has not been consumed",
+                    "订单 {transaction:#} 的消息还没有被消费"
+                )
             }
         })
     })

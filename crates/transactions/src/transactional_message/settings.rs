@@ -33,16 +33,15 @@ settings! {
             .help(
                 "The number of instances in the producer group. They share a database, and any of them can receive a \
                  check-back.",
-                "生产者组有几个实例。它们共用一个数据库，回查可能问到其中任何一个。",
+                "生产者组的实例数。各实例共用一个数据库，都可能收到回查。",
             )
-            .source("two: one can answer for the other", "两个：一个宕机，另一个可以作答"),
+            .source("two, so that one can cover for the other", "两个：一个宕机时，另一个可响应回查"),
         check: Check = choice("check-back")
             .named("Check-back", "回查方式")
             .help(
                 "How a producer answers a check-back when the transaction has no row: UNKNOWN, or rollback after \
                  writing a tombstone that takes the unique key and blocks the commit.",
-                "回查时数据库里没有这个事务的记录，生产者怎么回答。回答未知，等下次回查；或者先写一条墓碑记录占住事务\
-                 的唯一键，让它再也无法提交，再回答回滚。",
+                "查不到事务记录时，生产者如何响应回查：返回 UNKNOWN，等待下次回查；或先写墓碑记录占用唯一键，使事务无法提交，再返回回滚。",
             )
             .source(
                 "RocketMQ documentation: UNKNOW while undecided; dtm: QueryPrepared inserts the row",
@@ -52,14 +51,13 @@ settings! {
             .named("Immunity time", "首次回查时间")
             .help(
                 "The minimum age of a half message before its first check-back.",
-                "半消息存下之后，至少过这么久才回查。",
+                "从半消息写入到首次回查的最短时间。",
             )
             .cited("RocketMQ BrokerConfig: transactionTimeOut, 6 s"),
         message_immunity: Span = time("message-immunity", Span::ZERO..=shared::TIME_MAX, Span::ZERO)
             .named("Per-message immunity time", "消息级首次回查时间")
             .help(
-                "Set on each message, it overrides the broker's immunity time; 0 leaves it unset. Scans during this time \
-                 count as checks, and a producer's commit after it is rejected until a check-back.",
+                "Overrides the broker's immunity time for each message; 0 leaves it unset. Scans within it count as check-backs. After it expires, the producer's commit is rejected until a check-back.",
                 "设置在每条消息上，覆盖 Broker 的首次回查时间；0 表示不设置。这段时间内的扫描也计入回查次数；超过这段时间后，\
                  生产者的提交会被拒绝，只能等回查。",
             )
@@ -72,7 +70,7 @@ settings! {
                 "RocketMQ BrokerConfig：transactionCheckInterval，5.1.1 起 30 s，之前 60 s",
             ),
         checks: u8 = number("checks", 1..=100, 15)
-            .named("Max check-backs", "回查次数")
+            .named("Max check-backs", "最大回查次数")
             .help(
                 "The number of check-backs before a half message is parked.",
                 "一条半消息最多回查几次，用完之后搁置。",
@@ -84,8 +82,7 @@ settings! {
                 "Whether a message is flushed to disk before it is acknowledged. Asynchronous flush runs every 500 \
                  ms, but only once 16 KiB have accumulated. On a quiet broker a message can wait 10 s, and a power \
                  failure loses it.",
-                "消息是否先落盘再确认。异步刷盘时，RocketMQ 每 500 ms 检查一次，攒够 16 KiB 才写，消息多时就是每 500 \
-                 ms 落盘；消息少时最多要等 10 s，其间断电就会丢失。",
+                "消息是否先落盘再确认。异步刷盘每 500 ms 检查一次，累积到 16 KiB 才写入；消息少时最多要等 10 s，其间断电就会丢失。",
             )
             .cited(
                 "RocketMQ MessageStoreConfig: ASYNC_FLUSH; flushIntervalCommitLog 500 ms, flushCommitLogLeastPages 4, \
@@ -94,9 +91,8 @@ settings! {
         failures: u8 = number("failures", 0..=20, 0)
             .named("Consumer failures", "消费失败次数")
             .help(
-                "How many times the receiver fails on each message before succeeding. After 17 failures the message \
-                 is dead-lettered.",
-                "接收方对每条消息先失败几次才成功；失败 17 次就进入死信队列。",
+                "How many times the consumer fails to process each message before succeeding. After 17 failures the message is dead-lettered.",
+                "每条消息消费成功之前的失败次数；失败 17 次则进入死信队列。",
             )
             .source("none; RocketMQ retries 16 times (retryMaxTimes)", "0；RocketMQ 最多重试 16 次（retryMaxTimes）"),
         redeliver: Span = shared::REDELIVER.source(
@@ -139,10 +135,10 @@ pub enum Flushing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
     /// answer UNKNOWN
-    #[word("unknown", "回答未知")]
+    #[word("unknown", "返回未知")]
     Unknown,
     /// write a tombstone, then answer rollback
-    #[word("tombstone", "先写墓碑，再回答回滚")]
+    #[word("tombstone", "先写墓碑，再返回回滚")]
     Tombstone,
 }
 
@@ -153,13 +149,13 @@ pub enum Mistake {
     #[word("none", "无")]
     None,
     /// answer rollback if the database has no row
-    #[mistake("absent-rolls-back", "查不到记录就回答回滚", messaging::claim::IN_HANDS)]
+    #[mistake("absent-rolls-back", "查不到记录就返回回滚", messaging::claim::IN_HANDS)]
     AbsentRollsBack,
     /// answer check-backs from the producer's own memory
-    #[mistake("from-memory", "凭生产者自己的内存回答回查", messaging::claim::IN_HANDS)]
+    #[mistake("from-memory", "仅凭生产者内存响应回查", messaging::claim::IN_HANDS)]
     FromMemory,
     /// run the local transaction without a half message
-    #[mistake("runs-anyway", "半消息没存上也执行本地事务", messaging::claim::IN_HANDS)]
+    #[mistake("runs-anyway", "半消息发送失败仍执行本地事务", messaging::claim::IN_HANDS)]
     RunsAnyway,
     /// commit the message before the local transaction has run
     #[mistake("commits-first", "本地事务还没执行就提交消息", messaging::claim::COMMITTED_FIRST)]
@@ -254,7 +250,7 @@ impl Settings {
         (self.check == Check::Tombstone && overrides_check_back).then_some(Text::new(
             "check-back=tombstone already defines the answer for a missing row, so it can't be combined with this \
              mistake",
-            "check-back=tombstone 已规定查不到时如何回答，不能与这方面的错误同时选用",
+            "check-back=tombstone 已规定查不到记录时的返回值，不能与该错误同时启用",
         ))
     }
 

@@ -25,10 +25,8 @@ pub static MODELLED: &[Text] = &[
         "迟到的提交照样执行，不管之前记录了什么，与 EndTransactionProcessor 一致。",
     ),
     Text::new(
-        "Two producers that share a database, and what a check-back can see there. An unacknowledged half message is \
-         resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
-        "共用一个数据库的两个生产者，以及回查时能看到本地事务的哪些痕迹。半消息 3 秒没有响应就重发，与 5.0.8 起的 \
-         Java gRPC 客户端一致；经典客户端此时直接报错，不重发。",
+        "Two producers sharing a database, and what is visible to a check-back. An unacknowledged half message is resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
+        "共用一个数据库的两个生产者，以及回查时本地事务的可见性。半消息 3 秒未获确认就重发，与 5.0.8 起的 Java gRPC 客户端一致；经典客户端此时直接报错，不重发。",
     ),
     Text::new(
         "Consumer retries by delay level, the dead-letter queue, synchronous and asynchronous flush.",

@@ -105,7 +105,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     });
     match (stage, logged) {
         (Stage::Announcing { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
-            let detail = Text::new("logged commit, sends abort", "日志是提交，发出的却是回滚");
+            let detail = Text::new("logged commit, sends abort", "日志记录提交，却发出回滚");
             flagged(card, Text::new("Reversed", "决定被推翻"), detail)
         }
         _ => card,

@@ -58,8 +58,7 @@ static PROPERTY_LIST: [Property; PROPERTIES] = atomic_commitment::properties::<T
 /// A heuristic decision: an operator ends a prepared transaction without the coordinator.
 const fn heuristic(key: &'static str, name: Text) -> Intervention {
     let help = Text::new(
-        "Ends a prepared transaction without the coordinator, as an operator would. XA also lets a database do this \
-         on its own.",
+        "Resolves a prepared transaction without the coordinator, as an operator would. XA also lets a database do this on its own.",
         "绕过协调者，人工结束已准备的事务，即启发式（heuristic）决定。XA 也允许数据库自行这样做。",
     );
     Intervention { key, name, help, applies: is_participant, arguments: TRANSACTION }

@@ -114,7 +114,7 @@ pub enum Mistake {
     #[mistake("prepared-timeout-commit", "等待超时就自行提交", claim::AGREEMENT)]
     PreparedTimeoutCommit,
     /// let a late prepare reopen an aborted order
-    #[mistake("reopen-after-abort", "迟到的 prepare 重新打开已回滚的订单", claim::IRREVOCABLE)]
+    #[mistake("reopen-after-abort", "迟到的 prepare 重新执行已回滚的订单", claim::IRREVOCABLE)]
     ReopenAfterAbort,
     /// acknowledge a commit that has no prepared record
     #[mistake("acknowledge-unknown", "没有 prepared 记录也确认 commit", claim::FORGETTING)]

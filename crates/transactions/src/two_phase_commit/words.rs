@@ -14,7 +14,7 @@ pub static MODELLED: &[Text] = &[
     Text::new(
         "Databases with exclusive row locks, granted in FIFO order, and an undo/redo log whose synced records \
          survive a crash.",
-        "数据库：按先后顺序排队的排他行锁，以及 undo/redo 日志；已落盘的记录宕机不丢。",
+        "数据库：按 FIFO 顺序授予的排他行锁，以及 undo/redo 日志；已落盘的记录在宕机后不会丢失。",
     ),
     Text::new(
         "Votes, decisions and acks are datagrams that can be dropped, duplicated, delayed or reordered. Orders and \

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 const KEYS: [(&[&str], Text); 14] = [
     (&["←", "→"], Text::new("previous event, next event", "上一个、下一个事件")),
-    (&["Shift ←", "Shift →"], Text::new("previous key step, next key step", "上一个、下一个关键步")),
+    (&["Shift ←", "Shift →"], Text::new("previous key step, next key step", "上一个、下一个关键步骤")),
     (&["↑", "↓"], Text::new("select the node above, below", "选择上方、下方的节点")),
     (&["Space"], Text::new("play, pause", "播放、暂停")),
     (&["Home", "End"], Text::new("go to the start, the end", "跳到开头、结尾")),

@@ -16,7 +16,7 @@ use faultline::state::{Bench, beginning, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
-const WHOLE_ANSWER: Text = Text::new("Show the whole answer", "展开完整答案");
+const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案");
 
 /// An embed has only the question and the verdicts: the post around it gives the answer.
 pub fn header(app: &AppContext) -> Html {

@@ -173,10 +173,10 @@ fn checked_summary(app: &AppContext) -> Text {
     let is_violated = |judged: &&_| verdict::at_end(judged) == verdict::Standing::Violated;
     let (count, violated) = (verdicts.len(), verdicts.iter().filter(is_violated).count());
     match violated {
-        0 => say!("{count} properties · what the model leaves out", "{count} 条性质 · 模型省略了什么"),
+        0 => say!("{count} properties · model limitations", "{count} 条性质 · 模型的局限"),
         _ => say!(
-            "{count} properties, {violated} violated · what the model leaves out",
-            "{count} 条性质，{violated} 条被违反 · 模型省略了什么"
+            "{count} properties, {violated} violated · model limitations",
+            "{count} 条性质，{violated} 条被违反 · 模型的局限"
         ),
     }
 }

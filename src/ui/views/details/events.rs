@@ -184,7 +184,7 @@ pub fn Events(props: &ViewProps) -> Html {
                     </table>
                 </div>
                 if total == 0 {
-                    <p class="nothing">{ ctx.text(&Text::new("No event matches.", "没有匹配的事件。")) }</p>
+                    <p class="nothing">{ ctx.text(&Text::new("No matching events.", "没有匹配的事件。")) }</p>
                 }
             </div>
         </div>

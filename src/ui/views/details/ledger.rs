@@ -76,7 +76,7 @@ fn draw_database(ctx: &ViewContext, database: &Database) -> Html {
     let (others_used, rest) = (used.saturating_sub(shown.len()), database.rows.len() - shown.len().max(used));
     let counted = match (others_used, rest) {
         (0, rest) => say!("{rest} rows not in use", "其余 {rest} 行未被使用"),
-        (used, rest) => say!("{used} more rows in use, {rest} not", "另有 {used} 行使用中，{rest} 行未被使用"),
+        (used, rest) => say!("{used} more rows in use, {rest} unused", "另有 {used} 行使用中，{rest} 行未被使用"),
     };
     html! {
         <table class="rows">
@@ -187,7 +187,7 @@ fn draw_sum(ctx: &ViewContext, sum: &ConservedSum) -> Html {
     let (class, content) = match (now == expected, sum.under_way) {
         (true, _) => ("sum", Text::new("conserved", "守恒")),
         (false, true) => {
-            ("sum way", say!("{difference} while the decision is in flight", "差 {difference}，决定还没传到所有节点"))
+            ("sum way", say!("{difference} while the decision is in flight", "差 {difference}，决定尚未送达所有节点"))
         }
         (false, false) => ("sum broken", say!("{difference}: expected {expected}", "差 {difference}，应为 {expected}")),
     };

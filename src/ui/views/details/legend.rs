@@ -22,20 +22,20 @@ static MARKS: [(&[Path], Text); 14] = [
     ),
     (
         &[("fold zigzag", "M2 16 8 2l6 14 6-14 6 14 6-14 6 14")],
-        Text::new("Repeated messages, folded", "折叠的重复消息"),
+        Text::new("Repeated messages, collapsed", "折叠的重复消息"),
     ),
     (&[("band value", BAND)], Text::new("Stored value or outcome", "存储的值或结果")),
     (&[("band held", BAND)], Text::new("Holds a lock, a lease or a reservation", "持有锁、租约或预留资源")),
     (&[("band leader", BAND)], Text::new("Leader", "Leader 或主节点")),
     (&[("band waiting", BAND)], Text::new("Waiting", "等待中")),
-    (&[("band belief", BAND)], Text::new("Acts on stale state", "依据的状态已经失效")),
+    (&[("band belief", BAND)], Text::new("Acts on stale state", "基于过期状态执行操作")),
     (&[("band wrong", BAND)], Text::new("Stale, lost or duplicated data", "旧值、丢失或重复的数据")),
     (&[("outage hatch", HATCH), ("outage border", BAND)], Text::new("Paused or crashed", "停顿或宕机")),
     (&[("wall partition", "M1 9l6-4 6 8 6-8 6 8 6-8 6 8 6-4")], Text::new("Network partition", "网络分区")),
     (&[("timer hollow", "M22 3l6 6-6 6-6-6z")], Text::new("A timer fires", "定时器触发")),
     (
         &[("lifeline line", "M0 9h20M24 9h20"), ("gap strokes", "M18 14l4-10M22 14l4-10")],
-        Text::new("Idle time, folded", "折叠的空闲时间"),
+        Text::new("Idle time, collapsed", "折叠的空闲时间"),
     ),
 ];
 

@@ -32,11 +32,11 @@ pub fn modelled(ctx: ViewContext) -> Html {
             <p class="prose">{ ctx.text(&protocol.summary()) }</p>
             <div class="halves">
                 <section>
-                    <h2>{ head("Modelled", "模拟了什么") }</h2>
+                    <h2>{ head("Modelled", "已建模") }</h2>
                     { list(ctx, protocol.modelled(), "yes") }
                 </section>
                 <section>
-                    <h2>{ head("Not modelled", "没有模拟什么") }</h2>
+                    <h2>{ head("Not modelled", "未建模") }</h2>
                     { list(ctx, protocol.not_modelled(), "no") }
                 </section>
             </div>

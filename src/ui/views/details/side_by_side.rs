@@ -100,15 +100,15 @@ fn choose(ctx: &ViewContext) -> Html {
 
 fn draw_difference(ctx: &ViewContext, other: &Run, difference: Option<Difference>) -> Html {
     let Some(difference) = difference else {
-        return html! { <p class="first">{ ctx.text(&Text::new("The two runs are the same throughout.", "两次运行从头到尾完全相同。")) }</p> };
+        return html! { <p class="first">{ ctx.text(&Text::new("The two runs are identical.", "两次运行从头到尾完全相同。")) }</p> };
     };
     let at = instant(difference.at);
     let (ours, _) = difference.events(&ctx.run, other);
     let event = ours.unwrap_or_else(|| ctx.run.trace.event_at(difference.at));
     let press = ctx.dispatcher.on(move |_: MouseEvent| Action::Go(event));
     let content = match difference.only_in_time {
-        false => say!("They first differ at {at}.", "两者从 {at} 开始不同。"),
-        true => say!("They take the same steps, but their timing differs from {at}.", "步骤相同，从 {at} 起时间不同。"),
+        false => say!("They diverge at {at}.", "两者从 {at} 起出现差异。"),
+        true => say!("They take the same steps, but their timing diverges at {at}.", "步骤相同，从 {at} 起时间不同。"),
     };
     html! {
         <p class="first">

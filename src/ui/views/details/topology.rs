@@ -66,7 +66,7 @@ pub fn Topology(props: &ViewProps) -> Html {
     html! {
         <div class="topology">
             <svg width={width.clone()} height={height.clone()} viewBox={format!("0 0 {width} {height}")} role="group"
-                aria-label={ctx.text(&Text::new("Nodes and the messages between them", "节点与途中的消息"))}>
+                aria-label={ctx.text(&Text::new("Nodes and the messages between them", "节点与在途消息"))}>
                 <defs>
                     <pattern id="topology-hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                         <path class="hatch" d="M0 0v5" />

@@ -167,7 +167,7 @@ fn curve(ctx: &ViewContext, stops: &[u32], known: &[(u32, Evenness)], index: usi
             </svg>
             <p class="ends muted">
                 <span>{ stops.first() }</span>
-                <span>{ translate("top: busiest node; bottom: idlest; straight line: ideal", "上：负载最高的节点；下：最低的；直线：理想值") }</span>
+                <span>{ translate("top: most loaded node; bottom: least loaded; straight line: ideal", "上：负载最高的节点；下：最低的；直线：理想值") }</span>
                 <span>{ stops.last() }</span>
             </p>
         </div>

@@ -130,16 +130,16 @@ pub fn moved(moved: Option<Moved>, previewed: Option<(Text, bool)>, keys: usize)
     };
     // A new node may get less than its fair share by chance.
     let enough = match moved < ideal {
-        true => say!("its fair share is {ideal}", "平均应得 {ideal} 个"),
-        false => say!("the minimum is {ideal}", "最少需要 {ideal} 个"),
+        true => say!("its fair share is {ideal}", "均分应为 {ideal} 个"),
+        false => say!("the minimum is {ideal}", "理论最少 {ideal} 个"),
     };
     match previewed {
         Some((name, true)) => say!(
-            "Removing {name} would move {moved} of {keys} keys; {enough}",
+            "Removing {name} would remap {moved} of {keys} keys; {enough}",
             "移除{name:#}会迁移 {keys} 个 key 中的 {moved} 个；{enough:#}"
         ),
         Some((name, false)) => say!(
-            "Adding {name} would move {moved} of {keys} keys; {enough}",
+            "Adding {name} would remap {moved} of {keys} keys; {enough}",
             "加入{name:#}会迁移 {keys} 个 key 中的 {moved} 个；{enough:#}"
         ),
         None => say!(
@@ -163,7 +163,7 @@ pub fn which(ctx: &ViewContext, names: &[String], keys: &Keys, placement: &Place
     };
     let rest = count.saturating_sub(LISTED_MAX);
     if count == 0 {
-        return html! { <p class="muted">{ ctx.text(&Text::new("No keys moved.", "没有 key 迁移。")) }</p> };
+        return html! { <p class="muted">{ ctx.text(&Text::new("No keys were remapped.", "没有 key 迁移。")) }</p> };
     }
     html! {
         <>

@@ -59,8 +59,7 @@ impl Load {
                 "fairness",
                 Text::new("Fairness", "公平性"),
                 say!(
-                    "Jain's index (Jain, Chiu and Hawe, 1984) of the requests by weight, over the last {over}, \
-                     among available providers: 1 if each gets its share, 1/n if one of n gets everything.",
+                    "Jain's index (Jain, Chiu and Hawe, 1984) of weighted request counts across available providers, over the last {over}: 1 if each gets its share, 1/n if one of n gets everything.",
                     "Jain 公平性指数（Jain、Chiu、Hawe，1984）：按最近 {over} 内各可用提供者的请求数（按权重折算）计算。完全按权重分配时为 1，全部集中到 n 个中的一个时为 1/n。"
                 ),
                 Unit::Thousandths,
@@ -72,10 +71,10 @@ impl Load {
             let line = |name, line: &Line| Series { name, node: None, points: line.points() };
             charts.push(chart(
                 "keys-moved",
-                Text::new("Keys moved", "迁移的键数"),
+                Text::new("Keys remapped", "迁移的键数"),
                 Text::new(
                     "Cumulative remappings. Ideally keys move only from a removed provider or to a new one.",
-                    "键改投另一个提供者的累计次数。理想情况下，只有原提供者已下线、或由新加入者接手的键才迁移。",
+                    "键的累计迁移次数。理想情况下，键只会从下线的提供者迁出，或迁入新加入的提供者。",
                 ),
                 Unit::Count,
                 Shape::Steps,

@@ -15,7 +15,7 @@ pub fn pre_vote(moment: &Moment, from: &Text, term: u32, last: EntryId, before: 
         Some(_) => Some(say!("{me} denies {from}'s PreVote", "{me:#}拒绝{from:#}的 PreVote")),
         None if term < before.term() && before.leader.is_none() => Some(say!(
             "{me} ignores a PreVote with a stale term, so {from} never learns the current term",
-            "{me:#}忽略了任期过期的 PreVote，{from:#}无从得知当前任期"
+            "{me:#}忽略了携带旧任期的 PreVote，{from:#}无从得知当前任期"
         )),
         None => Some(ignored(me, from)),
     }
@@ -42,7 +42,7 @@ pub fn request_vote(
             let kept = moment.display_name(kept);
             Some(say!(
                 "{me} denies the vote: it still has its vote for {kept} from an earlier term",
-                "{me:#}拒绝投票：它还保留着旧任期投给{kept:#}的票"
+                "{me:#}拒绝投票：它仍保留着旧任期投给{kept:#}的记录"
             ))
         }
         (_, Some(other)) if other == moment.step().node => Some(say!(
@@ -56,7 +56,7 @@ pub fn request_vote(
         _ if last < before.written.log.last() => Some(log_is_behind(me, candidate)),
         _ if last == before.written.log.last() && after.term() == term => Some(say!(
             "{me} denies the vote, although {candidate}'s log is as up to date as its own",
-            "{candidate:#}的日志和{me:#}的一样新，却被拒绝投票"
+            "{candidate:#}的日志并不落后，{me:#}却拒绝投票"
         )),
         _ => None,
     }

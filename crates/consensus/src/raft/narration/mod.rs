@@ -24,7 +24,7 @@ fn server(moment: &Moment) -> Option<Text> {
         let term = disk.term;
         return Some(say!(
             "{me} restarts in term 0: it has lost term {term} and its vote",
-            "{me:#}从任期 0 启动：任期 {term} 和选票都丢失了"
+            "{me:#}重启后回到任期 0：任期 {term} 和投票记录都已丢失"
         ));
     }
     if step.kind == StepKind::Start {
@@ -134,13 +134,13 @@ fn server(moment: &Moment) -> Option<Text> {
                 }),
                 Message::Lead { .. } => Some(say!(
                     "{me} receives TimeoutNow: {from} is transferring leadership to it",
-                    "{me:#}收到 TimeoutNow：{from:#}要把 Leader 转移给它"
+                    "{me:#}收到 TimeoutNow：{from:#}要把 Leader 身份转移给它"
                 )),
                 Message::Add { .. } | Message::Read { .. } => client_request(moment, from, before, after),
                 Message::AskIndex { .. } => Some(read_index(moment, from)),
                 Message::Index { index, .. } => Some(match *index <= after.applied {
                     true => say!(
-                        "{me} has applied the read index, {index}, so it serves the read",
+                        "{me} has applied up to read index {index}, so it serves the read",
                         "{me:#}已应用到 ReadIndex {index}，返回读结果"
                     ),
                     false => say!(
@@ -206,14 +206,14 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
     match (moment.durable::<Record>()?, sent) {
         (_, Some(Message::Vote { .. })) => Some(say!(
             "{me} has persisted its term and vote, and sends RequestVote",
-            "{me:#}的任期和选票已落盘，发送 RequestVote"
+            "{me:#}已将任期和投票记录落盘，随后发送 RequestVote"
         )),
         (_, Some(Message::Voted { granted: true, .. })) => Some(say!(
             "{me} has persisted its vote, and responds to the candidate",
-            "{me:#}的选票已落盘，响应 Candidate"
+            "{me:#}已将投票记录落盘，随后响应 Candidate"
         )),
         (_, Some(Message::Voted { .. })) => {
-            Some(say!("{me} has persisted the new term, and denies the vote", "{me:#}的新任期已落盘，返回拒绝投票"))
+            Some(say!("{me} has persisted the new term, and denies the vote", "{me:#}已将新任期落盘，随后拒绝投票"))
         }
         (_, Some(Message::Refused { asked, .. })) => Some(say!(
             "{me} has persisted the new term, and rejects AppendEntries at index {asked}",
@@ -238,7 +238,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
                     "{me:#}的日志 {last} 已落盘，向 Leader 确认"
                 )),
                 None if after.leadership().is_some() => Some(say!(
-                    "{me} has persisted entry {last}, so its own replica now counts",
+                    "{me} has persisted entry {last}, so it now counts towards the majority",
                     "{me:#}的日志 {last} 已落盘，自己的副本开始计入多数派"
                 )),
                 _ => Some(say!("{me} has persisted entry {last}", "{me:#}的日志 {last} 已落盘")),
@@ -274,15 +274,15 @@ fn rejection(moment: &Moment, follower: NodeId, term: u32, asked: u32, before: &
         Some(Message::Append(append) | Message::Heartbeat(append)) => {
             let next = append.previous.index + 1;
             say!(
-                "{from} has no match at index {asked}, so {me} lowers nextIndex to {next} and retries",
-                "{from:#}在索引 {asked} 不匹配，{me:#}把 nextIndex 回退到 {next} 后重试"
+                "{from}'s log doesn't match at index {asked}, so {me} lowers nextIndex to {next} and retries",
+                "{from:#}的日志在索引 {asked} 处不匹配，{me:#}把 nextIndex 回退到 {next} 后重试"
             )
         }
         Some(Message::Snapshot { .. }) => say!(
             "{me} has compacted the entries that {from} needs, so it sends InstallSnapshot",
             "{from:#}需要的日志已被压缩，{me:#}改发 InstallSnapshot"
         ),
-        _ => say!("{me} ignores a stale rejection from {from}", "{me:#}忽略{from:#}这条过期的拒绝"),
+        _ => say!("{me} ignores a stale rejection from {from}", "{me:#}忽略来自{from:#}的过期拒绝响应"),
     }
 }
 
@@ -373,10 +373,9 @@ fn client_request(moment: &Moment, from: &Text, before: &Server, after: &Server)
         Some(Message::Elsewhere { .. }) if after.leadership().is_some() => {
             Some(say!("{me} is transferring leadership and rejects the request", "{me:#}正在转移 Leader，拒绝请求"))
         }
-        Some(Message::Elsewhere { .. }) => Some(say!(
-            "{me} is not the leader and doesn't know which server is",
-            "{me:#}不是 Leader，也不知道 Leader 是谁"
-        )),
+        Some(Message::Elsewhere { .. }) => {
+            Some(say!("{me} is not the leader and has no known leader", "{me:#}不是 Leader，也不知道 Leader 是谁"))
+        }
         Some(Message::AskIndex { .. }) => Some(say!(
             "{me} asks the leader for a read index before responding to {from}",
             "{me:#}先向 Leader 获取 ReadIndex，再响应{from:#}"

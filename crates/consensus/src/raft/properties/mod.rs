@@ -62,7 +62,7 @@ pub const LEADER_STABILITY: Claim = always(
 .broken("A healthy leader was deposed", "正常的 Leader 被迫退位")
 .held("No healthy leader was deposed", "没有正常的 Leader 被迫退位")
 .source("Ongaro 2014: Consensus: Bridging Theory and Practice, §4.2.3 and §9.6");
-pub const ELECTION_PROGRESS: Claim = always("elections-go-on", "Elections make progress", "选举能正常推进")
+pub const ELECTION_PROGRESS: Claim = always("elections-go-on", "Elections never stall needlessly", "选举能正常推进")
     .so_far("No election stalled needlessly so far", "目前没有选举无故停滞")
     .broken("An election stalled needlessly", "选举无故停滞")
     .held("No election stalled needlessly", "没有选举无故停滞")
@@ -118,7 +118,7 @@ fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Judgeme
         Some(other) if other != me => {
             let (other, me) = (other.0, me.0);
             Judgement::Broken(say!(
-                "Server {other} and Server {me} both lead term {term}",
+                "Server {other} and Server {me} are both leaders in term {term}",
                 "服务器 {other} 和服务器 {me} 都是任期 {term} 的 Leader"
             ))
         }
@@ -207,7 +207,7 @@ fn lost(EntryId { index, term }: EntryId, at: NodeId) -> Judgement {
     let at = at.0;
     Judgement::Broken(say!(
         "Entry {index} from term {term} was committed, but Server {at} doesn't have it",
-        "任期 {term} 的日志 {index} 已提交，服务器 {at} 却没有它"
+        "任期 {term} 的日志 {index} 已提交，服务器 {at} 却缺少这条日志"
     ))
 }
 
@@ -282,7 +282,7 @@ fn monotonic_terms((): &mut (), view: &View) -> Judgement {
     decrease.map_or(Judgement::Unchanged, |(previous, EntryId { term, index })| {
         let me = view.step.node.0;
         Judgement::Broken(say!(
-            "Entry {index} at Server {me} has term {term}, after an entry of term {previous}",
+            "Entry {index} on Server {me} has term {term}, but follows an entry from term {previous}",
             "服务器 {me} 的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
         ))
     })
@@ -324,8 +324,7 @@ fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &Vie
     }
     let (me, successor) = (me.0, successor.0);
     Judgement::Broken(say!(
-        "Server {me} trusts its lease, but it sent TimeoutNow to Server {successor}, which may be elected at any \
-         moment",
+        "Server {me} still uses its lease after sending TimeoutNow to Server {successor}, which may be elected at any moment",
         "服务器 {me} 仍在使用租约，但它已向服务器 {successor} 发送 TimeoutNow，对方随时可能当选"
     ))
 }

@@ -77,7 +77,7 @@ impl ElectionState {
         let Some(Duty::KeepTimer(sender)) = self.duty else { return None };
         let sender = sender.0;
         Some(say!(
-            "Server {me} resets its election timer for Server {sender}, whose log is older",
+            "Server {me} resets its election timer for Server {sender}, whose log is less up to date",
             "服务器 {sender} 的日志更旧，服务器 {me} 却因它重置了选举计时器"
         ))
     }
@@ -162,7 +162,7 @@ fn check_backtracking(Progress { matched, next, .. }: Progress, rejected: u32, m
     if next <= matched {
         return Some(say!(
             "Server {me} lowers nextIndex to {next}, although Server {other} has acknowledged that entry",
-            "服务器 {other} 已确认日志 {next}，服务器 {me} 却把 nextIndex 回退到这里"
+            "服务器 {other} 已确认日志 {next}，服务器 {me} 却把 nextIndex 回退到该位置"
         ));
     }
     (matched < rejected && next == rejected + 1).then(|| {

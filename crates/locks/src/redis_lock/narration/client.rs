@@ -20,7 +20,7 @@ impl Event<'_> {
                 }
                 _ => say!(
                     "{node} is notified of the release, but is not waiting for it",
-                    "{node:#}收到释放通知，但此时并未在等待"
+                    "{node:#}收到释放通知，但此时并未等锁"
                 ),
             },
             Redis::Promoted => say!("{node} switches to the new primary", "{node:#}切换到新主库"),
@@ -52,7 +52,7 @@ impl Event<'_> {
         let (before, after) = (self.before()?, self.after()?);
         if !before.recipe().awaits(number) {
             return Some(say!(
-                "{node} ignores a response that it is not waiting for",
+                "{node} ignores a response that it no longer expects",
                 "{node:#}不再等待这个响应，将其忽略"
             ));
         }
@@ -95,7 +95,7 @@ impl Event<'_> {
                 )
             }
             (Stage::Asking, Stage::Asking) if self.moment.sends("subscribe") => {
-                say!("{node} fails to get the lock and subscribes to its release", "{node:#}加锁失败，订阅释放通知")
+                say!("{node} fails to get the lock and subscribes to releases", "{node:#}加锁失败，订阅释放通知")
             }
             (Stage::Asking, Stage::Asking) if !self.moment.sends("get") => {
                 say!("{node} retries, in case it missed the release", "{node:#}再试一次，以防错过释放通知")
@@ -135,7 +135,7 @@ impl Event<'_> {
                     "{node:#}续期超时，Redisson 稍后重发"
                 ),
                 false => say!(
-                    "{node}'s last retry times out; the next renewal is a third of the TTL away",
+                    "{node}'s last retry times out; the next renewal is in a third of the TTL",
                     "{node:#}续期重试用尽，1/3 租期后才会再续期"
                 ),
             },
@@ -154,7 +154,7 @@ impl Event<'_> {
         let node = self.name();
         is_late.then(|| {
             say!(
-                "{node} retries: no notification came, but the lock should have expired",
+                "{node} retries: it was not notified, but the lock should have expired",
                 "没收到释放通知，但锁应已过期，{node:#}重试"
             )
         })

@@ -65,7 +65,7 @@ impl Event<'_> {
         let has_no_ttl = matches!(command, Command::Set { expires_ms: None, .. });
         match (granted, other.map(|hold| (self.client_name(hold), self.believes(hold)))) {
             (true, Some((other, true))) => say!(
-                "{other}'s lock has expired, so {node} grants it to {client}; {other} still thinks it holds it",
+                "{other}'s lock has expired, so {node} grants it to {client}; {other} has not noticed",
                 "{other:#}的锁已过期，{client:#}加锁成功；{other:#}仍以为自己持锁"
             ),
             (true, Some((other, false))) => say!(
@@ -129,7 +129,7 @@ impl Event<'_> {
                 "{client:#}的锁已过期，无需释放"
             ),
             None if done => say!(
-                "{client} has already released the lock and gets the same reply again",
+                "{client} has already released the lock and gets the same response",
                 "{client:#}之前已释放成功，这次返回相同结果"
             ),
             None => {

@@ -55,9 +55,8 @@ impl Event<'_> {
             ToClient::Happened { event, .. } => {
                 let number = sequence(&event.path).unwrap_or_default();
                 say!(
-                    "Znode {number} is deleted, but it may have been only a waiter's, so {here} lists the children \
-                     again",
-                    "{number} 号节点已删除，但它可能只是等待者，{here:#}重新查询子节点"
+                    "Znode {number} is deleted, but may have belonged to a waiter, so {here} lists the children again",
+                    "{number} 号节点已删除，但它可能只属于某个等待者，{here:#}重新查询子节点"
                 )
             }
             ToClient::Reply { answer, .. } => return self.on_response(answer),
@@ -72,21 +71,21 @@ impl Event<'_> {
                 let number = sequence(path).unwrap_or_default();
                 say!(
                     "{here} has znode {number} and lists the children to find its predecessor",
-                    "{here:#}得到 {number} 号节点，查询子节点以确定前一个"
+                    "{here:#}得到 {number} 号节点，查询子节点以确定前驱节点"
                 )
             }
             (Ok(Answer::Children(_)), Stage::Asking, Stage::Holding(holding)) => match holding.fencing_token {
                 Some(token) => say!(
                     "{here} is first and believes it holds the lock, with fencing token {token}",
-                    "{here:#}排第一，认为自己持有锁，fencing token 为 {token}"
+                    "{here:#}序号最小，认为自己持有锁，fencing token 为 {token}"
                 ),
-                None => say!("{here} is first and believes it holds the lock", "{here:#}排第一，认为自己持有锁"),
+                None => say!("{here} is first and believes it holds the lock", "{here:#}序号最小，认为自己持有锁"),
             },
             (Ok(Answer::Children(_)), ..) if self.moment.sends("get-data") => {
                 let watched = after.recipe().watched().and_then(|watched| sequence(&watched.path)).unwrap_or_default();
                 say!(
                     "{here} is not first, so it watches znode {watched} instead of polling",
-                    "{here:#}没排第一，于是监听 {watched} 号节点，无需轮询"
+                    "{here:#}序号不是最小，于是监听 {watched} 号节点，无需轮询"
                 )
             }
             (Ok(Answer::Children(_)), ..) if self.moment.sends("exists") => say!(
@@ -98,7 +97,7 @@ impl Event<'_> {
                 "没有节点带{here:#}的 GUID：create 未成功，可以安全重试"
             ),
             (Ok(Answer::Children(_)), ..) => {
-                say!("{here} assumes that the first znode is its own", "{here:#}把排第一的节点当成了自己的")
+                say!("{here} assumes that the first znode is its own", "{here:#}把序号最小的节点当成了自己的")
             }
             (Ok(Answer::Data(..)), _, Stage::Waiting) => {
                 let owner = after
@@ -162,9 +161,8 @@ impl Event<'_> {
                 say!("{here} sends a heartbeat to keep its session alive", "{here:#}发送心跳，维持会话")
             }
             LibraryTimer::Silence => say!(
-                "The server is silent for 2/3 of the session timeout: {here} drops the connection and will \
-                 reconnect",
-                "会话超时过了 2/3 仍无响应：{here:#}断开连接，准备重连"
+                "No response for 2/3 of the session timeout: {here} drops the connection and will reconnect",
+                "已过会话超时的 2/3 仍无响应：{here:#}断开连接，准备重连"
             ),
             LibraryTimer::Reconnect => {
                 let server = self

@@ -76,8 +76,8 @@ impl Event<'_> {
                 };
                 let (count, owner, number) = (entries.len(), self.owner(first), number(first));
                 say!(
-                    "{client} lists the children: of {count}, {owner}'s znode {number} is first",
-                    "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点排第一"
+                    "{client} lists the children: {count} in total, with {owner}'s znode {number} first",
+                    "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点序号最小"
                 )
             }
             Request::GetData { path, .. } if self.moment.sends("error") => {
@@ -96,7 +96,7 @@ impl Event<'_> {
                     _ => say!(
                         "Znode {number} now has {watching} watchers, and deleting it wakes them all: the herd \
                          effect",
-                        "已有 {watching} 个客户端监听 {number} 号节点：它一删除就全部唤醒，而锁只有一把（羊群效应）"
+                        "已有 {watching} 个客户端监听 {number} 号节点：节点删除时会全部被唤醒（羊群效应）"
                     ),
                 }
             }
@@ -118,7 +118,9 @@ impl Event<'_> {
                 "A session times out: {here} expires it and deletes its ephemeral znodes",
                 "有会话超时：{here:#}判定它过期，并删除其临时节点"
             ),
-            Timer::Expiry => say!("{here} checks for expired sessions and finds none", "{here:#}检查会话，没有过期的"),
+            Timer::Expiry => {
+                say!("{here} checks for expired sessions and finds none", "{here:#}检查会话，未发现过期会话")
+            }
             Timer::Vote => say!("{here} resends its vote", "{here:#}重发选票"),
             Timer::Elected if self.moment.sends("follow") => {
                 say!(
@@ -131,7 +133,7 @@ impl Event<'_> {
                 "{here:#}当选，但要先确立新 epoch 并与多数派同步，才能提供服务"
             ),
             Timer::Join => say!(
-                "{here} retries connecting to the leader, which may not have known it was elected",
+                "{here} retries connecting to the leader, which may not yet know that it was elected",
                 "{here:#}重试连接 Leader：对方可能还不知道自己已当选"
             ),
             Timer::HalfTick if self.moment.sends("vote") => say!(
@@ -143,7 +145,7 @@ impl Event<'_> {
                 "{here:#}向 Follower 发送心跳，收集活跃会话"
             ),
             Timer::HalfTick => {
-                say!("{here} checks its peers, and none has timed out", "{here:#}检查对端，没有超时")
+                say!("{here} checks its peers, and none has timed out", "{here:#}检查其他服务器，均未超时")
             }
         }
     }
@@ -163,7 +165,7 @@ impl Event<'_> {
             )
         } else if ["new-epoch", "promised", "new-leader", "loaded"].iter().any(|kind| self.moment.sends(kind)) {
             say!(
-                "{here} persists the epoch before sending, so that it survives a crash",
+                "{here} persists the epoch before sending it, so that it survives a crash",
                 "{here:#}先持久化 epoch 再发消息，宕机也不会丢失"
             )
         } else {

@@ -19,7 +19,9 @@ impl Event<'_> {
                     "{sender:#}投票给{leader:#}：zxid 大的优先，相同则比较 myid"
                 )
             }
-            Between::Follow { .. } => say!("{sender} asks to follow {here}", "{sender:#}请求跟随{here:#}"),
+            Between::Follow { .. } => {
+                say!("{sender} connects to {here} as a follower", "{sender:#}请求成为{here:#}的 Follower")
+            }
             Between::NewEpoch { epoch } => say!(
                 "{sender} proposes epoch {epoch}: a follower that accepts it rejects older leaders",
                 "{sender:#}提议 epoch {epoch}：接受之后不再跟随旧 Leader"

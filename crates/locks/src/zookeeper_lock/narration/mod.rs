@@ -91,8 +91,8 @@ impl Event<'_> {
             let place = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
             return Some(match place.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
                 Some(ahead) if ahead == owner => say!(
-                    "{owner} gets znode {number}, behind its own orphaned znode: it will wait for itself",
-                    "{owner:#}创建了 {number} 号节点，前面是它自己的孤儿节点：它将等待自己"
+                    "{owner} gets znode {number}, behind its own orphaned znode: a self-deadlock",
+                    "{owner:#}创建了 {number} 号节点，排在自己的孤儿节点之后，形成死锁"
                 ),
                 Some(ahead) => say!(
                     "{owner} gets znode {number}, behind {ahead}",

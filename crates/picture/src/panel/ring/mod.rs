@@ -117,7 +117,7 @@ impl Frame {
         let all = placed.keys.names.len();
         let (number, words) = match placed.placement.moved(placed.ring).map(|moved| moved.keys) {
             Some(moved) => (say!("{moved} of {all}", "{moved} / {all}"), Text::new("keys moved", "个 key 迁移")),
-            None => (say!("{all} keys", "{all} 个 key"), Text::new("none moved", "尚无迁移")),
+            None => (say!("{all} keys", "{all} 个 key"), Text::new("none remapped", "尚无迁移")),
         };
         self.line(canvas, Style { class: "tally", size: 22.0 * BOLD }, 23.0, &number);
         self.line(canvas, Style::KEY, 39.0, &words);
@@ -127,15 +127,15 @@ impl Frame {
                 canvas.svg += &circle.draw(canvas.run, placed);
                 notes.push(Text::new(
                     "A key belongs to the next virtual node clockwise",
-                    "key 归顺时针方向的第一个虚拟节点",
+                    "key 映射到顺时针方向的第一个虚拟节点",
                 ));
             }
             None => rows::draw(canvas, self.figure, placed),
         }
         notes.push(match (all > KEYS_MAX, self.circle) {
-            (false, _) => Text::new("○ client’s key   ● moved key", "○ 客户端的 key   ● 迁移的 key"),
-            (true, Some(_)) => Text::new("Long ticks are moved keys", "长刻度是迁移的 key"),
-            (true, None) => Text::new("Solid: moved keys", "实心部分是迁移的 key"),
+            (false, _) => Text::new("○ client’s key   ● remapped key", "○ 客户端的 key   ● 迁移的 key"),
+            (true, Some(_)) => Text::new("Long ticks: remapped keys", "长刻度是迁移的 key"),
+            (true, None) => Text::new("Solid: remapped keys", "实心部分是迁移的 key"),
         });
         let mut y = self.legend.y + if self.circle.is_some() { self.owners(canvas, placed) } else { 0.0 };
         for note in notes {

@@ -24,8 +24,8 @@ pub(super) fn executes(moment: &Moment, command: &Command, here: &Text) -> Optio
             "{here:#}保存响应，TTL 为 {ttl}，不等从库确认就返回"
         ),
         (Command::Set { .. }, Reply::Ok, None) if moment.sends("replicate") => say!(
-            "{here} stores the key and says OK before its replica has it",
-            "{here:#}存下这个键，不等从库收到就回 OK"
+            "{here} stores the key and returns OK before replicating it",
+            "{here:#}写入该键，不等从库收到就返回 OK"
         ),
         (Command::Set { .. }, Reply::Nil, _) => {
             say!("The key already exists on {here}, so SET NX fails", "{here:#}上已有这个键，SET NX 失败")
@@ -34,7 +34,7 @@ pub(super) fn executes(moment: &Moment, command: &Command, here: &Text) -> Optio
             Some(_) => say!("{here} returns the stored response", "{here:#}返回保存的响应"),
             None => say!("On {here} the key is still “in progress”", "{here:#}上的键仍是“处理中”"),
         },
-        (Command::Get { .. }, Reply::Nil, _) => say!("{here} no longer has the key", "{here:#}上已经没有这个键了"),
+        (Command::Get { .. }, Reply::Nil, _) => say!("{here} no longer has the key", "{here:#}上已不存在该键"),
         (Command::Eval(_), Reply::Integer(0), _) => say!(
             "This request no longer owns the claim, so {here} deletes nothing",
             "占位已不属于这个请求，{here:#}不做删除"
@@ -53,7 +53,7 @@ pub(super) fn sends(received: &Message, command: &Command, here: &Text) -> Optio
             say!("{here} tries to claim the key in Redis with SET NX", "{here:#}尝试用 SET NX 在 Redis 里占位")
         }
         (_, Command::Set { only_new: true, .. }) => {
-            say!("The key is gone, so {here} tries SET NX again", "键已经不在了，{here:#}再次尝试 SET NX")
+            say!("The key no longer exists, so {here} retries SET NX", "键已不存在，{here:#}重试 SET NX")
         }
         (_, Command::Set { .. }) => say!(
             "The charge succeeded, so {here} asks Redis to store the response",

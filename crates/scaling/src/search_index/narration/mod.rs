@@ -53,12 +53,15 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
     match moment.fired() {
         Some(Timer::Timeout(_)) => {
             return Some(Text::new(
-                "The index request times out, and Application continues without retrying",
+                "The index request times out, and the application continues without retrying",
                 "写索引超时，应用不重试，继续执行",
             ));
         }
         Some(_) if writes > 0 => {
-            return Some(Text::new("Application writes to the index before it commits", "事务还没提交，应用先写索引"));
+            return Some(Text::new(
+                "The application writes to the index before it commits",
+                "事务还没提交，应用先写索引",
+            ));
         }
         Some(_) if application.settings.plan == Plan::Script && moment.sends("commit") => {
             return Some(Text::new(
@@ -83,15 +86,15 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
     match moment.delivered()? {
         Message::Store(store::Message::Answer { call, answer }) => match answer {
             Answer::Committed if writes > 0 => Some(Text::new(
-                "The commit succeeds, and Application sends the second write to Index",
-                "数据库已提交，接着做第二次写入：写索引",
+                "The commit succeeds, and the application then writes to the index",
+                "数据库已提交，应用接着写索引",
             )),
             Answer::Committed if moment.sends("search") => Some(LOOKUP),
             Answer::Committed => {
-                Some(Text::new("Application learns that the transaction committed", "应用得知事务已提交"))
+                Some(Text::new("The application learns that the transaction committed", "应用得知事务已提交"))
             }
             Answer::RolledBack(_) => {
-                Some(Text::new("Application learns that the transaction rolled back", "应用得知事务已回滚"))
+                Some(Text::new("The application learns that the transaction rolled back", "应用得知事务已回滚"))
             }
             Answer::Found(Row::Product(Product { price, .. })) => Some(say!(
                 "The product page reads the database and shows price {price}",
@@ -99,17 +102,17 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
             )),
             Answer::Rows(_) if call.statement == Statement::List => list(),
             Answer::Rows(_) => Some(say!(
-                "Application has scanned all rows and sends the documents to reindex: {writes}",
+                "The application has scanned all rows. Documents to reindex: {writes}",
                 "应用读到了全部记录，需要写入 {writes} 个文档"
             )),
             _ => None,
         },
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => Some(Text::new(
-            "Application scans the rows to compare them with the documents",
+            "The application scans the rows to compare them with the documents",
             "应用再读数据库记录，准备比较",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("read-rows") => Some(Text::new(
-            "Application takes only the IDs and reads their rows from Database",
+            "The application takes only the IDs and reads the rows from the database",
             "应用只取搜到的 ID，再回数据库查记录",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } => list(),
@@ -119,51 +122,56 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
         }
         Message::Reply { .. } if moment.sends("search") => Some(LOOKUP),
         Message::Reply { reply: Reply::Conflict, .. } => {
-            Some(Text::new("Application treats the version conflict as success", "应用把版本冲突视为成功"))
+            Some(Text::new("The application treats the version conflict as success", "应用把版本冲突视为成功"))
         }
         Message::Reply { .. } => {
-            Some(Text::new("Application receives the acknowledgement from Index", "应用收到索引的确认"))
+            Some(Text::new("The application receives the index's acknowledgement", "应用收到索引的确认"))
         }
         _ => None,
     }
 }
 
-const LOOKUP: Text =
-    Text::new("The save succeeds, and Application immediately looks up the product", "保存成功，应用马上去查这件商品");
+const LOOKUP: Text = Text::new(
+    "The save succeeds, and the application immediately looks up the product",
+    "保存成功，应用立即查询该商品",
+);
 
 /// Narrates an action from its first message.
 fn action_started(message: &Message) -> Option<Text> {
     let Message::Store(store::Message::Ask { query, .. }) = message else {
-        return Some(Text::new("Application searches", "应用发起搜索"));
+        return Some(Text::new("The application runs a search", "应用发起搜索"));
     };
     let Query::Transact(writes) = query else {
         return Some(Text::new("The bulk load starts by scanning all rows", "全量导入开始：先读出全部记录"));
     };
     let write = writes.first()?;
     Some(match (write, write.row()) {
-        (Write::Delete(Key::Product(id)), _) => say!("Application deletes product {id}", "应用删除商品 {id}"),
+        (Write::Delete(Key::Product(id)), _) => say!("The application deletes product {id}", "应用删除商品 {id}"),
         (_, Some(Row::Product(Product { id, version, price, stock, .. }))) => say!(
-            "Application saves product {id}: price {price}, stock {stock}, version {version}",
+            "The application saves product {id}: price {price}, stock {stock}, version {version}",
             "应用保存商品 {id}：价格 {price}，库存 {stock}，版本 {version}"
         ),
-        _ => Text::new("Application renames the category, updating one row", "应用修改分类名称，只改一行"),
+        _ => Text::new("The application renames the category, updating one row", "应用修改分类名称，只改一行"),
     })
 }
 
 fn at_database(moment: &Moment) -> Option<Text> {
     let (_, log) = moment.runs::<Store>()?;
     if moment.step().kind == StepKind::Start && log.0.is_empty() {
-        return Some(Text::new("Database starts with its products", "数据库启动，里面已有商品"));
+        return Some(Text::new("The database starts with the initial products", "数据库启动，已有初始商品数据"));
     }
     if let Some(Message::Store(store::Message::Follow { .. })) = moment.delivered() {
-        return Some(Text::new("Database starts streaming its binlog to Indexer", "数据库开始向同步程序推送 binlog"));
+        return Some(Text::new(
+            "The database starts streaming its binlog to the indexer",
+            "数据库开始向同步程序推送 binlog",
+        ));
     }
     if let Some(commit) = moment.durable::<Commit<Row>>() {
         let has_outbox = commit.writes.iter().any(|write| matches!(write.row(), Some(Row::Outbox(_))));
         return Some(match (has_outbox, moment.sends("log-entry")) {
             (true, _) => Text::new("The change and its outbox row are committed together", "变更和消息表记录一起提交"),
             (_, true) => Text::new(
-                "The transaction commits, and its binlog event is sent to Indexer",
+                "The transaction commits, and its binlog event is sent to the indexer",
                 "事务已提交，binlog 发往同步程序",
             ),
             _ => Text::new("The transaction commits", "事务已提交"),
@@ -180,17 +188,17 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
     if moment.sends("follow") {
         let position = follower.position();
         return Some(say!(
-            "Indexer subscribes to the binlog from position {position}",
+            "The indexer subscribes to the binlog from position {position}",
             "同步程序从位点 {position} 起订阅 binlog"
         ));
     }
     if let Some(Checkpoint { position, .. }) = moment.durable() {
-        return Some(say!("Indexer saves binlog position {position}", "同步程序保存了位点 {position}"));
+        return Some(say!("The indexer saves binlog position {position}", "同步程序保存了位点 {position}"));
     }
     if let Some(Timer::Timeout(number)) = moment.fired() {
         return Some(match sends {
             true => {
-                say!("Change {number} is still pending, so Indexer retries", "变更 {number} 还没完成，同步程序重发")
+                say!("Change {number} is still pending, so the indexer retries", "变更 {number} 还没完成，同步程序重发")
             }
             false => say!("The last retry of change {number} fails", "变更 {number} 的最后一次尝试也失败了"),
         });
@@ -198,22 +206,26 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
     let (before, _) = moment.ran::<Follower>()?;
     match moment.delivered()? {
         Message::Store(_) => Some(match follower.changes() - before.changes() {
-            0 => Text::new("Indexer finds nothing to index in this binlog event", "这条 binlog 里没有需要同步的内容"),
-            _ if follower.backlog() == before.backlog() => {
-                Text::new("Indexer skips this change", "同步程序跳过了这条变更")
+            0 => {
+                Text::new("The indexer finds nothing to index in this binlog event", "这条 binlog 里没有需要同步的内容")
             }
-            1 if sends => Text::new("Indexer reads the change and sends it to the index", "同步程序读到变更，发给索引"),
+            _ if follower.backlog() == before.backlog() => {
+                Text::new("The indexer skips this change", "同步程序跳过了这条变更")
+            }
+            1 if sends => {
+                Text::new("The indexer reads the change and sends it to the index", "同步程序读到变更，发给索引")
+            }
             1 => Text::new(
-                "Indexer has no free worker, so the change is queued",
+                "The indexer has no idle worker, so the change is queued",
                 "同步程序没有空闲线程，这条变更排队等待",
             ),
-            changes => say!("One binlog event changes {changes} documents", "一条 binlog 要改 {changes} 个文档"),
+            changes => say!("One binlog event changes {changes} documents", "一条 binlog 事件涉及 {changes} 个文档"),
         }),
         Message::Reply { number, reply: Reply::Conflict } if follower.awaits(*number) => {
-            Some(Text::new("Indexer treats the version conflict as a failure", "同步程序把版本冲突当成了失败"))
+            Some(Text::new("The indexer treats the version conflict as a failure", "同步程序把版本冲突当成了失败"))
         }
         Message::Reply { number, reply: Reply::Conflict } if before.awaits(*number) => Some(Text::new(
-            "Indexer treats the version conflict as success and continues",
+            "The indexer treats the version conflict as success and continues",
             "同步程序把版本冲突视为成功，继续同步",
         )),
         Message::Reply { number, .. } if before.awaits(*number) => {
@@ -226,9 +238,10 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
 fn at_master(moment: &Moment) -> Option<Text> {
     let Message::FailReplica { .. } = moment.delivered()? else { return None };
     Some(match moment.writes("cluster-state") {
-        true => Text::new("Master removes the replica from the in-sync set", "主节点把副本移出同步副本集合"),
-        false => {
-            Text::new("Master rejects the request: its primary term is stale", "主节点拒绝请求：这个主分片的任期已过时")
-        }
+        true => Text::new("The master removes the replica from the in-sync set", "主节点把副本移出同步副本集合"),
+        false => Text::new(
+            "The master rejects the request: its primary term is stale",
+            "主节点拒绝请求：该主分片的任期已过期",
+        ),
     })
 }

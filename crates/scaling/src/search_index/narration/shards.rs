@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Text> {
     if moment.step().kind == StepKind::Start {
         let found = listed(&index.shard().hits());
-        return Some(say!("{here} starts with {found}", "{here:#}启动，索引里：{}", found.zh));
+        return Some(say!("{here} starts with {found}", "{here:#}启动，现有数据：{}", found.zh));
     }
     let acknowledges = moment.sends("written");
     if let Some(Record::Operation(_)) = moment.durable() {
@@ -41,14 +41,14 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         }
         Some(Timer::Replica) if moment.sends("fail-replica") => {
             return Some(say!(
-                "Replication times out. {here} can't acknowledge until Master marks the replica out of sync",
+                "Replication times out. {here} can't acknowledge until the master marks the replica out of sync",
                 "复制超时。主节点把副本移出同步集合之后，{here:#}才能确认写入"
             ));
         }
         Some(Timer::Replica) => {
             return Some(say!(
-                "Replication times out. {here} continues alone without telling Master",
-                "复制超时。{here:#}不通知主节点，独自继续"
+                "Replication times out. {here} continues without notifying the master",
+                "复制超时。{here:#}不通知主节点，继续处理写入"
             ));
         }
         _ => {}
@@ -56,7 +56,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
     let (before, _) = moment.ran::<Index>()?;
     match *moment.delivered()? {
         Message::Request { .. } if !index.is_primary() => Some(say!(
-            "{here} doesn't believe it is the primary, so it asks Master",
+            "{here} doesn't consider itself the primary, so it queries the master",
             "{here:#}认为自己不是主分片，向主节点查询"
         )),
         Message::Request { request: Request::Write { id, body, condition }, .. } => {
@@ -67,7 +67,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                     if index.settings.refresh == Refresh::Forced {
                         said = say!(
                             "{said}. The forced refresh creates another segment",
-                            "{}。随即刷新，又多了一个段",
+                            "{}。强制刷新又生成一个段",
                             said.zh
                         );
                     }
@@ -96,7 +96,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         }
         Message::Replicated(_) if acknowledges => Some(say!(
             "All in-sync copies have the write, so {here} acknowledges",
-            "所有同步副本都有了这次写入，{here:#}确认"
+            "所有同步副本均已写入，{here:#}返回确认"
         )),
         Message::Routing(Routing { term, .. }) | Message::StaleTerm(Routing { term, .. })
             if index.routing() != before.routing() =>
@@ -111,7 +111,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                     )
                 }
                 (true, true) => say!(
-                    "The replica is out of the in-sync set, so {here} can acknowledge alone",
+                    "The replica has left the in-sync set, so {here} can acknowledge without it",
                     "副本已被移除，{here:#}可以独自确认写入"
                 ),
                 _ => say!("{here} learns that another node is the primary", "{here:#}得知主分片是另一个节点"),
@@ -160,7 +160,7 @@ fn accepted(operation: &Operation, last: Option<&Operation>, body: Body, conditi
             )
         }
         Some((Content::Document(Document { product, .. }), _)) if product.version > of_row => say!(
-            "{here} overwrites product {id} with a stale row: the price is {price} again",
+            "{here} overwrites product {id} with a stale row: the price reverts to {price}",
             "{here:#}用更旧的记录覆盖了商品 {id}，价格又变回 {price}"
         ),
         Some((Content::Document(old), _)) if old.category != category => {
@@ -169,7 +169,7 @@ fn accepted(operation: &Operation, last: Option<&Operation>, body: Body, conditi
         _ if matches!(condition, Condition::None) && matches!(body, Body::Whole(_)) => {
             say!(
                 "{here} stores product {id} unconditionally: price {price}",
-                "{here:#}不做检查，写入商品 {id}：价格 {price}"
+                "{here:#}无条件写入商品 {id}：价格 {price}"
             )
         }
         _ if matches!(body, Body::Fields { .. }) => say!(
@@ -177,7 +177,7 @@ fn accepted(operation: &Operation, last: Option<&Operation>, body: Body, conditi
             "{here:#}执行局部更新：价格 {price}，库存 {stock}"
         ),
         _ if version != of_row => say!(
-            "{here} stores product {id}: price {price}. Its version is updated_at, second {version}",
+            "{here} stores product {id}: price {price}, version {version} (updated_at, in seconds)",
             "{here:#}写入商品 {id}：价格 {price}，版本号取自 updated_at，即第 {version} 秒"
         ),
         _ => say!(

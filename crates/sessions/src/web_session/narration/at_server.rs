@@ -134,7 +134,7 @@ impl Event<'_> {
         Some(match (self.response().map(|answer| answer.page), self.settings.keeping, count) {
             (Some(Page::PleaseLogIn), ..) => {
                 say!(
-                    "The session ended while {here} was processing {request}",
+                    "The session was invalidated while {here} was processing {request}",
                     "{here:#}处理{request:#}期间，会话已失效"
                 )
             }
@@ -193,7 +193,7 @@ impl Event<'_> {
                 say!("{here} has loaded the session's fields", "{here:#}读取了会话的各个字段")
             }
             (Reply::Fields(fields), Some(Page::Error), _) if !fields.is_empty() => say!(
-                "The session lacks the fields set at login, so {here} returns an error page",
+                "The session is missing the fields set at login, so {here} returns an error page",
                 "会话缺少创建时写入的字段，{here:#}抛出异常，返回错误页"
             ),
             (Reply::Nil | Reply::Fields(_), ..) => {
@@ -243,7 +243,7 @@ impl Event<'_> {
                 "会话还在，{here:#}只写入修改过的属性"
             ),
             (_, None, Some(Command::Pexpire { .. })) => {
-                say!("The write is done, and {here} renews the session's TTL", "写入完成，{here:#}接着给会话续期")
+                say!("The write completes, and {here} renews the session's TTL", "写入完成，{here:#}接着给会话续期")
             }
             (_, None, _) => {
                 let request = request_name(number);

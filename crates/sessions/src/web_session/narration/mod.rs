@@ -126,7 +126,7 @@ impl Event<'_> {
     fn premise(&self) -> Text {
         match self.settings.keeping {
             Storage::Memory => Text::new(
-                "Each session is only in the memory of the server that created it",
+                "Each session is stored only in the memory of the server that created it",
                 "会话只保存在创建它的那台服务器的内存里",
             ),
             Storage::AllToAll => Text::new(
@@ -183,7 +183,7 @@ impl Event<'_> {
                 "{here:#}从 {tabs} 个标签页并发请求，带着同一个 Cookie"
             ),
             _ => say!(
-                "{here} adds an item to the cart, identified by the cookie",
+                "{here} adds an item to the cart, sending the session cookie",
                 "{here:#}往购物车里加一件商品，凭 Cookie 表明身份"
             ),
         })
@@ -227,7 +227,7 @@ impl Event<'_> {
             }
             Page::PleaseLogIn if is_logging_out => say!(
                 "{here} has just logged out, so a tab that was still loading gets the login form",
-                "{here:#}刚刚登出，还在加载的标签页得到登录页"
+                "{here:#}刚刚登出，仍在加载的标签页收到登录页"
             ),
             Page::PleaseLogIn => say!("{here} is asked to log in again", "{here:#}被要求重新登录"),
             Page::Goodbye { .. } => {
@@ -253,7 +253,7 @@ impl Event<'_> {
                     "攻击者凭窃取的 Cookie 看到了{here:#}的页面"
                 )
             }
-            _ => Text::new("The attacker does not get in", "攻击者没能进入"),
+            _ => Text::new("The attacker is denied access", "攻击者的访问被拒绝"),
         }
     }
 
@@ -295,8 +295,8 @@ impl Event<'_> {
         let retries = self.sent(|_, message| matches!(message, Message::Ask(_)).then_some(())).is_some();
         Some(match (self.server(), self.replications()) {
             (None, _) if self.response().is_some() => say!(
-                "{here} loses {peer} with a write in flight, and returns an error instead of retrying it",
-                "{peer:#}不可用时还有写请求没响应：{here:#}不重试，直接返回错误页"
+                "{here} loses its connection to {peer} with a write in flight, and returns an error without retrying",
+                "{peer:#}不可用时仍有写请求未响应：{here:#}不重试，直接返回错误页"
             ),
             (None, _) if retries => say!(
                 "{here} detects that {peer} is unavailable and retries its reads on another server",
@@ -343,7 +343,7 @@ impl Event<'_> {
             Message::Leave => {
                 say!("{here} starts draining, with {sessions} in memory", "{here:#}开始摘除流量，内存里有{sessions:#}")
             }
-            Message::Join => say!("{here} joins and is ready at once", "{here:#}加入，立即可以接收请求"),
+            Message::Join => say!("{here} joins and is ready immediately", "{here:#}加入，立即可以接收请求"),
             _ => say!("{here} requests a state transfer before joining", "{here:#}先从其他服务器拉取会话，再加入集群"),
         })
     }

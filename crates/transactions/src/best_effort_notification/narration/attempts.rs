@@ -15,13 +15,13 @@ impl Narrator<'_> {
         let Some(row) = notifier.table().row(transaction) else {
             return Some(say!(
                 "{here} never notified {from} of order {transaction:#} and ignores the response",
-                "{here:#}没有通知过订单 {transaction:#}，忽略{from:#}的响应"
+                "{here:#}从未发出订单 {transaction:#} 的通知，忽略{from:#}的响应"
             ));
         };
         Some(match (row.status, confirms) {
             (Status::Confirmed, true) => say!(
                 "{from} responds with {confirmation_en}, so {here} stops notifying it of order {transaction:#}",
-                "{from:#}返回{confirmation_zh}，确认收到：{here:#}不必再通知订单 {transaction:#}",
+                "{from:#}返回{confirmation_zh}，{here:#}停止发送订单 {transaction:#} 的通知",
             ),
             (_, true) => say!(
                 "The response for order {transaction:#} arrives after the timeout; {here} has already counted the \
@@ -29,12 +29,11 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的响应超时后才到：{here:#}已把这次通知算作失败",
             ),
             (Status::Confirmed, false) => say!(
-                "{here} treats any response as success and stops notifying {from} of order {transaction:#}, although \
-                 this was not {confirmation_en}",
-                "{here:#}收到响应就当作确认，不再通知订单 {transaction:#}，而这并不是{confirmation_zh}",
+                "{here} treats any response as success and stops notifying {from} of order {transaction:#}, although the response was not {confirmation_en}",
+                "{here:#}把任何响应都当作成功，停止发送订单 {transaction:#} 的通知，但收到的并不是{confirmation_zh}",
             ),
             (Status::GivenUp, false) => say!(
-                "The last attempt fails, so {here} gives up on order {transaction:#} and records that",
+                "The last attempt fails, so {here} records order {transaction:#} as abandoned",
                 "最后一次通知也没有得到确认：{here:#}放弃订单 {transaction:#}，并留下记录",
             ),
             (Status::Due(_), false) => say!(
@@ -50,26 +49,26 @@ impl Narrator<'_> {
         Some(match row.status {
             Status::Due(_) if attempts == 0 => say!(
                 "{here} persists the notification for order {transaction:#}, so it survives a crash",
-                "订单 {transaction:#} 已写入{here:#}的通知表：宕机也不会忘记通知",
+                "订单 {transaction:#} 已写入{here:#}的通知表，宕机也不会丢失",
             ),
             Status::Due(_) => match self.notifier()?.next_after(attempts).map(Span::short) {
                 Some(gap) => say!(
                     "This is attempt {attempts} for order {transaction:#}; if it fails, the next follows in {gap}",
-                    "第 {attempts} 次通知订单 {transaction:#}；若得不到确认，{gap} 之后再通知",
+                    "订单 {transaction:#} 的第 {attempts} 次通知；若失败，{gap} 后重试",
                 ),
                 None => say!(
-                    "This is attempt {attempts} for order {transaction:#}, and the last",
-                    "第 {attempts} 次通知订单 {transaction:#}，也是最后一次",
+                    "Attempt {attempts} is the last one for order {transaction:#}",
+                    "订单 {transaction:#} 的第 {attempts} 次通知，也是最后一次",
                 ),
             },
             Status::Confirmed => say!(
-                "Order {transaction:#} is confirmed on attempt {attempts}, so {here} is done with it",
+                "Order {transaction:#} is confirmed on attempt {attempts}, so {here} stops retrying",
                 "订单 {transaction:#} 在第 {attempts} 次通知时得到确认：{here:#}的任务完成",
             ),
             Status::GivenUp => say!(
                 "{here} gives up on order {transaction:#} after the scheduled {attempts} attempts; Payments can \
                  still query for it",
-                "{here:#}通知 {attempts} 次后按规则放弃订单 {transaction:#}；收款服务仍可以主动查询",
+                "{here:#}通知 {attempts} 次后按规则放弃订单 {transaction:#}；支付服务仍可以主动查询",
             ),
         })
     }
@@ -84,11 +83,11 @@ impl Narrator<'_> {
             NotifierTimer::NoAnswer(transaction) => say!(
                 "The notification for order {transaction:#} times out: Payments may be down, slow or already done. \
                  {here} will retry",
-                "订单 {transaction:#} 的通知超时：收款服务可能宕机、太慢，也可能已处理完。{here:#}将重试",
+                "订单 {transaction:#} 的通知超时：支付服务可能宕机、太慢，也可能已处理完。{here:#}将重试",
             ),
             NotifierTimer::Attempt(transaction) => say!(
                 "The backoff ends, and {here} notifies Payments of order {transaction:#} again",
-                "重试间隔已到，{here:#}再次通知订单 {transaction:#}",
+                "重试间隔已到，{here:#}重发订单 {transaction:#} 的通知",
             ),
         }
     }

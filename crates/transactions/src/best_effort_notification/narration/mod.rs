@@ -58,7 +58,7 @@ impl Narrator<'_> {
                 Text::new(
                     "Payments runs on another company's server, so Stock commits first and notifies it afterwards, \
                      on a best-effort basis",
-                    "收款服务在另一家公司的服务器上，所以库存服务先提交，再尽最大努力通知",
+                    "支付服务在另一家公司的服务器上，所以库存服务先提交，再尽最大努力通知",
                 )
             });
         }
@@ -66,7 +66,7 @@ impl Narrator<'_> {
             return Some(match notices.first_open() {
                 Some(_) => say!(
                     "{here} restarts and reloads its pending notifications and their retry times",
-                    "{here:#}重启，通知表里记着还要通知哪些订单、下次在什么时候",
+                    "{here:#}重启，从通知表恢复待通知的订单及其重试时间",
                 ),
                 None => {
                     say!("{here} restarts with no pending notifications", "{here:#}重启，通知表里没有待通知的订单",)
@@ -105,8 +105,8 @@ impl Narrator<'_> {
                         "{here:#}向消息队列确认了订单 {transaction:#}，却只放在内存里：一旦宕机就丢了",
                     ),
                     _ => say!(
-                        "{here} already has order {transaction:#} and only acknowledges it again",
-                        "{here:#}已经有了订单 {transaction:#}，只是再确认一次",
+                        "{here} already has order {transaction:#} and just acknowledges the duplicate",
+                        "{here:#}已有订单 {transaction:#} 的记录，直接返回确认",
                     ),
                 })
             }
@@ -115,7 +115,7 @@ impl Narrator<'_> {
                 let here = self.here;
                 Some(say!(
                     "The broker has stored order {transaction:#}: {here} is done, and the notifier takes over",
-                    "消息队列已存下订单 {transaction:#}：之后由通知服务负责，{here:#}不用再管",
+                    "消息队列已保存订单 {transaction:#}：{here:#}的任务完成，之后由通知服务负责",
                 ))
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
@@ -133,10 +133,10 @@ impl Narrator<'_> {
                     (true, _) => say!(
                         "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is \
                          only notified",
-                        "{here:#}为订单 {transaction:#} 扣库存（{zh}），无需收款服务同意，事后才通知它",
+                        "{here:#}为订单 {transaction:#} 扣库存（{zh}），无需支付服务同意，事后才通知它",
                     ),
                     (_, true) => say!(
-                        "{here} refuses order {transaction:#} as out of stock, so there is nothing to notify",
+                        "{here} rejects order {transaction:#} as out of stock, so no notification is sent",
                         "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交，也就无需通知",
                     ),
                     _ => say!(
@@ -157,14 +157,14 @@ impl Narrator<'_> {
             Notice::Failure { transaction } => self.response(from, *transaction, false)?,
             Notice::Query => say!(
                 "{from} queries for committed orders, and {here} responds from its order table",
-                "{from:#}主动查询已提交的订单，{here:#}按自己的订单表返回",
+                "{from:#}主动查询已提交的订单，{here:#}查订单表后返回结果",
             ),
             Notice::Statement { events } => {
                 let count = events.len();
                 match self.moment.writes("local-commit") {
                     true => say!(
-                        "The statement lists {count} as committed; {here} finds what it missed and applies it now",
-                        "账单上有 {count} 笔已提交的订单；{here:#}发现有漏掉的，现在补上",
+                        "The statement lists {count} as committed; {here} applies the ones that it missed",
+                        "账单上有 {count} 笔已提交的订单；{here:#}发现遗漏并补单",
                     ),
                     false => say!(
                         "The statement lists {count} as committed; {here} has missed nothing",
@@ -184,7 +184,7 @@ impl Narrator<'_> {
         let is_known = was_done || before.is_some_and(|tables| tables.table.has_rejected(transaction));
         Some(match (was_done, self.moment.writes("local-commit"), self.moment.writes("rejected")) {
             (true, true, _) => say!(
-                "{here} has already charged for order {transaction:#}, but misses the duplicate and charges again",
+                "{here} has already charged for order {transaction:#}, but doesn't deduplicate and charges again",
                 "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
             ),
             (false, true, _) => say!(
@@ -192,16 +192,15 @@ impl Narrator<'_> {
                 "通知验签通过且不是重复通知，{here:#}为订单 {transaction:#} 收款（{zh}）",
             ),
             (_, _, true) => say!(
-                "{here} refuses the payment because the account is over its limit, but Stock has already committed \
-                 order {transaction:#}",
-                "{here:#}的账户超出限额，拒绝收款；而发送方早已提交了订单 {transaction:#}",
+                "{here} declines the payment because the account is over its limit, but Stock has already committed order {transaction:#}",
+                "账户超出限额，{here:#}拒绝收款，但发送方已提交订单 {transaction:#}",
             ),
             _ if self.moment.sends("failure") && !is_known => say!(
                 "{here} fails to process order {transaction:#}, changes nothing and returns an error",
                 "{here:#}处理订单 {transaction:#} 失败：没有改动任何数据，返回错误",
             ),
             _ if is_known => say!(
-                "{here} recognises order {transaction:#} as a duplicate and only repeats its response",
+                "{here} recognises order {transaction:#} as a duplicate and returns the same response",
                 "{here:#}识别出订单 {transaction:#} 是重复通知，只返回响应",
             ),
             // It crashed before doing anything.
@@ -216,18 +215,15 @@ impl Narrator<'_> {
                 let transaction = posting.transaction;
                 say!(
                     "Order {transaction:#} commits at {here}, whether or not Payments is up",
-                    "订单 {transaction:#} 在{here:#}已提交；收款服务是否在线，对此没有影响",
+                    "订单 {transaction:#} 在{here:#}已提交；支付服务是否在线，对此没有影响",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => {
-                say!(
-                    "{here} records its refusal of order {transaction:#}",
-                    "{here:#}记下了对订单 {transaction:#} 的拒绝",
-                )
+                say!("{here} records order {transaction:#} as rejected", "{here:#}把订单 {transaction:#} 记为已拒绝",)
             }
             Record::Row(Row::HandedOver { transaction }) => say!(
                 "{here} records that the broker has stored order {transaction:#}",
-                "{here:#}记下：订单 {transaction:#} 的消息已存入消息队列"
+                "{here:#}记录订单 {transaction:#} 的消息已存入消息队列"
             ),
             Record::Row(_) => return None,
         })
@@ -275,7 +271,7 @@ impl Narrator<'_> {
         let (receiver, disk) = look::<Receiver>(after)?;
         if rows_before > 0 && disk.table.rows().next().is_none() && receiver.is_some() {
             return Some(say!(
-                "The dedup table of {here} is cleared, so a duplicate notification will look new",
+                "The dedup table at {here} is cleared, so duplicates will go undetected",
                 "{here:#}的去重表被清空：重复的通知会被当成新的",
             ));
         }

@@ -22,7 +22,7 @@ impl Event<'_> {
                 )
             }
             Message::Order { .. } => say!(
-                "{here} recognises the ID of order {transaction:#} and doesn’t start it again",
+                "{here} recognises order {transaction:#} as a duplicate and doesn’t start it again",
                 "{here:#}按 ID 识别出订单 {transaction:#} 是重复请求，不会重新执行"
             ),
             Message::Done { .. } => match (wrote, after.step(transaction)) {
@@ -46,7 +46,7 @@ impl Event<'_> {
                     "{from:#}执行失败，但只能向前恢复：{here:#}会一直重试"
                 ),
                 _ => say!(
-                    "The rejection from {from} no longer matters: order {transaction:#} has moved on",
+                    "The rejection from {from} is stale: order {transaction:#} has moved past that step",
                     "{from:#}的失败响应已无影响：订单 {transaction:#} 不再等待这一步"
                 ),
             },
@@ -61,7 +61,10 @@ impl Event<'_> {
                     "订单 {transaction:#} 已全部补偿，但其他订单可能读到过中间状态"
                 ),
                 (Some(_), Some(step)) => {
-                    say!("{from} has compensated; step {step} is next", "{from:#}已补偿；接下来补偿第 {step} 步")
+                    say!(
+                        "{from} has compensated its step; step {step} is next",
+                        "{from:#}已补偿；接下来补偿第 {step} 步"
+                    )
                 }
                 _ => say!("{here} ignores a duplicate response from {from}", "{here:#}忽略{from:#}的重复响应"),
             },
@@ -106,7 +109,7 @@ impl Event<'_> {
             ),
             Record::StepUndone { step, .. } => say!(
                 "{here} has logged that step {step} of order {transaction:#} is compensated",
-                "{here:#}已把订单 {transaction:#} 第 {step} 步的补偿记录落盘"
+                "{here:#}已持久化订单 {transaction:#} 第 {step} 步的补偿记录"
             ),
             _ => return None,
         })

@@ -24,7 +24,7 @@ impl Event<'_> {
                 ),
                 Some("refusal") => say!(
                     "{here} rejects its step ({why}) and publishes an event that starts the rollback",
-                    "{here:#}执行失败（{why:#}），发布事件，Saga 开始回滚"
+                    "{here:#}执行失败（{why:#}），发布事件触发 Saga 回滚"
                 ),
                 _ if self.moment.sends("busy") => say!(
                     "{here} finds the row locked by an unfinished saga and doesn’t run the step yet",
@@ -51,8 +51,7 @@ impl Event<'_> {
                     "{here:#}用新的本地事务补偿订单 {transaction:#} 的步骤"
                 ),
                 Some(_) => say!(
-                    "{here} never ran its step of order {transaction:#}: it records a null compensation, which blocks \
-                     a late action",
+                    "{here} never ran its step of order {transaction:#}: it records a null compensation, which blocks the step if it arrives late",
                     "{here:#}没有执行过订单 {transaction:#} 的步骤：执行空补偿，并写入记录防止悬挂"
                 ),
                 None if before.failing().contains(&transaction) => say!(
@@ -119,7 +118,7 @@ impl Event<'_> {
                 }
             }
             Record::Local { posting: None, .. } => say!(
-                "{here} commits its rejection of order {transaction:#} together with the event that announces it",
+                "{here} commits its rejection of order {transaction:#} and the rollback event atomically",
                 "{here:#}把订单 {transaction:#} 的失败记录与事件一起提交"
             ),
             Record::Published { .. } | Record::Unflagged { .. } | Record::Spent { .. } => return None,

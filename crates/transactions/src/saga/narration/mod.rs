@@ -58,8 +58,7 @@ impl Event<'_> {
         if self.moment.step().at == Instant::START {
             return (self.moment.runs::<Client>().is_some()).then(|| {
                 Text::new(
-                    "An order runs through several services in turn. Each step commits at once, and only a \
-                     compensation can undo it",
+                    "An order passes through several services in sequence. Each step commits immediately, and only a compensation can undo it",
                     "一个订单依次经过多个服务；每一步立即提交，之后只能靠补偿撤销",
                 )
             });
@@ -83,13 +82,13 @@ impl Event<'_> {
                 Some(transaction) => say!(
                     "{here} restarts and resumes order {transaction:#} at the first unlogged step, which may already \
                      have run",
-                    "{here:#}重启，从日志里没有记录的那一步继续订单 {transaction:#}：这一步可能已经执行过"
+                    "{here:#}重启，从第一个未记入日志的步骤继续执行订单 {transaction:#}：该步骤可能已执行过"
                 ),
                 None => say!("{here} restarts with no saga to resume", "{here:#}重启，没有需要恢复的 Saga"),
             });
         }
         Some(say!(
-            "{here} restarts with no memory of its orders, which continue without it",
+            "{here} restarts and has lost its order state; the sagas continue without it",
             "{here:#}重启，订单状态全部丢失；Saga 照常执行"
         ))
     }
@@ -99,7 +98,7 @@ impl Event<'_> {
             Message::Result { transaction, outcome } => (transaction, outcome),
             Message::Text { transaction } => {
                 return Some(say!(
-                    "The customer gets an SMS saying that order {transaction:#} is on its way",
+                    "The customer gets an SMS saying that order {transaction:#} has shipped",
                     "顾客收到短信：订单 {transaction:#} 已发货"
                 ));
             }
@@ -125,8 +124,7 @@ impl Event<'_> {
                 "客户端等待订单 {transaction:#} 超时，用同一个 ID 重试"
             ),
             Timer::Global(_) if self.writes() == Some("turned") => say!(
-                "Order {transaction:#} times out, so {here} starts compensating, including the unanswered step, which \
-                 may have run",
+                "Order {transaction:#} times out, so {here} starts compensating, including the in-flight step, which may have run",
                 "订单 {transaction:#} 超时，{here:#}开始补偿；没有响应的那一步可能已执行，也要补偿"
             ),
             Timer::Global(_) => say!(
@@ -147,7 +145,7 @@ impl Event<'_> {
         if let (Some((before, _)), None) = (self.moment.ran::<Orchestrator>(), self.moment.runs::<Orchestrator>()) {
             let (transaction, _) = before.log().all_open().next()?;
             return Some(say!(
-                "{here} crashes during order {transaction:#}: the committed steps stay visible while it is down",
+                "{here} crashes while processing order {transaction:#}: the committed steps stay visible while it is down",
                 "{here:#}在处理订单 {transaction:#} 时宕机：已提交的步骤在此期间一直可见"
             ));
         }

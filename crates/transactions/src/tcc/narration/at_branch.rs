@@ -23,13 +23,11 @@ impl Event<'_> {
                 "{here:#}在预留落盘之前就返回订单 {transaction:#} 的 Try 成功：此刻断电就会丢失预留"
             ),
             Message::Try { .. } if self.writes() && !before.allows_try(message) => say!(
-                "{here} reserves outside its local transaction and then throws: the fence row rolls back, but the \
-                 side effect remains",
+                "{here} makes a reservation outside its local transaction and then throws: the fence row rolls back, but the side effect remains",
                 "{here:#}在本地事务之外做了预留，随后抛出异常：控制记录回滚了，副作用还在"
             ),
             Message::Try { .. } if self.writes() && self.was_cancelled(transaction) => say!(
-                "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves for a \
-                 finished order",
+                "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves resources for a finished order",
                 "Try 迟到了：{here:#}没有记录订单 {transaction:#} 已取消，于是为已结束的订单预留资源，造成悬挂"
             ),
             Message::Try { .. } if self.writes() && before.is_guarded() => say!(
@@ -60,7 +58,7 @@ impl Event<'_> {
             ),
             Message::Confirm { .. } if self.moment.sends("failed") => say!(
                 "{here} has no reservation to confirm for order {transaction:#} and returns an error",
-                "{here:#}没有订单 {transaction:#} 的预留可确认，返回失败"
+                "{here:#}找不到订单 {transaction:#} 的预留，Confirm 返回失败"
             ),
             Message::Confirm { .. } if self.writes() && !had_reserved => say!(
                 "{here} consumes a reservation that order {transaction:#} doesn’t hold: no guard stops it",
@@ -89,11 +87,11 @@ impl Event<'_> {
             Message::Cancel { .. } if self.writes() && self.has_guard_row(transaction) => say!(
                 "{here} has no reservation for order {transaction:#}: it records an empty rollback, which blocks a \
                  late Try",
-                "{here:#}没有为订单 {transaction:#} 预留过：执行空回滚，并写入控制记录防止悬挂"
+                "{here:#}没有订单 {transaction:#} 的预留：执行空回滚，并写入控制记录防止悬挂"
             ),
             Message::Cancel { .. } if self.writes() => say!(
                 "{here} has no reservation for order {transaction:#} and keeps no record of the Cancel",
-                "{here:#}没有为订单 {transaction:#} 预留过，也不记录这次 Cancel"
+                "{here:#}没有订单 {transaction:#} 的预留，也不记录这次 Cancel"
             ),
             Message::Cancel { .. } => say!(
                 "{here} has already cancelled order {transaction:#} and just returns success",
@@ -169,7 +167,7 @@ impl Event<'_> {
             Record::Cleaned { .. } => {
                 say!(
                     "{here} no longer has a record of order {transaction:#}",
-                    "{here:#}不再有订单 {transaction:#} 的记录"
+                    "{here:#}已清除订单 {transaction:#} 的记录"
                 )
             }
         }

@@ -51,7 +51,7 @@ impl Event<'_> {
                         "{here:#}暂不响应：主协调者可能仍在处理订单 {transaction:#}"
                     ),
                     _ => say!(
-                        "{here} already knows about order {transaction:#}, so the duplicate changes nothing",
+                        "{here} already has a record of order {transaction:#}, so the duplicate has no effect",
                         "{here:#}已有订单 {transaction:#} 的记录，重复请求没有影响"
                     ),
                 }
@@ -96,9 +96,8 @@ impl Event<'_> {
             ),
             Message::Replicate { record } => match (record, after.log().outcome(transaction)) {
                 (Record::Decided { outcome, .. }, Some(ours)) if ours != *outcome => say!(
-                    "{here} has already taken over order {transaction:#} and decided the opposite, and its decision \
-                     wins",
-                    "{here:#}已接管订单 {transaction:#} 并作出相反的决定，以它为准"
+                    "{here} has already taken over order {transaction:#} and made the opposite decision, which takes precedence",
+                    "{here:#}已接管订单 {transaction:#} 并作出相反的决定，以该决定为准"
                 ),
                 (Record::Decided { .. }, _) => say!(
                     "{here} logs the decision too, so either coordinator can finish order {transaction:#}",
@@ -140,8 +139,7 @@ impl Event<'_> {
                 "订单 {transaction:#} 的提交决定已落盘：{here:#}向所有分支发送 Confirm"
             ),
             Record::Decided { outcome: Outcome::Abort, .. } if self.moment.sends("cancel") => say!(
-                "The rollback decision for order {transaction:#} is durable: {here} sends Cancel to every registered \
-                 branch, tried or not",
+                "The rollback decision for order {transaction:#} is durable: {here} sends Cancel to every registered branch, whether or not its Try ran",
                 "订单 {transaction:#} 的回滚决定已落盘：{here:#}向所有已注册的分支发送 Cancel，无论是否执行过 Try"
             ),
             Record::Opened { .. } if self.moment.sends("begun") => say!(
@@ -151,17 +149,17 @@ impl Event<'_> {
             Record::Branch { branch, .. } if self.moment.sends("registered") => {
                 let branch = self.moment.display_name(*branch);
                 say!(
-                    "{branch} is registered: it will get the second phase even if its Try never arrives",
+                    "{branch} is registered: it will get a Confirm or Cancel even if its Try never arrives",
                     "{branch:#}已注册：即使 Try 没有到达，也会收到二阶段调用"
                 )
             }
             _ if self.moment.sends("replicate") => say!(
                 "{here} has the record for order {transaction:#} on disk and replicates it to Standby",
-                "{here:#}已把订单 {transaction:#} 的记录落盘，接着复制给备用协调者"
+                "{here:#}已持久化订单 {transaction:#} 的记录，接着复制给备用协调者"
             ),
             _ if self.moment.sends("replicated") => say!(
                 "{here} has the record for order {transaction:#} on disk and acknowledges it",
-                "{here:#}把订单 {transaction:#} 的记录落盘后返回确认"
+                "{here:#}持久化订单 {transaction:#} 的记录后返回确认"
             ),
             Record::Decided { outcome: Outcome::Commit, .. } => say!(
                 "{here} has the commit decision for order {transaction:#} on disk",
@@ -190,7 +188,7 @@ impl Event<'_> {
                         "{here:#}向{left:#}重试 Confirm：可以一直重试，不能改为 Cancel"
                     ),
                     Outcome::Abort => say!(
-                        "{here} retries Cancel at {left}, so that no reservation is left behind",
+                        "{here} retries Cancel at {left}, so that no reservation leaks",
                         "{here:#}向{left:#}重试 Cancel，确保预留被释放"
                     ),
                 })

@@ -98,7 +98,7 @@ impl Event<'_> {
         }
         (self.node == INITIATOR).then(|| {
             say!(
-                "{here} restarts with no memory of its orders: undecided ones will time out and roll back",
+                "{here} restarts and has lost its order state: undecided orders will time out and roll back",
                 "{here:#}重启，订单状态全部丢失：未决事务将由协调者超时回滚"
             )
         })
@@ -125,8 +125,7 @@ impl Event<'_> {
                 Some(Stage::Trying { tried, .. }) => {
                     let tried = tried.len();
                     say!(
-                        "{from} has reserved ({tried} so far): no row is locked, and order {transaction:#} can still \
-                         be cancelled",
+                        "The Try at {from} has succeeded ({tried} so far): no row is locked, and order {transaction:#} can still be cancelled",
                         "{from:#}已预留（目前共 {tried} 个）：没有行锁，订单 {transaction:#} 仍可回滚"
                     )
                 }
@@ -188,8 +187,7 @@ impl Event<'_> {
             Timer::Retry(_) => self.retries(transaction)?,
             Timer::TakeOver(_) => self.takes_over(transaction)?,
             Timer::Clean(_) => say!(
-                "{here} deletes the fence row for order {transaction:#} and can no longer tell a late call from a new \
-                 one",
+                "{here} deletes the fence row for order {transaction:#} and can no longer detect late calls",
                 "{here:#}删除订单 {transaction:#} 的控制记录：此后无法识别迟到的调用"
             ),
         })
@@ -211,15 +209,14 @@ impl Event<'_> {
                 None => say!(
                     "{here} crashes before deciding order {transaction:#}: the reservations remain until a restart or \
                      takeover",
-                    "{here:#}在决定订单 {transaction:#} 之前宕机：预留会保留到重启或被接管"
+                    "{here:#}在对订单 {transaction:#} 作出决定之前宕机：预留会保留到重启或被接管"
                 ),
             });
         }
         if let (Some((before, _)), None) = (self.moment.ran::<Initiator>(), self.moment.runs::<Initiator>()) {
             let waiting = before.unanswered()??;
             return Some(say!(
-                "Initiator crashes during order {waiting:#}: unless it has asked to commit, only the global timeout \
-                 releases the reservations",
+                "Initiator crashes while processing order {waiting:#}: unless it has asked to commit, only the global timeout releases the reservations",
                 "发起方在处理订单 {waiting:#} 时宕机：若还没请求提交，预留要等全局超时才释放"
             ));
         }

@@ -14,7 +14,7 @@ impl Event<'_> {
             ) => say!(
                 "The client asks about order {transaction:#} before it is decided, and the coordinator wrongly \
                  treats the missing decision as an abort",
-                "客户端查询尚未决定的订单 {transaction:#}，协调者误把没有决定当作回滚"
+                "客户端查询尚未决定的订单 {transaction:#}，协调者误将“尚无决定”当作回滚"
             ),
             (Body::Order { order, .. }, ..) => {
                 let what = Business::describe(order);
@@ -35,7 +35,7 @@ impl Event<'_> {
             (Body::Yes, Some(Phase::Voting { .. }), _) => say!(
                 "The coordinator has enough yes votes for order {transaction:#}, and logs phase 2 before it sends \
                  preCommit",
-                "订单 {transaction:#} 的赞成票已够，协调者先写日志，再发送 preCommit"
+                "订单 {transaction:#} 已获得足够的赞成票，协调者先写日志，再发送 preCommit"
             ),
             (Body::No, Some(Phase::Voting { .. }), Some(Phase::Decided { .. })) => say!(
                 "{from} votes no, so the coordinator aborts order {transaction:#}; nothing has been executed yet",
@@ -47,7 +47,7 @@ impl Event<'_> {
             ),
             (Body::Yes | Body::No, ..) => say!(
                 "The vote from {from} arrives too late to affect order {transaction:#}",
-                "{from:#}的票来晚了，不再影响订单 {transaction:#}"
+                "{from:#}的投票到达过晚，不再影响订单 {transaction:#}"
             ),
             (Body::Done { outcome }, Some(Phase::Decided { outcome: decided, .. }), _) if outcome != *decided => say!(
                 "{from} reports that it made the opposite decision, which the coordinator cannot undo",
@@ -70,7 +70,7 @@ impl Event<'_> {
                 Some(Phase::Decided { outcome: Outcome::Commit, .. }),
             ) => say!(
                 "Enough participants are in PRECOMMIT, so the coordinator decides to commit order {transaction:#}",
-                "进入 PRECOMMIT 的参与者已够，协调者决定提交订单 {transaction:#}"
+                "已有足够的参与者进入 PRECOMMIT，协调者决定提交订单 {transaction:#}"
             ),
             (Body::Refuse { .. }, Some(Phase::PreCommitting { .. }), Some(Phase::Ending { .. })) => say!(
                 "{from} rejects preCommit. Others may be in PRECOMMIT, so the coordinator collects all states before \
@@ -95,7 +95,7 @@ impl Event<'_> {
                 Some(Phase::Ending { .. } | Phase::Unsure { .. }),
                 Some(Phase::Decided { outcome: Outcome::Abort, .. }),
             ) => say!(
-                "No participant has committed order {transaction:#} or still can, so the coordinator aborts it",
+                "No participant has committed or can still commit order {transaction:#}, so the coordinator aborts it",
                 "没有参与者提交过订单 {transaction:#}，今后也不可能提交，协调者决定回滚"
             ),
             (
@@ -118,7 +118,7 @@ impl Event<'_> {
             (Body::Inquire, ..) => say!(
                 "The client asks about order {transaction:#}, which is undecided; the coordinator will respond once \
                  it decides",
-                "客户端查询订单 {transaction:#}，但还没有决定，协调者稍后通知"
+                "客户端查询订单 {transaction:#}，协调者尚未作出决定，决定后再响应"
             ),
             (_, Some(Phase::Decided { .. }) | None, _) => say!(
                 "The message from {from} has no effect: order {transaction:#} is already decided",
@@ -139,8 +139,7 @@ impl Event<'_> {
                 "协调者逐个发送订单 {transaction:#} 的 preCommit；若中途宕机，参与者会分别处于 PRECOMMIT 和 READY"
             ),
             CoordinatorRecord::PreCommitting { transaction } => say!(
-                "The coordinator sends preCommit for order {transaction:#} to one database at a time; after a crash \
-                 midway, some would commit and some abort",
+                "The coordinator sends preCommit for order {transaction:#} to one database at a time; a crash midway would make some commit and others abort",
                 "协调者逐个发送订单 {transaction:#} 的 preCommit；若中途宕机，有的数据库会超时提交，有的会超时回滚"
             ),
             CoordinatorRecord::Decided { transaction, outcome: Outcome::Commit } => say!(

@@ -135,7 +135,7 @@ impl Event<'_> {
             (_, Some(_)) => say!(
                 "{here} restarts with order {transaction:#} in {state} and decides unilaterally, ignoring what \
                  happened while it was down",
-                "{here:#}重启，订单 {transaction:#} 处于 {state}；它不管宕机期间发生了什么，自行决定"
+                "{here:#}重启，订单 {transaction:#} 处于 {state}；它未确认宕机期间的进展就自行决定"
             ),
             (true, None) => say!(
                 "{here} restarts with order {transaction:#} in {state}. The others may have decided in the meantime, \
@@ -189,8 +189,7 @@ impl Event<'_> {
         let (precommitted, ready) = (self.moment.names(&ahead), self.moment.names(&behind));
         Some(match (ahead.is_empty(), behind.is_empty()) {
             (false, false) if self.terminates() => say!(
-                "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in \
-                 READY. They must reach one state before any of them decides",
+                "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",
                 "协调者在两条 preCommit 之间宕机：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。\
                  必须先统一状态，才能决定"
             ),

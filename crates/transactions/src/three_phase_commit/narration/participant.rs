@@ -14,11 +14,11 @@ impl Event<'_> {
             ),
             (Some(_), ..) => say!(
                 "{here} receives a duplicate canCommit for order {transaction:#}, and its vote is unchanged",
-                "{here:#}收到订单 {transaction:#} 重复的 canCommit，投票不变"
+                "{here:#}重复收到订单 {transaction:#} 的 canCommit，投票不变"
             ),
             (None, Some(_), _) => say!(
                 "{here} checks order {transaction:#} without locking anything, and logs its yes vote",
-                "{here:#}检查订单 {transaction:#} 通过，不加锁，只把赞成票写入日志"
+                "{here:#}对订单 {transaction:#} 的检查通过，不加锁，只把赞成票写入日志"
             ),
             (None, None, None) => {
                 let why = Business::refusal(participant_number(self.node)?);
@@ -65,7 +65,7 @@ impl Event<'_> {
             ),
             (Some(_), Some((LocalState::Decided(Outcome::Abort), _)), _) => say!(
                 "{here} voted yes but cannot execute the order, so it rolls back and rejects preCommit",
-                "{here:#}投过赞成票，执行却失败了：回滚并拒绝 preCommit"
+                "{here:#}已投赞成票，但执行失败，于是回滚并拒绝 preCommit"
             ),
             (Some(LocalState::PreAborted), Some((LocalState::PreCommitted, _)), _) if self.has_quorums() => say!(
                 "{here} wrongly moves from PREABORT to PRECOMMIT, although an abort quorum may have counted it",
@@ -125,9 +125,8 @@ impl Event<'_> {
         let obeys = self.moment.written().next().is_some();
         Some(match (outcome, site.map(|site| site.state), self.outcome_before(transaction)) {
             (_, _, Some(known)) if known != outcome && obeys => say!(
-                "{here} reverses its decision on order {transaction:#} to obey {from}, although others may have \
-                 relied on it",
-                "{here:#}听从{from:#}，推翻了对订单 {transaction:#} 的决定，而其他节点可能已依赖原结果"
+                "{here} reverses its decision on order {transaction:#} as instructed by {from}, although others may have relied on it",
+                "{here:#}按{from:#}的要求推翻了对订单 {transaction:#} 的决定，而其他节点可能已依赖原结果"
             ),
             (_, _, Some(known)) if known != outcome => match outcome {
                 Outcome::Commit => say!(
@@ -179,7 +178,7 @@ impl Event<'_> {
                 "{here:#}没有为订单 {transaction:#} 投过票，但记下这次回滚，以便拒绝迟到的 canCommit"
             ),
             (Outcome::Commit, None, None) => say!(
-                "{here} receives doCommit for order {transaction:#} but has no record of it, so it cannot apply it",
+                "{here} receives doCommit for order {transaction:#} but has no record of the order, so it cannot commit",
                 "{here:#}收到订单 {transaction:#} 的 doCommit，却没有它的记录，无法执行"
             ),
         })

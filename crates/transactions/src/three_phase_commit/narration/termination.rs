@@ -88,25 +88,24 @@ impl Event<'_> {
         if !led {
             return Some(say!(
                 "{from} reports {state} too late: {here} is no longer collecting states",
-                "{from:#}报告 {state}，但来晚了：{here:#}已不再收集状态"
+                "{from:#}报告 {state} 时，{here:#}已停止收集状态"
             ));
         }
         if after.is_some_and(|site| site.termination.is_none()) {
             return Some(say!(
                 "{here} cannot decide order {transaction:#} from these responses, and will retry later",
-                "凭现有的响应，{here:#}还不能决定订单 {transaction:#}，稍后重试"
+                "{here:#}根据现有响应还无法决定订单 {transaction:#} 的结果，稍后重试"
             ));
         }
         let moves = self.moment.sends("pre-commit") || self.moment.sends("pre-abort");
         Some(match (body, moves) {
             (_, true) => say!(
-                "{from} reports {state}. {here} now has all responses, and moves the participants to one state \
-                 before it decides",
+                "{from} reports {state}. {here} has all responses, and brings the participants to the same state before deciding",
                 "{from:#}报告 {state}，响应已齐：{here:#}先统一参与者的状态，再作决定"
             ),
             (Body::Refuse { .. }, false) => say!(
                 "{from} rejects preCommit, so {here} will abort if that is still possible",
-                "{from:#}拒绝 preCommit；若还来得及，{here:#}会决定回滚"
+                "{from:#}拒绝 preCommit；若仍可回滚，{here:#}将决定回滚"
             ),
             _ => say!(
                 "{from} reports {state}; {here} waits for the remaining responses",
@@ -129,7 +128,7 @@ impl Event<'_> {
                 "{here:#}进入 READY，投出赞成票。它没有加锁，超时就回滚订单 {transaction:#}"
             ),
             ParticipantRecord::PreAborted { transaction } => say!(
-                "{here} is durably in PREABORT and counts towards aborting order {transaction:#}",
+                "{here} has persisted PREABORT and counts towards aborting order {transaction:#}",
                 "{here:#}的 PREABORT 已落盘，计入订单 {transaction:#} 的回滚票数"
             ),
             ParticipantRecord::Database(Record::Prepared { transaction, .. }) => {
@@ -138,13 +137,12 @@ impl Event<'_> {
                 let count = precommitted.len();
                 if self.terminates() {
                     say!(
-                        "{here} is durably in PRECOMMIT ({count} of {all}), which shows a backup coordinator that \
-                         all voted yes on order {transaction:#}",
+                        "{here} has persisted PRECOMMIT ({count} of {all}), which tells a backup coordinator that all voted yes on order {transaction:#}",
                         "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），新协调者可据此得知订单 {transaction:#} 全票赞成"
                     )
                 } else {
                     say!(
-                        "{here} is durably in PRECOMMIT ({count} of {all}), and will now commit on a timeout",
+                        "{here} has persisted PRECOMMIT ({count} of {all}), and will now commit on a timeout",
                         "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），此后超时就提交"
                     )
                 }

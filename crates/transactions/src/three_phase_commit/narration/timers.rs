@@ -11,7 +11,7 @@ impl Event<'_> {
             TimerKind::Votes => say!(
                 "The vote timeout expires: a missing vote counts as no, so the coordinator aborts order \
                  {transaction:#}",
-                "投票超时：缺票按反对处理，协调者回滚订单 {transaction:#}"
+                "投票超时：未收到的票视为反对，协调者回滚订单 {transaction:#}"
             ),
             TimerKind::Acks => match self.phase_after(transaction) {
                 Some(Phase::Ending { .. }) => say!(
@@ -52,30 +52,30 @@ impl Event<'_> {
             },
             TimerKind::Answers if self.node == COORDINATOR => match self.phase_after(transaction) {
                 Some(Phase::Decided { .. }) => say!(
-                    "The coordinator times out and decides order {transaction:#} from the responses that it has",
-                    "协调者等待超时，凭已有的响应决定订单 {transaction:#}"
+                    "The coordinator times out and decides order {transaction:#} based on the responses so far",
+                    "协调者等待超时，根据已有响应决定订单 {transaction:#} 的结果"
                 ),
                 Some(Phase::Ending { .. }) => say!(
-                    "The coordinator times out, and first moves the participants that responded to one state",
+                    "The coordinator times out, and first brings the responding participants to the same state",
                     "协调者等待超时，先统一已响应参与者的状态"
                 ),
                 _ => say!(
                     "The coordinator has too few responses to decide order {transaction:#}, and will retry",
-                    "响应不足，协调者不能决定订单 {transaction:#}，稍后重试"
+                    "响应不足，协调者无法决定订单 {transaction:#} 的结果，稍后重试"
                 ),
             },
             TimerKind::Answers => {
                 match (after, self.site_after(transaction).is_some_and(|s| s.termination.is_some())) {
                     (Some(LocalState::Decided(Outcome::Commit)), _) => say!(
-                        "{here} times out and commits order {transaction:#} based on the responses that it has",
+                        "{here} times out and commits order {transaction:#} based on the responses so far",
                         "{here:#}等待超时，凭已有的响应提交订单 {transaction:#}"
                     ),
                     (Some(LocalState::Decided(Outcome::Abort)) | None, _) => say!(
-                        "{here} times out and aborts order {transaction:#} based on the responses that it has",
+                        "{here} times out and aborts order {transaction:#} based on the responses so far",
                         "{here:#}等待超时，凭已有的响应回滚订单 {transaction:#}"
                     ),
                     (Some(_), true) => say!(
-                        "{here} times out, and moves the participants that responded to one state before it decides",
+                        "{here} times out, and brings the responding participants to the same state before deciding",
                         "{here:#}等待超时，先统一已响应参与者的状态，再作决定"
                     ),
                     (Some(_), false) => say!(

@@ -16,7 +16,7 @@ impl Narrator<'_> {
                 match (cannot_commit, store()?.desk().tables().has(transaction)) {
                     (true, _) => say!(
                         "Order {transaction:#} arrives too late: its unique key is taken, so it can't commit",
-                        "订单 {transaction:#} 来晚了：唯一键已被占住，无法提交",
+                        "订单 {transaction:#} 到达过晚：唯一键已被占用，无法提交",
                     ),
                     (false, true) => say!(
                         "{here} has already committed order {transaction:#}: the unique key rejects the duplicate",
@@ -61,7 +61,7 @@ impl Narrator<'_> {
                 let (before, open) = (store()?.desk().tables(), store()?.has_open(transaction));
                 if before.has(transaction) {
                     say!(
-                        "{here} finds the row for order {transaction:#}: it has committed, whichever producer ran it",
+                        "{here} finds the row for order {transaction:#}: it has committed, regardless of which producer ran it",
                         "{here:#}查到了订单 {transaction:#} 的记录：不管由谁执行，它已经提交",
                     )
                 } else if before.table.rules_out(transaction) {
@@ -73,12 +73,12 @@ impl Narrator<'_> {
                     say!(
                         "Order {transaction:#} has no row, so a tombstone takes its unique key and prevents it from \
                          committing",
-                        "没有订单 {transaction:#} 的记录：写入一条墓碑占住唯一键，它再也无法提交",
+                        "没有订单 {transaction:#} 的记录：写入墓碑记录占用唯一键，使其无法再提交",
                     )
                 } else if open && !self.moment.sends("standing") {
                     say!(
                         "Order {transaction:#} is uncommitted and holds its unique key, so {from} waits",
-                        "订单 {transaction:#} 还没提交，占着唯一键：{from:#}要等它结束",
+                        "订单 {transaction:#} 尚未提交，仍占用唯一键，{from:#}需等待它结束",
                     )
                 } else if open {
                     say!(
@@ -96,11 +96,11 @@ impl Narrator<'_> {
             Database::Standing { transaction, outcome, .. } => match (outcome, self.moment.sends("end-unknown")) {
                 (Some(Outcome::Commit), _) => say!(
                     "{here} answers commit: the database shows that order {transaction:#} has committed",
-                    "{here:#}按数据库的记录回答：订单 {transaction:#} 已提交",
+                    "数据库显示订单 {transaction:#} 已提交，{here:#}返回 commit",
                 ),
                 (Some(Outcome::Abort), _) => say!(
                     "{here} answers rollback: the database shows that order {transaction:#} will never commit",
-                    "{here:#}回答回滚：数据库的记录表明订单 {transaction:#} 不会提交",
+                    "数据库显示订单 {transaction:#} 不会提交，{here:#}返回 rollback",
                 ),
                 (None, true) => say!(
                     "{here} finds no row and answers UNKNOWN, so the broker will check back again",
@@ -108,7 +108,7 @@ impl Narrator<'_> {
                 ),
                 (None, false) => say!(
                     "{here} finds no row and answers rollback, but order {transaction:#} can still commit",
-                    "{here:#}因为查不到记录就回答回滚，而订单 {transaction:#} 还可能提交",
+                    "{here:#}查不到记录就返回 rollback，而订单 {transaction:#} 仍可能提交",
                 ),
             },
         })
@@ -121,11 +121,11 @@ impl Narrator<'_> {
                 let transaction = posting.transaction;
                 say!(
                     "Order {transaction:#} commits at {here} and is now visible to queries",
-                    "订单 {transaction:#} 在{here:#}已提交，从此可以查到",
+                    "订单 {transaction:#} 已在{here:#}提交，对查询可见",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => say!(
-                "{here} refuses order {transaction:#} as out of stock, and records that for check-backs",
+                "{here} rejects order {transaction:#} as out of stock, and records that for check-backs",
                 "{here:#}库存不足，拒绝订单 {transaction:#}，并留下记录供回查",
             ),
             Record::Row(Row::Tombstone { transaction }) => say!(

@@ -61,16 +61,15 @@ impl Narrator<'_> {
             }
             return (node == CLIENT).then(|| {
                 Text::new(
-                    "An order deducts stock in one database and charges in another. The broker stores the message \
-                     before the deduction commits, and delivers it only afterwards",
-                    "一个订单在一个数据库扣库存、在另一个数据库收款。消息队列先存下消息，等前者提交之后才让消费者看到",
+                    "An order deducts stock in one database and records a payment in another. The broker stores the message before the deduction commits, and delivers it only afterwards",
+                    "一笔订单要在两个数据库分别扣库存和收款。消息队列先存储消息，扣库存的事务提交后才投递",
                 )
             });
         }
         if self.moment.runs::<Producer>().is_some() {
             return Some(say!(
-                "{here} restarts and registers. It remembers no transactions, but can still receive check-backs",
-                "{here:#}重启并重新注册。它不记得任何事务，但仍可能被回查",
+                "{here} restarts and registers. Its in-memory state is lost, but it can still receive check-backs",
+                "{here:#}重启并重新注册。内存中的事务状态已丢失，但仍可能收到回查",
             ));
         }
         if self.moment.runs::<Store>().is_some() {
@@ -135,7 +134,7 @@ impl Narrator<'_> {
             true => say!(
                 "{here} delivers the half message for order {transaction:#} immediately, before anything has \
                  committed",
-                "{here:#}收到订单 {transaction:#} 的半消息就立即投递，此时什么都还没提交",
+                "{here:#}收到订单 {transaction:#} 的半消息就立即投递，此时事务尚未提交",
             ),
             false => say!(
                 "{here} stores order {transaction:#} in the half topic, hidden from consumers",
@@ -161,7 +160,7 @@ impl Narrator<'_> {
             say!(
                 "The broker acknowledges a duplicate half message for order {transaction:#}; {here} runs the local \
                  transaction only once",
-                "消息队列又确认了一条订单 {transaction:#} 的半消息；{here:#}的本地事务只执行一次",
+                "消息队列确认了订单 {transaction:#} 的重复半消息；{here:#}只执行一次本地事务",
             )
         }
     }
@@ -190,18 +189,17 @@ impl Narrator<'_> {
             (Some(Outcome::Commit), Some(End::Resolved(Outcome::Abort))) => say!(
                 "Order {transaction:#} was already rolled back, but {from} now sends commit: {here} doesn't check, \
                  and delivers it",
-                "订单 {transaction:#} 在这里已经回滚，现在{from:#}又要求提交：{here:#}不核对之前的记录，照样投递",
+                "订单 {transaction:#} 的消息已回滚，{from:#}却又发来 commit：{here:#}不检查已有记录，仍然投递",
             ),
             (Some(Outcome::Commit), Some(End::Reappended)) => say!(
                 "{from} commits an older copy of the half message for order {transaction:#}: {here} delivers it, and \
                  will still check back on the re-appended copy",
-                "{from:#}提交的是订单 {transaction:#} 半消息的旧副本，回查时已重新追加过：{here:#}照样投递，之后还会\
-                 回查新的那一条",
+                "{from:#}提交了订单 {transaction:#} 半消息的旧副本：{here:#}仍然投递，之后还会回查重新追加的副本",
             ),
             (Some(Outcome::Commit), _) => say!(
                 "This half message for order {transaction:#} is already resolved, but {here} doesn't check and \
                  delivers it again",
-                "订单 {transaction:#} 的这条半消息之前已处理过：{here:#}不核对之前的记录，又投递一次",
+                "订单 {transaction:#} 的这条半消息已处理过：{here:#}不检查已有记录，再次投递",
             ),
             (Some(Outcome::Abort), _) => say!(
                 "Order {transaction:#} is rolled back: the half message stays in the log, and the op topic marks it \
@@ -222,12 +220,12 @@ impl Narrator<'_> {
             say!(
                 "{here} has no record of order {transaction:#} in memory and answers rollback without querying the \
                  database",
-                "{here:#}的内存里没有订单 {transaction:#}，没查数据库就回答回滚",
+                "{here:#}的内存里没有订单 {transaction:#}，未查数据库就返回 rollback",
             )
         } else {
             say!(
                 "{here} answers the check-back for order {transaction:#} from memory, without querying the database",
-                "{here:#}只凭自己的内存回答对订单 {transaction:#} 的回查，没有查数据库",
+                "{here:#}仅根据内存响应订单 {transaction:#} 的回查，未查询数据库",
             )
         }
     }
@@ -248,14 +246,13 @@ impl Narrator<'_> {
                 say!(
                     "The half message for order {transaction:#} is re-appended to the log with a check count of \
                      {checks}",
-                    "订单 {transaction:#} 的半消息重新追加进日志，已记回查 {checks} 次",
+                    "订单 {transaction:#} 的半消息重新追加到日志，回查次数记为 {checks}",
                 )
             }
             broker::Record::Park { subject, .. } => {
                 let transaction = Transaction(subject.0);
                 say!(
-                    "Order {transaction:#} is parked: {here} stops checking back and won't deliver it without manual \
-                     action",
+                    "Order {transaction:#} is parked: {here} stops checking back and won't deliver it without manual intervention",
                     "订单 {transaction:#} 已搁置：{here:#}不再回查，也不再投递，需要人工处理",
                 )
             }
@@ -304,7 +301,7 @@ impl Narrator<'_> {
                 if self.moment.ran::<Broker>()?.0.log().halves().next().is_none() {
                     return Some(say!(
                         "{here} scans its half messages and finds none unresolved",
-                        "{here:#}扫描半消息：没有状态未定的",
+                        "{here:#}扫描半消息，未发现未决消息",
                     ));
                 }
                 Some(match (parks, self.moment.sends("check-back"), self.moment.writes("append-half")) {
@@ -314,7 +311,7 @@ impl Narrator<'_> {
                     ),
                     (_, true, _) => say!(
                         "{here} finds an unresolved half message and checks back with a producer in the group",
-                        "{here:#}扫描半消息，发现有状态未定的，向生产者组的一个实例回查",
+                        "{here:#}扫描到未决的半消息，向生产者组的一个实例回查",
                     ),
                     (_, false, true) if self.moment.ran::<Broker>()?.0.has_message_immunity() => say!(
                         "{here} sends no check-back in this scan, but the scan still counts toward the message's \
@@ -323,18 +320,18 @@ impl Narrator<'_> {
                     ),
                     (_, false, true) => say!(
                         "{here} finds no live producer to check back with, but the attempt still counts",
-                        "{here:#}想要回查，但生产者组没有实例在线；这一次照样计数",
+                        "{here:#}发起回查时，生产者组没有在线实例，但仍计入回查次数",
                     ),
                     _ => say!(
                         "{here} scans its half messages: all are still within their immunity time",
-                        "{here:#}扫描半消息：都刚存下不久，还不到回查时间",
+                        "{here:#}扫描半消息：均未到首次回查时间",
                     ),
                 })
             }
             BrokerTimer::Flush => Some(say!(
                 "{here} flushes its log; until now, a power failure would have lost everything acknowledged since \
                  the last flush",
-                "{here:#}刷盘：上次刷盘之后确认过的消息，在此之前断电就会丢失",
+                "{here:#}刷盘；若在此之前断电，上次刷盘后确认的消息都会丢失",
             )),
             _ => shared::narrate::<Message>(self.moment),
         }
@@ -349,7 +346,7 @@ impl Narrator<'_> {
         (look::<Producer>(after)?.0.is_none() && state_before.is_busy()).then(|| {
             say!(
                 "{here} crashes with an order in progress; only the database knows whether it committed",
-                "{here:#}在处理订单途中宕机；本地事务是否提交，要看数据库",
+                "{here:#}处理订单时宕机；本地事务是否提交，以数据库为准",
             )
         })
     }

@@ -45,7 +45,7 @@ impl Event<'_> {
                 ),
                 (Some(Stage::Collecting { .. }), _) => say!(
                     "The coordinator has enough yes votes and logs its decision to commit order {transaction:#}",
-                    "赞成票已够，协调者把提交订单 {transaction:#} 的决定写入日志"
+                    "协调者收到足够的赞成票，把提交订单 {transaction:#} 的决定写入日志"
                 ),
                 (None, None) if !disk.is_committed_everywhere(transaction) => say!(
                     "{from} votes yes, but the coordinator has no record of order {transaction:#}, so it can only \
@@ -54,7 +54,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "The vote from {from} arrives too late: order {transaction:#} is already decided",
-                    "{from:#}的票来晚了：订单 {transaction:#} 已有决定"
+                    "{from:#}的投票到达过晚：订单 {transaction:#} 已有决定"
                 ),
             },
             Message::No { .. } => match (was, is) {
@@ -88,22 +88,21 @@ impl Event<'_> {
             }
             Message::Inquire { .. } => match (is, disk.decision(transaction)) {
                 (_, Some(Outcome::Commit)) => say!(
-                    "{from} asks about order {transaction:#}, and the coordinator responds with the commit from its \
-                     log",
+                    "{from} asks about order {transaction:#}, and the coordinator returns the logged decision: commit",
                     "{from:#}询问订单 {transaction:#} 的结果，协调者查日志后返回已提交"
                 ),
                 (_, Some(Outcome::Abort)) => say!(
-                    "{from} asks about order {transaction:#}, and the coordinator responds with the abort from its log",
+                    "{from} asks about order {transaction:#}, and the coordinator returns the logged decision: abort",
                     "{from:#}询问订单 {transaction:#} 的结果，协调者查日志后返回已回滚"
                 ),
                 (Some(_), None) => say!(
                     "{from} asks about order {transaction:#}, which is undecided; the coordinator will respond once \
                      it decides",
-                    "{from:#}询问订单 {transaction:#} 的结果，但还没有决定，协调者稍后通知"
+                    "{from:#}询问订单 {transaction:#} 的结果，协调者尚未作出决定，决定后再响应"
                 ),
                 (None, None) if disk.is_committed_everywhere(transaction) => say!(
                     "{from} asks about order {transaction:#}, which is already committed everywhere",
-                    "{from:#}询问订单 {transaction:#} 的结果，它早已全部提交"
+                    "{from:#}询问订单 {transaction:#} 的结果，该订单已在所有数据库提交"
                 ),
                 (None, None) => say!(
                     "The coordinator has no record of order {transaction:#}, so it responds with abort",
@@ -121,8 +120,7 @@ impl Event<'_> {
                 "决定已落盘，这就是提交点：订单 {transaction:#} 从此不能再回滚"
             ),
             Record::DecidedAbort { transaction } => say!(
-                "The abort of order {transaction:#} is durable, and the coordinator sends it until every database \
-                 acknowledges it",
+                "The decision to abort order {transaction:#} is durable, and the coordinator resends it until every database acknowledges",
                 "回滚订单 {transaction:#} 的决定已落盘，协调者会重发到全部确认为止"
             ),
             Record::End { .. } => return None,

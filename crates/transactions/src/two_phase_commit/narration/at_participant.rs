@@ -18,11 +18,11 @@ impl Event<'_> {
         Some(match (after.database().standing(transaction), decided) {
             (Some(Standing::Prepared), Some(_)) => say!(
                 "{here} reopens order {transaction:#} after deciding it, which reverses the decision",
-                "{here:#}已对订单 {transaction:#} 作出决定，却重新打开它：决定被推翻"
+                "{here:#}已对订单 {transaction:#} 作出决定，却重新执行该订单：决定被推翻"
             ),
             (Some(_), _) if was.is_some() => say!(
                 "{here} receives a duplicate prepare for order {transaction:#} and does not execute it again",
-                "{here:#}收到订单 {transaction:#} 重复的 prepare，不会再次执行"
+                "{here:#}重复收到订单 {transaction:#} 的 prepare，不会再次执行"
             ),
             (Some(Standing::Waiting(row)), _) => {
                 let holder = after.database().holder(row).map(order_name)?;
@@ -45,18 +45,18 @@ impl Event<'_> {
             ),
             (Some(_), _) if self.moment.sends("yes") => say!(
                 "{here} votes yes before its prepared record is durable; a power failure now would erase the vote",
-                "{here:#}在日志落盘前就投了赞成票：此刻断电，它将不知道自己投过票"
+                "{here:#}在日志落盘前就投了赞成票：若此时断电，投票记录就会丢失"
             ),
             (Some(_), _) if !after.database().holds_all_it_wrote(transaction) => say!(
                 "{here} releases the row lock as soon as it votes, so other orders can overwrite its uncommitted write",
                 "{here:#}一投票就释放行锁，其他订单可能覆盖这次未提交的写入"
             ),
             (Some(_), _) => say!(
-                "{here} executes order {transaction:#}, locks the row, and logs undo and redo before it votes",
+                "{here} executes order {transaction:#}, locks the row, and writes undo and redo logs before voting",
                 "{here:#}执行订单 {transaction:#} 并锁住该行，undo 与 redo 落盘后才能投票"
             ),
             _ => say!(
-                "{here} ignores a late duplicate of the prepare: order {transaction:#} has already ended",
+                "{here} ignores a late duplicate prepare: order {transaction:#} has already completed",
                 "{here:#}忽略迟到的重复 prepare：订单 {transaction:#} 已经结束"
             ),
         })

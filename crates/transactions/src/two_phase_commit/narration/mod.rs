@@ -107,11 +107,11 @@ impl Event<'_> {
         let (_, disk) = self.moment.runs::<Coordinator>().filter(|_| self.node == COORDINATOR)?;
         Some(match disk.unacknowledged().next() {
             Some((transaction, Outcome::Commit)) => say!(
-                "The coordinator restarts, finds the commit of order {transaction:#} in its log, and resends it",
+                "The coordinator restarts, finds a commit record for order {transaction:#}, and resends commit",
                 "协调者重启，从日志查到订单 {transaction:#} 已提交，重发 commit"
             ),
             Some((transaction, Outcome::Abort)) => say!(
-                "The coordinator restarts, finds the abort of order {transaction:#} in its log, and resends it",
+                "The coordinator restarts, finds an abort record for order {transaction:#}, and resends abort",
                 "协调者重启，从日志查到订单 {transaction:#} 已回滚，重发 abort"
             ),
             None => say!(
@@ -150,7 +150,7 @@ impl Event<'_> {
             Timer::Votes(_) => say!(
                 "The vote timeout expires: a missing vote counts as no, so the coordinator aborts order \
                  {transaction:#}",
-                "投票超时：缺票按反对处理，协调者回滚订单 {transaction:#}"
+                "投票超时：未收到的票视为反对，协调者回滚订单 {transaction:#}"
             ),
             Timer::Retry(_) => match self.moment.runs::<Coordinator>()?.0.stage(transaction) {
                 Some(Stage::Announcing { outcome: Outcome::Abort, unacknowledged })
@@ -187,7 +187,7 @@ impl Event<'_> {
                 }
             }
             Timer::LockWait(_) => say!(
-                "The lock wait of order {transaction:#} times out at {here}, which votes no",
+                "Order {transaction:#} hits the lock wait timeout at {here}, which votes no",
                 "订单 {transaction:#} 在{here:#}等锁超时，{here:#}投反对票"
             ),
             Timer::Answer(_) => shared::client_timed_out(transaction),
@@ -252,7 +252,7 @@ impl Event<'_> {
         {
             return Some(say!(
                 "{here} loses the prepared record of order {lost:#}; after a restart, it will not know that it voted",
-                "{here:#}的磁盘丢失了订单 {lost:#} 的 prepared 记录，重启后将不知道自己投过票"
+                "{here:#}的磁盘丢失了订单 {lost:#} 的 prepared 记录，重启后将查不到这次投票"
             ));
         }
         let (before, after) = (before?, after?);
