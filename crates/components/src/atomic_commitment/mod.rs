@@ -110,7 +110,7 @@ pub mod claim {
         "Validity: a commit requires a yes vote from every database",
         "有效性：所有数据库都投赞成票才能提交",
     )
-    .so_far("Every commit so far was unanimous", "目前的提交都是全票赞成")
+    .so_far("Every commit so far was unanimous", "已提交的事务目前均获全票赞成")
     .broken("A commit lacked a yes vote", "没有全票赞成就提交了")
     .held("Every commit was unanimous", "提交都是全票赞成")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");

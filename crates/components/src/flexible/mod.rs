@@ -73,7 +73,7 @@ pub mod claim {
     .source("Seata: fence; dtm: barrier.go (calls that come too late)");
     pub const UNDOES_WHAT_WAS_DONE: Claim =
         always("undoes-only-what-was-done", "An empty rollback changes no data", "空回滚不修改业务数据")
-            .so_far("No empty rollback changed data so far", "目前空回滚没有改数据")
+            .so_far("No empty rollback has modified data so far", "目前空回滚没有改数据")
             .broken("An empty rollback changed data", "空回滚修改了数据")
             .held("No empty rollback changed data", "空回滚没有改数据")
             .source("Seata: fence; dtm: barrier.go (empty rollback)");

@@ -77,7 +77,7 @@ settings! {
         snapshot_every: u32 = number("snapshot", 0..=1_000_000, 100)
             .named("Snapshot interval", "快照间隔")
             .help(
-                "The number of applied slots between snapshots, which compact the log; 0 for never.",
+                "Take a snapshot and compact the log after this many applied slots. 0 disables snapshots.",
                 "两次快照之间执行的槽位数，快照后压缩日志；0 表示不做快照。",
             )
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.5"),

@@ -295,7 +295,7 @@ pub enum Mistake {
     #[mistake("old-answers-counted", "计入旧任期的确认", LEADER_COMPLETENESS)]
     OldAnswersCounted,
     /// count the leader's replica before fsync
-    #[mistake("counts-itself-early", "Leader 未落盘就计入自己", LEADER_COMPLETENESS)]
+    #[mistake("counts-itself-early", "Leader 未落盘就把自己计入多数派", LEADER_COMPLETENESS)]
     CountsItselfEarly,
     /// serve reads before committing in this term
     #[mistake("reads-too-early", "本任期尚无提交就处理读请求", LINEARIZABLE)]

@@ -58,7 +58,7 @@ fn at_node(moment: &Moment) -> Option<Text> {
         )),
         Some(Message::Collect { .. }) => Some(Text::new(
             "The provider recognises the key and returns the original charge",
-            "支付渠道识别出重复的键，返回首次扣款的结果",
+            "支付渠道发现幂等键重复，返回首次扣款的结果",
         )),
         Some(Message::Redis(Redis::Ask { command, .. })) => in_redis::executes(moment, command, here),
         Some(Message::Redis(Redis::Everything { .. } | Redis::Changed { .. })) => {
@@ -240,7 +240,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             Verb::Pay if timed_out => {
                 say!(
                     "{here} times out and retries the payment on {to} with key {key}",
-                    "{here:#}请求超时，用键 {key} 向{to:#}重试"
+                    "{here:#}请求超时，携带幂等键 {key} 重新请求{to:#}"
                 )
             }
             Verb::Pay if requests.next().is_some() => {

@@ -55,7 +55,7 @@ pub static COMPARISON: Comparison = Comparison {
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three units and a lost order", "只有三件，且丢失一单"),
+            title: Text::new("Three units in stock, one order lost", "只有三件，且丢失一单"),
             note: Text::new("The first order is dropped as it leaves the gateway.", "第一单从网关发出后丢失。"),
             loads: &[Load { name: Text::NONE, link: &[BURST, "stock=3"], accident: Some(0) }],
             columns: &[Column::Cost("answered"), Column::Cost("unsold")],

@@ -16,7 +16,7 @@ pub mod claim {
         .held("Nothing was oversold", "没有超卖")
         .source("every order must be fulfilled");
     pub const ONE_EACH: Claim = always("one-each", "At most one order per buyer", "一人最多一单")
-        .so_far("No duplicate order so far", "目前没有重复下单")
+        .so_far("No duplicate orders so far", "目前没有重复下单")
         .broken("A buyer got a duplicate order", "同一买家重复下单")
         .held("No duplicate orders", "没有重复下单")
         .source("the purchase limit; retries and redeliveries must be idempotent");

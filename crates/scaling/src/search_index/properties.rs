@@ -259,7 +259,7 @@ fn no_dirty_read((known, read): &mut (CachedSettings, Writes), view: &View) -> J
     }
     match known.settings(view).and_then(|settings| missing(read, view, &settings)) {
         Some(id) => Judgement::Broken(say!(
-            "a write to product {id} was read, but the primary doesn't have it",
+            "a read of product {id} returned a value that is not on the primary",
             "商品 {id} 的一次写入已被读到，主分片上却没有"
         )),
         None => Judgement::Unchanged,

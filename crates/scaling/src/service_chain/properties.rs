@@ -57,7 +57,7 @@ pub mod claim {
     .held("The second path was unaffected", "第二条路径没受影响")
     .source("services are split so that they fail independently");
     pub const ONE_ORDER: Claim = always("one-order", "A request creates at most one order", "一个请求最多生成一笔订单")
-        .so_far("No duplicate order so far", "目前没有重复下单")
+        .so_far("No duplicate orders so far", "目前没有重复下单")
         .broken("One request created two orders", "一个请求生成了两笔订单")
         .held("No duplicate orders", "没有重复下单")
         .source("Brooker, Timeouts: a call with side effects is safe to retry only if it is idempotent");

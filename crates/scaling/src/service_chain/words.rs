@@ -23,7 +23,7 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new(
         "Deadline propagation as remaining time, circuit breakers and bulkheads.",
-        "按剩余时间传递的截止时间、熔断器、按下游隔离的线程池。",
+        "超时传递、熔断、按下游做线程池隔离。",
     ),
     Text::new(
         "A database with a FIFO queue, whose speed doesn't depend on the backlog.",

@@ -18,7 +18,7 @@ pub enum Record {
     #[abort("turned", "开始补偿（turned）", "日志记录：Saga 开始补偿，不再向前执行。")]
     Turned { transaction: Transaction, step: u8 },
     /// A log record: the step is compensated.
-    #[word("step-undone", "步骤撤销（step-undone）", "日志记录：这一步已补偿。")]
+    #[word("step-undone", "步骤已补偿（step-undone）", "日志记录：这一步已补偿。")]
     StepUndone { transaction: Transaction, step: u8 },
     /// A log record: all steps are done, or all that were begun are compensated.
     #[decision("ended", "结束（ended）", "日志记录：所有步骤已完成，或开始过的步骤都已补偿。")]

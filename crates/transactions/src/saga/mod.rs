@@ -112,7 +112,7 @@ impl Definition for Saga {
         let title = Text::new("Client", "客户端");
         let mut nodes = vec![node::<Client>(name(settings.client()), title, Position::Initiator, fsync, settings)];
         if settings.is_orchestrated() {
-            let (name, title) = (name(settings.first_to_ask()), Text::new("Orchestrator", "编排者"));
+            let (name, title) = (name(settings.first_to_ask()), Text::new("Orchestrator", "编排器"));
             nodes.push(node::<Orchestrator>(name, title, Position::Decider, fsync, settings));
         }
         for number in 1..=settings.steps() {

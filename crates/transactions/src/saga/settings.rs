@@ -101,7 +101,7 @@ settings! {
             .named("Saga timeout", "Saga 超时")
             .help(
                 "How long the orchestrator runs steps before it starts compensating, even if a step’s outcome is unknown.",
-                "编排者向前执行的时限，超时就开始补偿，即使某一步的结果未知。",
+                "编排器向前执行的时限，超时就开始补偿，即使某一步的结果未知。",
             )
             .source(
                 "Seata saga: transOperationTimeout, 30 min (dtm: none)",
@@ -247,7 +247,7 @@ impl Settings {
         if self.choreographed && self.has_semantic_locks() {
             return Some(say!(
                 "semantic locks need an orchestrator to release them: style=orchestrated",
-                "语义锁需要由编排者释放：style=orchestrated"
+                "语义锁需要由编排器释放：style=orchestrated"
             ));
         }
         let (pivot, steps) = (self.pivot, self.steps());

@@ -40,7 +40,7 @@ pub static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "A standby orchestrator: here sagas wait until the single orchestrator restarts.",
-        "备用编排者：唯一的编排者宕机后，Saga 要等它恢复。",
+        "备用编排器：唯一的编排器宕机后，Saga 要等它恢复。",
     ),
 ];
 

@@ -104,16 +104,16 @@ impl Event<'_> {
                     (true, true) => say!(
                         "{here} restores the value from before order {transaction:#} ({now} in row {row}), \
                          overwriting other orders’ updates",
-                        "{here:#}写回订单 {transaction:#} 之前的旧值（第 {row} 行为 {now}），覆盖了其他订单的更新"
+                        "{here:#}写回订单 {transaction:#} 之前的旧值（第 {row} 行的值为 {now}），覆盖了其他订单的更新"
                     ),
                     (true, _) => say!(
                         "{here} has compensated order {transaction:#}: row {row} is now {now}",
-                        "{here:#}已补偿订单 {transaction:#}：第 {row} 行为 {now}"
+                        "{here:#}已补偿订单 {transaction:#}：第 {row} 行的值为 {now}"
                     ),
                     (false, _) => say!(
                         "{here} has committed its step of order {transaction:#}: row {row} is now {now}, and only a \
                          compensation can undo that",
-                        "{here:#}已提交订单 {transaction:#} 的步骤：第 {row} 行为 {now}，只能靠补偿撤销"
+                        "{here:#}已提交订单 {transaction:#} 的步骤：第 {row} 行的值为 {now}，只能靠补偿撤销"
                     ),
                 }
             }

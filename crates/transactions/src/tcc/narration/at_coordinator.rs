@@ -188,7 +188,7 @@ impl Event<'_> {
                         "{here:#}向{left:#}重试 Confirm：可以一直重试，不能改为 Cancel"
                     ),
                     Outcome::Abort => say!(
-                        "{here} retries Cancel at {left}, so that no reservation leaks",
+                        "{here} retries Cancel on {left} to avoid leaking reservations",
                         "{here:#}向{left:#}重试 Cancel，确保预留被释放"
                     ),
                 })

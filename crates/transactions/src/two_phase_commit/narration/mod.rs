@@ -92,7 +92,7 @@ impl Event<'_> {
                 (Some(transaction), _) => say!(
                     "{here} restarts and finds order {transaction:#} prepared in its log: it reacquires the locks \
                      and is in doubt",
-                    "{here:#}重启，日志显示订单 {transaction:#} 已准备：重新加锁，等待决定"
+                    "{here:#}重启，日志显示订单 {transaction:#} 处于 PREPARED 状态：重新加锁，等待决议"
                 ),
                 (None, Some(lost)) => say!(
                     "{here} restarts with no record of its yes vote on order {lost:#}, so its writes are lost",
