@@ -26,11 +26,11 @@ test("on a phone nine presses lead from a small shop to an answer and its link",
   for (const [press, sentence] of [
     [next(page), /瓶颈是数据库.*搜索/],
     [technique(page, "搜索索引"), /瓶颈是数据库.*商品页/],
-    [technique(page, "缓存"), "撑住了"],
+    [technique(page, "缓存"), "系统运行正常"],
     [next(page), "瓶颈是服务器"],
     [technique(page, "系统拆分"), "瓶颈是订单库"],
     [technique(page, "读写分离"), "写只能走主库"],
-    [technique(page, "分库分表"), "撑住了"],
+    [technique(page, "分库分表"), "系统运行正常"],
     [next(page), "同一行库存"],
     [technique(page, "消息队列"), "已售罄"],
   ]) {

@@ -25,6 +25,13 @@ pub(crate) fn flow(run: &Run, language: Language, sizes: &Sizes) -> Markup {
     }
 }
 
+/// A page without the picture for wider windows, where the app loads soon anyway.
+pub fn without_desktop_frame(page: &str) -> String {
+    let parts = page.split_once("<div class=\"sight desktop\">");
+    let rest = parts.and_then(|(before, frame)| Some([before, frame.split_once("</div>")?.1].concat()));
+    rest.unwrap_or_else(|| page.to_owned())
+}
+
 /// The time and the narration, as `ui/player/caption.rs` draws them. A run that is only an interleaving has neither.
 /// `data-start` is the first sentence, for embeds, which play from the start.
 pub(crate) fn caption(run: &Run, language: Language) -> Markup {

@@ -16,5 +16,6 @@ mod svg;
 mod tests;
 
 pub use failure::Failure;
+pub use first_frame::without_desktop_frame;
 pub use scenario::without_previews;
 pub use site::{write, write_page, write_with};

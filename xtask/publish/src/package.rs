@@ -1,7 +1,9 @@
 //! The zip archive that a blogger unpacks into any static site. It has everything that the app, the chapters and embeds
 //! load or link to. Link previews are left out: they need the site's absolute URL, and the cards alone exceed the limit.
+//! So are the scenario pages' static frames for desktops.
 
 use crate::{Outcome, compress, read, unreadable, unwritable};
+use faultline_site::{without_desktop_frame, without_previews};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::collections::BTreeMap;
@@ -35,7 +37,8 @@ fn pack(site: &Path, bytes_max: usize) -> Outcome<Vec<u8>> {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for (name, path) in &files {
         let content = match name.ends_with("/index.html") {
-            true => faultline_site::without_previews(&read(path)?).into_bytes(),
+            true if name.contains("/s/") => without_desktop_frame(&without_previews(&read(path)?)).into_bytes(),
+            true => without_previews(&read(path)?).into_bytes(),
             false => fs::read(path).map_err(|error| unreadable(path, &error))?,
         };
         add(&mut zip, name, &content).map_err(failed)?;
@@ -78,7 +81,8 @@ mod tests {
     use rawzip::ZipArchive;
     use std::{env, process};
 
-    const PAGE: &str = "<title>A</title>\n<meta property=\"og:image\" content=\"../../s/a/card.png\" />\n";
+    const PAGE: &str = "<title>A</title>\n<meta property=\"og:image\" content=\"../../s/a/card.png\" />\n\
+        <div class=\"sight desktop\"><svg></svg></div>\n";
     /// Sorted as in the archive.
     const KEPT: [&str; 6] =
         ["fault-line.js", "faultline.html", "index.html", "learn/a/calm.svg", "s/a/index.html", "s/a/zh/run.svg"];
@@ -125,7 +129,8 @@ mod tests {
         let expected = ["LICENSE"].into_iter().chain(KEPT).map(|name| format!("faultline/{name}"));
         assert_eq!(files.keys().cloned().collect::<Vec<_>>(), expected.collect::<Vec<_>>());
         assert!(files["faultline/LICENSE"].contains("Permission is hereby granted"));
-        assert_eq!(files["faultline/s/a/index.html"], "<title>A</title>\n");
+        assert_eq!(files["faultline/s/a/index.html"], "<title>A</title>\n\n");
+        assert!(files["faultline/index.html"].contains("sight desktop"));
         assert_eq!(files["faultline/faultline.html"], PAGE);
     }
 
