@@ -107,12 +107,12 @@ const ANSWERS: &[(&str, &str, &str, &str)] = &[
     ("The clock goes back. Are IDs still unique?", "jump=", "unique", "violated"),
     ("I saved it. Why does the search miss it?", "save-and-look", "saver-finds", "violated"),
     ("Every layer retries. How many calls arrive?", "fail", "few-calls", "violated"),
-    ("I saved it. Why do I see the old text?", "apply=200ms", "read-your-writes", "violated"),
+    ("I saved an edit. Why do I see the old text?", "apply=200ms", "read-your-writes", "violated"),
     ("The network partitions. Consistent or available?", "cut=", "available", "violated"),
     ("Written to one replica. Will a read find it?", "w=1", "fresh", "violated"),
     ("One adds, one removes, offline. Who wins?", "cut=", "add-wins", "holds"),
     ("Two have accepted, nobody knows. Decided?", "crash=p1@after:accept", "one-value", "holds"),
-    ("Slots 1 and 3 are accepted. What about 2?", "drop=s1:accept.2", "same-order", "holds"),
+    ("Slots 1 and 3 are accepted. What about slot 2?", "drop=s1:accept.2", "same-order", "holds"),
     ("The leader is isolated. Do its writes count?", "cut=c1,s1/s2,s3", "committed-stays", "holds"),
 ];
 

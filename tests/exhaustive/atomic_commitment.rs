@@ -358,7 +358,7 @@ fn the_check_command_reports_invalid_arguments() {
     for (arguments, named) in [
         (&["check"][..], "not provided:\n  <SCENARIO>"),
         (&["check", "4pc"], "unknown scenario or protocol “4pc”"),
-        (&["check", "2pc", "--set", "participants=99"], "participants must be a whole number"),
+        (&["check", "2pc", "--set", "participants=99"], "participants must be an integer"),
         (&["check", "2pc", "--set", "nodes=2"], "unknown parameter “nodes” of 2pc"),
         (&["check", "2pc", "--set", "participants"], "“participants” has no value"),
         (&["check", "2pc", "--property", "peace"], "“peace” is not a property of 2pc"),

@@ -157,7 +157,7 @@ pub mod claim {
     .held("No database is in doubt", "没有数据库在等决定")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ANSWERED: Claim =
-        eventually("every-order-is-answered", "Every order eventually returns a result", "每个订单最终都返回结果")
+        eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单未返回结果")
             .broken("An order still has no result", "有订单一直未返回结果")
             .held("Every order has a result", "订单都已返回结果")

@@ -73,7 +73,7 @@ pub mod claim {
     .source("Seata: fence; dtm: barrier.go (calls that come too late)");
     pub const UNDOES_WHAT_WAS_DONE: Claim =
         always("undoes-only-what-was-done", "An empty rollback changes no data", "空回滚不修改业务数据")
-            .so_far("No empty rollback has modified data so far", "目前空回滚没有改数据")
+            .so_far("No empty rollback has modified data", "目前空回滚没有改数据")
             .broken("An empty rollback changed data", "空回滚修改了数据")
             .held("No empty rollback changed data", "空回滚没有改数据")
             .source("Seata: fence; dtm: barrier.go (empty rollback)");
@@ -113,15 +113,12 @@ pub mod claim {
     .broken("A reservation was never released", "有预留资源始终未释放")
     .held("No reservation is pending", "没有遗留的预留资源")
     .source("a reservation ends with its order");
-    pub const CONSERVED: Claim = eventually(
-        "goods-and-money-agree",
-        "Stock value plus payments is conserved",
-        "总额守恒：库存价值与支付金额之和不变",
-    )
-    .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
-    .broken("Stock and payments are inconsistent", "库存与支付不一致")
-    .held("Stock and payments are consistent", "库存与支付一致")
-    .source("no goods and no money appear or vanish");
+    pub const CONSERVED: Claim =
+        eventually("goods-and-money-agree", "Stock and payments eventually match", "库存与支付最终一致")
+            .so_far("Stock and payments differ for now", "库存与支付暂时不一致")
+            .broken("Stock and payments are inconsistent", "库存与支付不一致")
+            .held("Stock and payments are consistent", "库存与支付一致")
+            .source("no goods and no money appear or vanish");
     pub const ANSWERED: Claim =
         eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")
             .so_far("An order has no result yet", "还有订单没有返回结果")
@@ -179,7 +176,7 @@ pub const fn nothing_reserved<P: Probe>() -> Property {
     claim::NOTHING_RESERVED.watched(monitor::<P, NothingReserved>)
 }
 
-/// Stock value plus payments is conserved.
+/// Stock and payments eventually match.
 pub const fn conserved<P: Probe>() -> Property {
     claim::CONSERVED.watched(monitor::<P, Conserved>)
 }

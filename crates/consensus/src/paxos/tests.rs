@@ -110,7 +110,7 @@ fn without_faults_agreement_takes_two_round_trips() {
 fn a_value_is_chosen_before_any_node_learns_it() {
     let run = run("crash=p1@after:accept.11:a2&proposers=1");
     let narration: Vec<String> = (0..run.len()).map(|event| run.scene(event).narration.en.to_string()).collect();
-    let chosen = narration.iter().filter(|narration| narration.contains("X is chosen at this moment")).count();
+    let chosen = narration.iter().filter(|narration| narration.contains("X is now chosen")).count();
     assert_eq!(chosen, 1, "{narration:?}");
     assert_eq!(run.trace.sent("chosen", Subject(11)), None);
     let logs = run.scene(run.len() - 1).panels.into_iter().find_map(|panel| match panel {

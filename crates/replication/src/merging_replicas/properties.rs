@@ -40,7 +40,7 @@ pub mod claim {
 
     pub const ADD_WINS: Claim =
         always("add-wins", "An add wins over a concurrent remove", "添加与删除并发时，添加优先")
-            .so_far("No concurrent remove has overridden an add", "目前没有添加被并发删除覆盖")
+            .so_far("No add was lost to a concurrent remove", "目前没有添加被并发删除覆盖")
             .broken("A concurrent remove overrode an add", "添加被并发删除覆盖")
             .held("No concurrent remove overrode an add", "没有添加被并发删除覆盖")
             .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
