@@ -176,6 +176,16 @@ test("a ring is in sight with its legend and the messages", async () => {
   await visit.close();
 });
 
+test("a fault that has scrolled out of view is named above the lanes", async () => {
+  const visit = await laboratory(browser, site, "1/redis-lock-pause?t=41006ms", { ...phone, viewport: { width: 360, height: 640 } });
+  const recap = visit.page.locator("#flow .recap text", { hasText: "此前：停顿 40 s（客户端 1）" });
+  await recap.waitFor();
+  await visit.page.locator("#flow").press("Home");
+  await recap.waitFor({ state: "detached" });
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("whoever switches drawing on by touch is told what to draw", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes?t=3ms", phone);
   const { page } = visit;
