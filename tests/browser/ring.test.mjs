@@ -93,7 +93,7 @@ test("whoever is removed gives its keys and no others, whoever is added takes it
   await visiting(lost, {}, async (page) => {
     const before = await owners(page);
     await page.getByRole("button", { name: "Remove Provider 3" }).hover();
-    assert.match(await page.locator(".ring > .told").innerText(), /^Removing Provider 3 would move/);
+    assert.match(await page.locator(".ring > .told").innerText(), /^Removing Provider 3 would remap/);
     const foretold = await moved(page);
     await page.getByRole("button", { name: "Remove Provider 3" }).click();
     await address(page, /do=p3@.*:leave/);

@@ -148,7 +148,7 @@ test("the snippet makes an embed in somebody's post, with all that was chosen", 
   await page.frameLocator(".preview iframe").locator(".embedded #flow").waitFor();
   // Whatever is typed while it loads stays.
   await page.locator("#export-height").fill("60");
-  await said(page, "from 320 to 1200").waitFor();
+  await said(page, "between 320 and 1200").waitFor();
   await page.locator("#export-height").fill("600");
   await page.waitForFunction(() => /height="600"/.test(document.querySelector(".preview pre")?.textContent));
   await page.locator("#copy-form:enabled").waitFor();

@@ -140,7 +140,7 @@ test("a comparison stands on one axis, marks the first difference and says what 
     assert.equal(pens[0], pens[1], "the pens stand together");
     const costs = await page.$$eval(".measures tbody tr", (rows) => rows.map((row) => row.children.length));
     assert.deepEqual(costs, Array(9).fill(3), "nine costs of two runs");
-    assert.match(await page.textContent(".compare .first"), /differ|same/);
+    assert.match(await page.textContent(".compare .first"), /diverge|same/);
   });
 });
 

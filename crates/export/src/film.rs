@@ -92,17 +92,20 @@ impl Film {
         let (width, flow_px) = (layout.size().0.round(), layout.size().1);
         let (title_px, sentences_px) = (view.title_px(width), timeline.sentences.len() as f64 * timeline.sentence_px());
         let mut atlas = Atlas { width, next: (0.0, sentences_px), bottom: sentences_px, svg: String::new() };
-        let mut states = Vec::new();
-        for event in &timeline.events {
-            let patch = |(area, svg): (Area, String)| {
-                let area = Area { width: area.width.min(width), ..area };
-                let (x, y) = atlas.add(area, &svg);
-                let pixel = |x: f64, y: f64| (x as usize, y as usize);
-                let (from, to) = (pixel(x, title_px + flow_px + y), pixel(area.x, title_px + area.y));
-                Patch { from, to, size: pixel(area.width, area.height) }
-            };
-            states
-                .push(layout.state(&sheet, view.window.0, &export.run.scene(*event)).into_iter().map(patch).collect());
+        let mut states: Vec<Vec<Patch>> = play.events.iter().map(|_| Vec::new()).collect();
+        let mut areas = Vec::new();
+        for (index, event) in play.events.iter().enumerate() {
+            let state = layout.state(&sheet, view.window.0, &export.run.scene(*event));
+            areas.extend(state.into_iter().map(|(area, svg)| (index, area, svg)));
+        }
+        // Areas of one size share rows. Alternating them with panels as wide as the picture would give each its own.
+        areas.sort_by(|(_, one, _), (_, other, _)| one.width.total_cmp(&other.width));
+        for (index, area, svg) in areas {
+            let area = Area { width: area.width.min(width), ..area };
+            let (x, y) = atlas.add(area, &svg);
+            let pixel = |x: f64, y: f64| (x as usize, y as usize);
+            let (from, to) = (pixel(x, title_px + flow_px + y), pixel(area.x, title_px + area.y));
+            states[index].push(Patch { from, to, size: pixel(area.width, area.height) });
         }
         let height = title_px + flow_px + atlas.bottom;
         let moments = moments(&timeline, layout.lanes().x, width);

@@ -90,6 +90,7 @@ fn every_key_step_has_its_own_cards_and_panel() {
 fn a_range_has_fewer_frames_and_too_long_a_range_is_rejected() {
     let frames = |link| gif_of(link).map(|film| film.frames());
     assert!(frames("1/2pc-all-yes?play=1ms-3ms").unwrap() < frames("1/2pc-all-yes").unwrap());
+    assert!(frames("1/2pc?orders=640&until=10000s").is_ok(), "the cards and panels of many key steps fit");
     assert!(frames("1/2pc?orders=40&until=60s").unwrap() < 1_000, "of a long run the telling part");
     let sentence = frames("1/2pc?orders=800&until=10000s&play=0us-").expect_err("nobody watches that");
     assert!(sentence.en.contains("choose a shorter part"), "{sentence}");
