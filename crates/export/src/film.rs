@@ -92,9 +92,9 @@ impl Film {
         let (width, flow_px) = (layout.size().0.round(), layout.size().1);
         let (title_px, sentences_px) = (view.title_px(width), timeline.sentences.len() as f64 * timeline.sentence_px());
         let mut atlas = Atlas { width, next: (0.0, sentences_px), bottom: sentences_px, svg: String::new() };
-        let mut states: Vec<Vec<Patch>> = play.events.iter().map(|_| Vec::new()).collect();
+        let mut states: Vec<Vec<Patch>> = timeline.events.iter().map(|_| Vec::new()).collect();
         let mut areas = Vec::new();
-        for (index, event) in play.events.iter().enumerate() {
+        for (index, event) in timeline.events.iter().enumerate() {
             let state = layout.state(&sheet, view.window.0, &export.run.scene(*event));
             areas.extend(state.into_iter().map(|(area, svg)| (index, area, svg)));
         }
