@@ -35,7 +35,7 @@ const owners = (page) =>
 /** What is said of the last change: how many keys it moved, of how many, and how few would have been enough. */
 async function moved(page) {
   const told = await page.locator(".ring > .told").innerText();
-  const [, keys, of, ideal] = told.match(/ move(?:d)? (\d+) of (\d+) keys[^;]*; (?:its fair share is |the minimum is )(\d+)/).map(Number);
+  const [, keys, of, ideal] = told.match(/ (?:remap|moved) (\d+) of (\d+) keys[^;]*; (?:its fair share is |the minimum is )(\d+)/).map(Number);
   return { keys, of, ideal };
 }
 
