@@ -407,7 +407,7 @@ struct Spaced<'a>(&'a mut String);
 
 impl Write for Spaced<'_> {
     fn write_str(&mut self, piece: &str) -> std::fmt::Result {
-        let is_han = |letter: char| ('\u{4E00}'..='\u{9FFF}').contains(&letter);
+        let is_han = |letter: char| faultline_text::HAN.contains(&letter);
         if let (Some(last), Some(next)) = (self.0.chars().next_back(), piece.chars().next())
             && ((is_han(last) && next.is_ascii_alphanumeric()) || (last.is_ascii_alphanumeric() && is_han(next)))
         {

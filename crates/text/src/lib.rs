@@ -3,6 +3,10 @@
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
+use std::ops::RangeInclusive;
+
+/// The Han characters of everyday Chinese: Unicode's CJK Unified Ideographs block.
+pub const HAN: RangeInclusive<char> = '\u{4E00}'..='\u{9FFF}';
 
 /// A UI language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,7 +82,7 @@ pub fn spaced(sentence: String) -> Cow<'static, str> {
     if !sentence.contains(SEAM) {
         return sentence.into();
     }
-    let is_han = |letter: char| ('\u{4E00}'..='\u{9FFF}').contains(&letter);
+    let is_han = |letter: char| HAN.contains(&letter);
     let is_punctuation = |letter: char| matches!(letter, '\u{3000}'..='\u{303F}' | '\u{FF00}'..='\u{FFEF}' | '“' | '”');
     let (mut text, mut had_space) = (String::with_capacity(sentence.len()), false);
     for piece in sentence.split(SEAM) {

@@ -3,8 +3,8 @@
 use super::index::Index;
 use super::passages::{Field, Passage};
 use super::query::{Query, Terms};
-use super::tokens::{HAN, tokenize};
-use faultline_text::Language;
+use super::tokens::tokenize;
+use faultline_text::{HAN, Language};
 use std::ops::Range;
 
 /// How many tokens an excerpt has before its first match, and in all. Chinese has twice as many: a token is one character.

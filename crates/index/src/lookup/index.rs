@@ -1,10 +1,11 @@
 //! The inverted index: which passages have a token, and each passage as a sequence of tokens.
 
 use super::passages::{Field, Passage, passages};
-use super::tokens::{HAN, joined, keys, tokenize};
+use super::tokens::{joined, keys, tokenize};
 use super::vocabulary::{STOP_WORDS, SYNONYMS};
 use crate::topics::{Topic, topics};
 use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_text::HAN;
 use std::collections::BTreeMap;
 
 /// A token's number. Chinese characters come first, in Unicode order, so they need no table.

@@ -1,8 +1,9 @@
 //! Turns what a user typed into terms, each with the spellings under which the index has it.
 
 use super::index::{Index, Token};
-use super::tokens::{HAN, joined, stem, tokenize};
+use super::tokens::{joined, stem, tokenize};
 use super::vocabulary::PARTICLES;
+use faultline_text::HAN;
 use std::ops::Range;
 
 /// A longer query is truncated: pasted text can be of any length.

@@ -1,10 +1,8 @@
 //! Splits text into tokens. Queries and indexed text go through the same steps, so case, character width, punctuation and
 //! inflection make no difference.
 
-use std::ops::{Range, RangeInclusive};
-
-/// The CJK Unified Ideographs.
-pub const HAN: RangeInclusive<char> = '\u{4e00}'..='\u{9fff}';
+use faultline_text::HAN;
+use std::ops::Range;
 
 /// Calls `visit` with the byte range and the key of each token: a Chinese character, or a stemmed word. `camelCase` is
 /// two words.

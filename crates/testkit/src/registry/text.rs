@@ -1,9 +1,9 @@
 //! Assertions about text.
 
-use faultline_text::Text;
+use faultline_text::{HAN, Text};
 
 pub fn has_han(text: &str) -> bool {
-    text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character))
+    text.chars().any(|character| HAN.contains(&character))
 }
 
 /// Asserts that the English has no Chinese characters and the Chinese has some.
