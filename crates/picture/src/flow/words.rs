@@ -125,11 +125,9 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
 
 /// The short label of a message's arrow.
 pub(super) fn message_word(run: &Run, name: &MessageName) -> Text {
-    let index = run.trace.messages.iter().position(|message| message.name == *name);
-    match index.and_then(|index| run.story().arrows.get(index)) {
-        Some(arrow) => arrow.label.short.clone(),
-        None => Text::same(name.kind),
-    }
+    let mut arrows = run.trace.messages.iter().zip(&run.story().arrows);
+    let found = arrows.find(|(message, _)| message.name == *name);
+    found.map_or(Text::same(name.kind), |(_, arrow)| arrow.label.short.clone())
 }
 
 /// The protocol's label for a message, record, timer or intervention kind, or else the kind itself.
