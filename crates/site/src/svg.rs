@@ -111,17 +111,15 @@ fn merged(elements: Vec<Element>, target: Target) -> Vec<Element> {
     let mut elements = elements.into_iter().peekable();
     while let Some(mut first) = elements.next() {
         let is_alike = |next: &Element| can_share(&first) && can_share(next) && next.look() == first.look();
-        let mut others: Vec<Element> = std::iter::from_fn(|| elements.next_if(is_alike)).collect();
-        if !others.is_empty() && first.name == "rect" {
-            let paint = std::mem::take(&mut first.paint);
-            others.insert(
-                0,
-                std::mem::replace(&mut first, Element { name: "g".to_owned(), paint, ..Element::default() }),
-            );
+        let others: Vec<Element> = std::iter::from_fn(|| elements.next_if(is_alike)).collect();
+        let unpainted = |name: &str, element| Element { name: name.to_owned(), paint: Vec::new(), ..element };
+        if first.name == "text" {
+            first.children.extend(others.into_iter().map(|text| unpainted("tspan", text)));
+        } else if !others.is_empty() {
+            let paint = first.paint.clone();
+            let children = [first].into_iter().chain(others).map(|rect| unpainted("rect", rect)).collect();
+            first = Element { name: "g".to_owned(), paint, children, ..Element::default() };
         }
-        let name = if first.name == "text" { "tspan" } else { "rect" };
-        let unpainted = |other| Element { name: name.to_owned(), paint: Vec::new(), ..other };
-        first.children.extend(others.into_iter().map(unpainted));
         merged.push(first);
     }
     merged
