@@ -37,7 +37,7 @@ fn three_phase_commit_extends_to_the_participant_timeout() {
     assert_eq!(verdict(&other, "nobody-stays-in-doubt"), Verdict::Holds);
 }
 
-/// With the coordinator down for good, the prepared participants block forever.
+/// With the coordinator down permanently, the prepared participants block forever.
 #[test]
 fn a_cyclic_run_is_reported_and_not_extended() {
     let blocked = scenario("1/2pc-coordinator-dies");
