@@ -36,7 +36,7 @@ pub static BALANCING: Comparison = Comparison {
         Trial {
             title: Text::new("Identical providers", "各提供者性能相同"),
             note: Text::new(
-                "Arrivals and service times are random. Load-aware algorithms keep queues short; hashing cannot.",
+                "Arrivals and service times are random. Load-aware algorithms keep queues short; hashing ignores load.",
                 "请求随机到达，处理耗时也随机。感知负载的算法能减少排队，哈希类算法做不到。",
             ),
             loads: &[Load::of(Text::same(""), STEADY)],
@@ -71,7 +71,7 @@ pub static HASHING: Comparison = Comparison {
     family: Family::Balancing,
     question: Text::new(
         "A provider leaves, another joins. How many keys are remapped?",
-        "一个提供者下线，或新加入一个。多少键会迁移？",
+        "下线或新增一个提供者时，有多少个键需要迁移？",
     ),
     about: Text::new(
         "Four providers and 60 keys. Ideally a removal moves a quarter of the keys, about 15, and a fifth provider \
@@ -105,7 +105,7 @@ pub static HASHING: Comparison = Comparison {
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
         },
         Trial {
-            title: Text::new("The second of four leaves", "四个中的第二个下线"),
+            title: Text::new("The second of four providers leaves", "四个提供者中的第二个下线"),
             note: Text::new(
                 "Modulo moves most keys. So does jump hash, which renumbers every later provider. Envoy's ring \
                  keeps its size, so the remaining providers gain virtual nodes and exchange some keys. nginx's \
@@ -116,7 +116,7 @@ pub static HASHING: Comparison = Comparison {
             columns: &[Column::Cost("keys-moved"), Column::Cost("busiest")],
         },
         Trial {
-            title: Text::new("A fifth joins", "第五个加入"),
+            title: Text::new("A fifth provider joins", "加入第五个提供者"),
             note: Text::new(
                 "All but modulo remap keys only to the new provider; Maglev nearly so, Envoy's ring less so. nginx's ip_hash does so because the new server was already listed as down.",
                 "除取模外，键都只迁给新加入的提供者；Maglev 基本如此，Envoy 的环差一些。nginx 的 ip_hash 能做到，是因为新服务器早已以 down 状态\

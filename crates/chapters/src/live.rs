@@ -233,7 +233,7 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
     let missed = untriggered(&run).find(counts).filter(|_| !breaks);
     let title = &judged.property.title;
     let failure = match &added[..] {
-        _ if missed.is_some() => Some(Text::new("a fault never triggered", "有故障未触发")),
+        _ if missed.is_some() => Some(Text::new("one of the faults was never triggered", "有注入的故障未被触发")),
         _ if !breaks => Some(say!("“{title}” still holds", "“{title:#}”仍然成立")),
         [fault] if is_barred(fault) => {
             Some(Text::new("this task needs another kind of fault", "本题不允许用这种故障，请换一种"))
@@ -242,7 +242,8 @@ pub fn judge(task: Search, barred: &[&str], link: &str, catalogue: Catalogue) ->
         _ => Some(Text::new("the violation must come from a single fault", "本题要求只注入一个故障")),
     };
     let solved = failure.is_none();
-    let headline = failure.map_or(Text::new("Solved", "完成"), |why| say!("Not yet: {why}", "未完成：{why:#}"));
+    let headline =
+        failure.map_or(Text::new("Solved", "挑战成功"), |why| say!("Not yet: {why}", "尚未成功：{why:#}"));
     let (faults, says) = (joined(in_words(&added, &given).into_iter()), run.says(judged, last));
     let says = say!("{faults}. {says}", "{}。{}", faults.zh, says.zh);
     let detail = match told(&run).filter(|_| at == last) {

@@ -106,7 +106,7 @@ pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: En
         ),
         line(
             "round-trips",
-            Text::new("Round trips to the client response", "响应客户端前的往返次数"),
+            Text::new("Round trips before the client response", "响应客户端前的往返次数"),
             Unit::Halves,
             Total { value: responses.longest_chain(), goes_on: false },
         ),
@@ -120,20 +120,20 @@ pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: En
         line("locks-held", Text::new("Total lock hold time", "总持锁时间"), Unit::Micros, held),
         line(
             "decision-time",
-            Text::new("First request to last durable decision", "从首个请求到最后一个决议落盘"),
+            Text::new("Time from first request to last durable decision", "从首个请求到最后一个事务结果落盘的耗时"),
             Unit::Micros,
             ledger.time_to_decision(trace),
         ),
         line(
             "decided-per-second",
-            Text::new("Transactions decided per second", "每秒决议的事务数"),
+            Text::new("Transactions decided per second", "每秒作出决定的事务数"),
             Unit::Tenths,
             Total { value: ledger.decided_per_second(), goes_on: false },
         ),
-        line("blocked", Text::new("Total time blocked in doubt", "等待决议的总阻塞时间"), Unit::Micros, in_doubt),
+        line("blocked", Text::new("Total time blocked in doubt", "等待事务结果的总阻塞时间"), Unit::Micros, in_doubt),
         line(
             "divergence",
-            Text::new("Inconsistency window (decision missing or different)", "不一致窗口（决议未同步或不一致）"),
+            Text::new("Inconsistency window (decision missing or conflicting)", "不一致窗口（事务结果未同步或不一致）"),
             Unit::Micros,
             ledger.divergence(trace),
         ),

@@ -227,7 +227,7 @@ pub enum Judgement {
     Unchanged,
     /// The property is irrecoverably violated, with a one-sentence reason.
     Broken(Text),
-    /// The goal is reached. A later [`Judgement::Pending`] undoes this (a node is in doubt again, for example).
+    /// The goal is reached. A later [`MonitorOutput::Pending`] undoes this (a node is in doubt again, for example).
     Met,
     /// The goal is not reached, with one sentence on what is pending.
     Pending(Text),

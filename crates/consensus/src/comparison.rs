@@ -20,7 +20,7 @@ pub static CONSENSUS: Comparison = Comparison {
          每个数字都是多次运行的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "In Raft, enable both PreVote and CheckQuorum. A partial partition then doesn't cause repeated elections.",
+        "In Raft, enable both PreVote and CheckQuorum, so that a partial partition doesn't cause repeated elections.",
         "使用 Raft 时，应同时开启 PreVote 和 CheckQuorum，避免部分网络分区引起反复选举。",
     ),
     ways: &[
@@ -61,12 +61,12 @@ pub static CONSENSUS: Comparison = Comparison {
             title: Text::new("Leader failure", "Leader 故障"),
             note: Text::new(
                 "In Raft and Multi-Paxos the leader fails after one second, and clients wait for the election. They retry on another server after a 100 ms timeout. In Paxos, Proposer 1 fails in phase 1 and Proposer 2 gets a request at 100 ms. The wait ends when either proposer learns the value, and each round counts as an election.",
-                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；请求 100 ms 超时后换一台重试。Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；任一 Proposer 得知选定值即结束等待，每一轮计为一次选举。",
+                "Raft 和 Multi-Paxos 的 Leader 在第 1 秒发生故障，客户端要等新 Leader 选出；请求超过 100 ms 未响应就换一台服务器重试。Paxos 的第一个 Proposer 在 Prepare 阶段发生故障，第二个在 100 ms 时收到请求；只要有一个 Proposer 得知选定的值，等待就结束，每一轮计为一次选举。",
             ),
             loads: &[
                 load(Text::new("crash", "宕机"), 2),
                 load(Text::new("partition", "网络分区"), 3),
-                load(Text::new("can send, not receive", "能发不能收"), 4),
+                load(Text::new("can send but not receive", "只能发送，不能接收"), 4),
                 load(Text::new("one link down", "一条链路中断"), 5),
             ],
             columns: &[

@@ -7,7 +7,7 @@ pub static LEADERS: Comparison = Comparison {
     id: "leaders",
     family: Family::Consensus,
     question: Text::new(
-        "The leader crashes or is partitioned. How long is the failover, and can there be two leaders?",
+        "The leader crashes or is partitioned. How long does failover take, and can there be two leaders?",
         "Leader 宕机或被网络隔离：多久能完成切换？会不会同时有两个 Leader？",
     ),
     about: Text::new(
@@ -39,7 +39,7 @@ pub static LEADERS: Comparison = Comparison {
             SERVER_FAULTS,
         ),
         strategy(
-            Text::new("Redis lock, replica and Sentinel", "Redis 锁，从库加 Sentinel"),
+            Text::new("Redis lock, replica and Sentinel", "Redis 锁，主从 + Sentinel"),
             "redis-lock",
             &["watchdog=on", "replica=on", "work=1h", "think=0ms"],
             &[&["crash=c1@5s"], &["cut=c1/c2,m,r,s@5s"], &["crash=m@after:ok.1:c1", "do=s@30s:fail-over"]],

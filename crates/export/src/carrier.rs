@@ -57,7 +57,7 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     }
     Err(wrong.unwrap_or_else(|| {
         say!(
-            "This file contains no run. Use a file exported from this page: sites that recompress images strip the link",
+            "This file contains no run. Use the original file exported from this page: sites that recompress images strip the embedded link",
             "此文件不含运行信息：请使用从本页面导出的文件。某些网站重新压缩图片时会删除该信息"
         )
     }))

@@ -14,7 +14,7 @@ pub const PITCH: Text = Text::new(
 );
 pub const CALL_TO_ACTION: Text = Text::new("Break this lock yourself", "亲手试试这把锁");
 pub const FINE_PRINT: Text =
-    Text::new("Open source. No sign-up. Every run is a link.", "开源，无需注册，每次运行都是一个链接。");
+    Text::new("Open source. No sign-up. Share any run as a link.", "开源，无需注册，每次运行都是一个链接。");
 pub const CLICK_HINT: Text = Text::new("Click a node to crash it", "点击节点，让它宕机");
 pub const REPLAY: Text = Text::new("Replay", "重放");
 
@@ -36,17 +36,17 @@ pub const VARIANTS: [Variant; 2] = [
     },
     Variant {
         id: FRONT_SCENARIOS[1],
-        name: Text::new("With fencing", "加 fencing"),
+        name: Text::new("With fencing", "启用 fencing"),
         title: Text::new("A fencing token protects the data", "fencing token 保住了数据"),
     },
 ];
 
 pub const TOPICS: Text = Text::new("Topics", "专题");
 pub const SCENARIOS: Text = Text::new("Scenarios", "场景");
-pub const LEARN: Text = Text::new("Learn a topic", "学一个专题");
+pub const LEARN: Text = Text::new("Learn a topic", "学习专题");
 pub const BROWSE: Text = Text::new("Browse scenarios", "浏览场景");
 pub const CHECK_HISTORY: Text = Text::new("Check a history", "检查操作历史");
-pub const HISTORY_QUESTION: Text = Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否线性一致？");
+pub const HISTORY_QUESTION: Text = Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否满足线性一致性？");
 pub const HISTORY_INVITATION: Text = Text::new(
     "Drop a Jepsen, Knossos or Maelstrom history here. It is checked in your browser and never uploaded.",
     "把 Jepsen、Knossos 或 Maelstrom 的历史文件拖到这里。检查在浏览器里完成，不会上传。",

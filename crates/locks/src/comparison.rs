@@ -43,7 +43,7 @@ pub static LOCKS: Comparison = Comparison {
             note: Text::new(
                 "With polling, every waiter keeps sending requests. A queue wakes one waiter; Pub/Sub wakes all \
                  of them.",
-                "轮询时，每个等待者都在反复发请求；排队每次只唤醒一个，订阅则唤醒全部。",
+                "使用轮询时，每个等待者都会反复发送请求；排队方式每次只唤醒一个等待者，Pub/Sub 则会全部唤醒。",
             ),
             loads: &[
                 Load::of(Text::new("2 clients", "2 个客户端"), &["clients=2", "until=60s"]),

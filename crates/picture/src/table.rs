@@ -47,7 +47,7 @@ impl Sort {
             Sort::Timers => Text::new("timers", "定时器"),
             Sort::Disks => Text::new("disk writes", "落盘"),
             Sort::Faults => Text::new("faults", "故障"),
-            Sort::Others => Text::new("starts and connections", "启动与连接"),
+            Sort::Others => Text::new("startups and connections", "启动与连接"),
         }
     }
 }

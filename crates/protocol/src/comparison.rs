@@ -65,7 +65,7 @@ pub struct Load {
     pub name: Text,
     /// Its parameters and faults, in link syntax.
     pub link: &'static [&'static str],
-    /// An index into each strategy's [`Way::accidents`], to inject as well.
+    /// An index into each strategy's [`ComparedStrategy::accidents`], to inject as well.
     pub accident: Option<usize>,
 }
 

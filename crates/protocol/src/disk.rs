@@ -11,7 +11,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: STALL,
         name: Text::new("The disk stalls", "磁盘 I/O 挂起"),
-        help: Text::new("No fsync completes; the process keeps running.", "fsync 不再返回，进程照常运行。"),
+        help: Text::new("No fsync completes; the process keeps running.", "fsync 一直阻塞，进程照常运行。"),
         applies: has_disk,
         arguments: &[],
     },

@@ -12,7 +12,7 @@ pub struct Entry {
     pub question: Text,
     /// The answer that the run demonstrates.
     pub answer: Text,
-    /// The ID of the property that best answers the question. Its [`Says`](faultline_check::Says) is the run's
+    /// The ID of the property that best answers the question. Its [`VerdictTexts`](faultline_check::VerdictTexts) is the run's
     /// headline. It must be checked in this run, but need not be with other parameter values.
     pub about: &'static str,
     /// Overrides of the protocol's defaults: `("participants", "3")`.

@@ -58,7 +58,7 @@ impl Family {
             Family::Balancing => Text::new("Load balancing", "负载均衡"),
             Family::Sessions => Text::new("Sessions", "分布式会话"),
             Family::Requests => Text::new("Idempotency and ordering", "幂等与顺序"),
-            Family::Messaging => Text::new("Messaging", "消息"),
+            Family::Messaging => Text::new("Messaging", "消息队列"),
             Family::Replication => Text::new("Replication", "副本与一致性"),
             Family::Caching => Text::new("Caching", "缓存"),
             Family::Scaling => Text::new("High concurrency", "高并发"),

@@ -41,7 +41,7 @@ pub const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake")
         .named("Mistake", "植入的错误")
         .help("A deliberate one-line bug in the protocol.", "在协议中故意引入一行 bug。")
-        .source("each violates one property and has its own scenario", "每个错误违反一条性质，各有对应场景")
+        .source("each violates one property and has its own scenario", "每个错误都会违反一条性质，并有对应的场景")
 }
 
 /// A two-way choice that is false for the first option, which is the default.

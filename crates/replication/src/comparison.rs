@@ -35,7 +35,7 @@ pub static CAP: Comparison = Comparison {
         "不能容忍旧值就选 CP：读写都需多数派确认，代价是少数派一侧不可用。不能容忍停服就选 AP：两侧都继续服务并保留并发版本，代价是应用要合并冲突。",
     ),
     ways: &[
-        register(Text::new("Single copy on Server 2", "单副本（服务器 2）"), &["way=one-copy"]),
+        register(Text::new("Single replica on Server 2", "单副本（服务器 2）"), &["way=one-copy"]),
         register(Text::new("Leader on Server 2, follower reads", "Leader 在服务器 2，Follower 可读"), &["way=leader"]),
         register(Text::new("Quorum, no write-back", "多数派，读时不回写"), &["way=majority"]),
         register(Text::new("Quorum with write-back", "多数派，读时回写"), &["way=write-back"]),
@@ -48,8 +48,8 @@ pub static CAP: Comparison = Comparison {
         Trial {
             title: TITLE,
             note: Text::new(
-                "The lease is 200 ms. Leader leases and quorums without write-back only happen to be linearizable here: the next table has counterexamples.",
-                "租约为 200 ms。租约和不回写的多数派在这里满足线性一致只是巧合，下一张表给出了反例。",
+                "The lease lasts 200 ms. Leader leases and quorums without write-back are linearizable here only by chance: the next table shows counterexamples.",
+                "租约为 200 ms。Leader 租约和不回写的多数派读在这里只是碰巧满足线性一致性，下一张表给出了反例。",
             ),
             loads: &[Load::of(
                 Text::NONE,
@@ -82,7 +82,10 @@ pub static CAP: Comparison = Comparison {
 pub static STORES: Comparison = Comparison {
     id: "stores",
     family: Family::Replication,
-    question: Text::new("Five stores, one partition. What does each give up?", "同一次分区，五种存储各放弃了什么？"),
+    question: Text::new(
+        "Five data stores, one partition. What does each sacrifice?",
+        "同一次分区，五种存储各放弃了什么？",
+    ),
     about: Text::new(
         "Three servers, about 2 ms apart. Server 1 is the initial leader or primary, if there is one. Client 1 is \
          on its side of the partition and Client 2 on the other, and both read and write one value. In Raft, \

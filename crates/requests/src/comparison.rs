@@ -18,16 +18,16 @@ pub static IDEMPOTENCY: Comparison = Comparison {
          毫秒。每个数字都是多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
-        "Commit the idempotency record with the charge: it is safe and costs no extra round trip. For long-running work, claim the key and fence the charge. For an external charge, pass a key downstream. A Redis key isn't atomic with the charge, so it needs one of these as a backstop.",
-        "幂等记录和扣款放进同一个事务：既可靠，又没有额外的往返。处理耗时较长时先占位，扣款时校验持有者。由外部系统扣款时，把幂等键传给下游。Redis 中的键和扣款不在同一个事务里，仍要用以上做法之一兜底。",
+        "Commit the idempotency record in the same transaction as the charge: it is safe and costs no extra round trip. For long-running work, claim the key and fence the charge. For an external charge, pass an idempotency key downstream. Setting a Redis key isn't atomic with the charge, so combine it with one of these safeguards.",
+        "把幂等记录和扣款放进同一个事务：既可靠，又没有额外的往返。处理耗时较长时先占位，扣款时校验持有者。由外部系统扣款时，把幂等键传给下游。写 Redis 和扣款不在同一个事务里，所以使用 Redis 时仍要用以上做法之一兜底。",
     ),
     ways: &[
         payment(Text::new("In-memory map", "单机内存 Map"), &["way=memory"], FIRST_COMMIT),
         payment(Text::new("Check, then charge", "先查再扣"), &["way=look-first"], FIRST_COMMIT),
         payment(Text::new("Charge, then insert", "先扣款，后插记录"), &["way=charge-first"], FIRST_COMMIT),
         payment(Text::new("Insert, then charge", "先插记录，后扣款"), &["way=row-first"], FIRST_COMMIT),
-        payment(Text::new("Token deleted first", "先删 Token"), &["way=token-first"], FIRST_COMMIT),
-        payment(Text::new("Token deleted last", "后删 Token"), &["way=token-last"], FIRST_COMMIT),
+        payment(Text::new("Delete token, then charge", "先删 Token"), &["way=token-first"], FIRST_COMMIT),
+        payment(Text::new("Charge, then delete token", "后删 Token"), &["way=token-last"], FIRST_COMMIT),
         payment(
             Text::new("Claim with a lease", "带租约占位"),
             &["way=lease"],
@@ -36,7 +36,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         payment(Text::new("One transaction", "同一个事务"), &["way=transaction"], FIRST_COMMIT),
         payment(Text::new("Fenced claim", "占位并校验持有者"), &["way=fenced"], FIRST_COMMIT),
         payment(
-            Text::new("Provider key", "渠道幂等键"),
+            Text::new("Provider-side key", "渠道幂等键"),
             &["way=provider-key"],
             &[&["crash=s1@before:p:collected.1"], PAUSE],
         ),
@@ -68,10 +68,10 @@ pub static IDEMPOTENCY: Comparison = Comparison {
             columns: PAID,
         },
         Trial {
-            title: Text::new("A crash at the worst moment", "最坏时机宕机"),
+            title: Text::new("A crash at the worst moment", "在最坏的时机宕机"),
             note: Text::new(
-                "The instance crashes between charging and recording the key or, if the two are atomic, after its first commit.",
-                "实例在扣款和记录之间宕机；两者同属一个事务时，在第一次提交之后宕机。",
+                "The instance crashes between charging and recording the key. If those two steps are atomic, it crashes after its first commit.",
+                "实例在扣款之后、写入幂等记录之前宕机；如果两者在同一个事务里，则在第一次提交之后宕机。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(0) }],
             columns: PAID,
@@ -79,8 +79,8 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         Trial {
             title: Text::new("An instance pauses", "实例停顿"),
             note: Text::new(
-                "It pauses for 5 s after its first commit (with Redis, the charge); the lease is 2 s.",
-                "第一次提交（Redis 方案里就是扣款）之后停顿 5 秒；占位租约为 2 秒。",
+                "The instance pauses for 5 s after its first commit (with Redis, after the charge); the lease is 2 s.",
+                "实例在第一次提交（Redis 方案里就是扣款）之后停顿 5 秒；占位租约为 2 秒。",
             ),
             loads: &[Load { name: Text::NONE, link: &[JITTER], accident: Some(1) }],
             columns: PAID,
@@ -110,7 +110,7 @@ pub static ORDERING: Comparison = Comparison {
     ),
     advice: Text::new(
         "Use both a durable log, to tolerate crashes, and a sequence check in the database, to tolerate pauses. Keep producer retries in order too, or an out-of-order step can block its partition. If only the final state matters, version checks let all threads run in parallel.",
-        "两者应同时使用：消息持久化，防止宕机时丢失；数据库校验序号，防止停顿时乱序。生产者重试也要保序，否则提前到达的步骤可能阻塞分区。只关心最终状态时可用版本号，所有线程都能并行。",
+        "建议同时采用两项措施：消息持久化，防止宕机时丢失；数据库校验序号，防止停顿时乱序。生产者重试也要保序，否则提前到达的步骤可能阻塞分区。只关心最终状态时，可以改用版本号校验，所有线程都能并行。",
     ),
     ways: &[
         steps(Text::new("Any instance", "任意实例"), &["way=any"]),
@@ -118,7 +118,7 @@ pub static ORDERING: Comparison = Comparison {
         steps(Text::new("Kafka partitions", "Kafka 分区"), &["way=partitions"]),
         steps(Text::new("RocketMQ queue locks", "RocketMQ 队列锁"), &["way=locked-queue"]),
         steps(Text::new("Lock + sequence check", "分布式锁 + 序号"), &["way=lock", "guard=sequence"]),
-        steps(Text::new("Any instance + versions", "任意实例 + 版本号"), &["way=any", "guard=version"]),
+        steps(Text::new("Any instance + version check", "任意实例 + 版本号"), &["way=any", "guard=version"]),
         steps(Text::new("Kafka + sequence check", "Kafka + 序号"), &["way=partitions", "guard=sequence"]),
     ],
     searched: None,
@@ -137,20 +137,26 @@ pub static ORDERING: Comparison = Comparison {
         },
         Trial {
             title: Text::new("An instance joins", "加入一个实例"),
-            note: Text::new("While four orders are being inserted.", "此时四笔订单的插入正在处理。"),
+            note: Text::new(
+                "It joins while four orders are being inserted.",
+                "新实例加入时，有四笔订单正在执行插入操作。",
+            ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "standby=1", "do=s3@6ms:join", "until=30s"])],
             columns: APPLIED,
         },
         Trial {
             title: Text::new("An instance crashes", "一个实例宕机"),
-            note: Text::new("Mid-step, with no restart.", "处理到一半宕机，不再恢复。"),
+            note: Text::new(
+                "It crashes in the middle of a step and doesn't restart.",
+                "实例在处理过程中宕机，不再恢复。",
+            ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "crash=s1@20ms", "until=90s"])],
             columns: APPLIED,
         },
         Trial {
             title: Text::new("An instance pauses", "一个实例停顿"),
             note: Text::new(
-                "For 130 s, longer than any session timeout or lease.",
+                "It pauses for 130 s, longer than any session timeout or lease.",
                 "停顿 130 秒，超过所有会话超时和租约时长。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "orders=4", "pause=s1@20ms+130s", "until=3min"])],

@@ -19,7 +19,7 @@ struct Monitored {
     property: &'static Property,
     monitor: Box<dyn Monitor>,
     state: State,
-    /// As [`Judged::turns`].
+    /// As [`PropertyVerdict::turns`].
     turns: Vec<EventIndex>,
 }
 

@@ -197,7 +197,7 @@ impl Narrator<'_> {
                     Outcome::Commit => Text::new("commit", "提交"),
                     Outcome::Abort => Text::new("abort", "回滚"),
                 };
-                say!("{event}: the decision to {outcome} is not delivered", "{event:#}：{outcome:#}决定未送达")
+                say!("{event}: the decision to {outcome} is not delivered", "{event:#}：{outcome:#}决定未能送达")
             }
             // Explain only the first loss: heartbeats and retries are lost by the dozen.
             _ if message.name.ordinal > 1 => event,
@@ -244,7 +244,7 @@ impl Narrator<'_> {
             Fault::Pause { node, lasting, .. } => {
                 let (name, duration) = (self.name(*node), span(*lasting));
                 say!(
-                    "{name} is paused for {duration} and can't detect it: timeouts and leases keep running",
+                    "{name} is paused for {duration} and can't detect the pause: timeouts and leases keep running",
                     "{name:#}停顿 {duration}，自身无感知：超时和租约照常计时"
                 )
             }
@@ -333,7 +333,7 @@ impl Narrator<'_> {
                     "{from:#}到{to:#}的延迟恢复正常：后发的消息可能先到"
                 )
             }
-            _ => Text::new("The fault ends, but its effects remain", "故障结束，但影响还在"),
+            _ => Text::new("The fault ends, but its effects remain", "故障已结束，但影响仍在"),
         }
     }
 

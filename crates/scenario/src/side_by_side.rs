@@ -87,7 +87,10 @@ impl Carried {
                 let name = self.scenario.protocol.name();
                 all.push(LeftBehind {
                     fault: *origin,
-                    why: say!("It never triggered in this run of {name}.", "该故障在{name:#}的这次运行中没有触发。"),
+                    why: say!(
+                        "The fault never triggered in this run of {name}.",
+                        "该故障在{name:#}的这次运行中没有触发。"
+                    ),
                 });
             }
         }
@@ -219,7 +222,7 @@ impl Translator<'_> {
         let injected = self.run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first());
         injected.map(|step| Place::At(self.run.trace.steps[*step as usize].at + later)).ok_or_else(|| {
             Text::new(
-                "It never triggered in the original run, so it has no injection time.",
+                "The fault never triggered in the original run, so it has no injection time.",
                 "该故障在原来的运行中没有触发，无法确定注入时刻。",
             )
         })

@@ -96,7 +96,7 @@ impl Talk {
         let whole = Piece::of(text);
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
-            let fix = Text::new("Remove some scenes", "请减少场景");
+            let fix = Text::new("Remove some scenes", "请减少场景数量");
             return Err(whole.bad(say!("longer than {limit} KB", "长度超过 {limit} KB"), fix));
         }
         let mut talk = Talk::default();

@@ -8,7 +8,7 @@ pub static SESSIONS: Comparison = Comparison {
     family: Family::Sessions,
     question: Text::new(
         "Sticky, replicated, in Redis or in the cookie: what does each strategy lose, and what does it cost?",
-        "粘性会话、会话复制、存 Redis、存 Cookie：各会丢失什么，代价是什么？",
+        "粘性会话、会话复制、存入 Redis、存入 Cookie：各会丢失什么，代价是什么？",
     ),
     about: Text::new(
         "Three servers and the same users, who log in and add items to their carts. Each number is the median across seeds and links to its run.",
@@ -21,8 +21,11 @@ pub static SESSIONS: Comparison = Comparison {
          会话很少修改，用 JWT。",
     ),
     ways: &[
-        strategy(Text::new("Sticky by cookie", "Cookie 粘性会话"), &["keeping=memory", "routing=cookie"]),
-        strategy(Text::new("Sticky by IP (ip_hash)", "IP 粘性会话（ip_hash）"), &["keeping=memory", "routing=ip-hash"]),
+        strategy(Text::new("Sticky sessions (cookie)", "Cookie 粘性会话"), &["keeping=memory", "routing=cookie"]),
+        strategy(
+            Text::new("Sticky sessions (ip_hash)", "IP 粘性会话（ip_hash）"),
+            &["keeping=memory", "routing=ip-hash"],
+        ),
         strategy(Text::new("All-to-all replication", "复制到所有服务器"), &["keeping=all-to-all", "routing=cookie"]),
         strategy(Text::new("Primary-backup", "一主一备"), &["keeping=backup", "routing=cookie"]),
         redis_strategy(
@@ -69,7 +72,7 @@ pub static SESSIONS: Comparison = Comparison {
             columns: FAULT_COLUMNS,
         },
         Trial {
-            title: Text::new("Two tabs write concurrently", "两个标签页并发写入"),
+            title: Text::new("Concurrent writes from two tabs", "两个标签页并发写入"),
             note: Text::new(
                 "Both requests read the session and write it back. Saving the whole session causes a lost update.",
                 "两个请求都读取会话再写回：如果写回整个会话，就会丢失更新。",

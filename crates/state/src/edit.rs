@@ -54,7 +54,7 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
             match before.faults.len() - scenario.faults.len() {
                 0 => set,
                 count => say!(
-                    "{set} (faults removed with their nodes: {count})",
+                    "{set} (faults removed because their nodes no longer exist: {count})",
                     "{}（{count} 个故障已随节点一并移除）",
                     set.zh
                 ),

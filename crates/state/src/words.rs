@@ -26,12 +26,12 @@ words! {
 
     PANELS: "Panels", "面板";
     KEYS_HINT: "Arrow keys, Space and Enter work while the message flow has focus.",
-        "焦点在时序图上时，方向键、空格和回车有效。";
+        "时序图获得焦点后，可使用方向键、空格键和回车键操作。";
     MARKS: "Symbols and terms in this run", "本次运行中的符号与术语";
     WITHOUT_FAULTS: "without faults", "无故障";
     ORDER_ONLY: "order only", "只看顺序";
     ORDER_ONLY_HINT: "Order only: each action takes one step. No fault schedule was found that reproduces this interleaving in a timed run.",
-        "只看顺序：每个动作占一步。未找到能在计时运行中复现这一顺序的故障组合。";
+        "只看顺序：每个动作算作一步。在带时间的模拟中，未找到能复现这一顺序的故障组合。";
 
     // Actions.
     CHOICES: "Actions for this run", "本次运行的操作";
@@ -40,7 +40,7 @@ words! {
     WHAT_IF: "What if", "假如";
     ASK: "Ask", "提问";
     SOMETHING_ELSE: "Other faults…", "其他故障…";
-    DRAW_FAULT: "Draw on the diagram…", "在图上拖动注入…";
+    DRAW_FAULT: "Draw a fault on the diagram…", "在图上拖动注入…";
     SEARCH_OTHERWISE: "Other searches…", "其他搜索方式…";
     SIDE_BY_SIDE: "Side by side…", "并排对比…";
     SETTINGS: "Settings", "参数";
@@ -84,7 +84,7 @@ words! {
         "沿生命线拖动可注入宕机或停顿，横跨生命线拖动可注入网络分区。";
     FLOW: "Message flow", "时序图";
     FLOW_HINT: "Arrow keys step through events and nodes; Shift jumps to key events. Space plays, Enter injects a fault, ? opens help.",
-        "方向键逐步移动、选择节点，Shift 跳到关键事件，空格播放，回车注入故障，? 查看帮助。";
+        "按方向键切换事件和节点，加按 Shift 跳到关键事件；按空格键播放，按回车键注入故障，按 ? 查看帮助。";
 
     FULL_SCREEN: "Full screen", "全屏";
 
@@ -93,23 +93,23 @@ words! {
     WHEN: "When", "时机";
     HOW_LONG: "Duration", "持续时间";
     FOR_GOOD: "forever", "不再恢复";
-    SIDES: "One side of the partition; the rest form the other", "分区的一侧；其余节点在另一侧";
+    SIDES: "Nodes on one side of the partition; the rest are on the other side", "选择分区一侧的节点，其余节点在另一侧";
     DID_NOT_APPLY: "never triggered", "未触发";
     NO_FAULTS: "No faults. Click an arrow or a lifeline to inject one.",
-        "还没有故障。点一下箭头或生命线，就能注入故障。";
+        "还没有故障。点击箭头或生命线即可注入故障。";
     REMOVE: "Remove", "删除";
     ADD: "Add", "添加";
     FAULT_TEXT: "Fault", "故障";
     ADD_FAULT: "Add a fault", "添加故障";
     CLOSE: "Close", "关闭";
     NOTHING_CHANGES: "No effect on this run.", "对本次运行没有影响。";
-    NO_VERDICT_CHANGES: "No verdict changes.", "所有结论不变。";
+    NO_VERDICT_CHANGES: "All verdicts stay the same.", "所有结论不变。";
     EARLIER_RUNS: "Earlier runs", "之前的运行";
     REOPEN: "Reopen", "重新打开";
 
     // Verdicts.
     COLON: ": ", "：";
-    GO_TO_VERDICT: "Go to the deciding event", "跳到决定结论的事件";
+    GO_TO_VERDICT: "Go to the event that decides the verdict", "跳到决定结论的事件";
     HOLDS: "holds", "成立";
     HOLDS_UNTESTED: "holds, but a fault never triggered", "成立，但有故障未触发";
     INCONCLUSIVE: "Inconclusive: a fault never triggered", "无法下结论：有故障未触发";

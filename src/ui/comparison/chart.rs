@@ -55,7 +55,7 @@ fn chart(results: TrialResults, column: Column) -> Option<Html> {
             <ul>{ for lines.iter().map(|(row, line)| chart_row(results, *row, line, max)) }</ul>
             if matches!(column, Column::Cost(_)) {
                 <p class="muted small">
-                    { results.text(&Text::new("Thick: interquartile range. Thin: up to p95.", "粗线：四分位距；细线：延伸到 P95")) }
+                    { results.text(&Text::new("Thick bar: interquartile range. Thin line: up to p95.", "粗线：四分位距；细线：延伸到 P95")) }
                 </p>
             }
         </figure>

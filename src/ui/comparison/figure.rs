@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// A column's heading, once one of its values is known.
 pub fn name(column: Column, example: Option<Figure<'_>>) -> Text {
     match (column, example) {
-        (Column::Guarantees, _) => Text::new("Guarantees", "保证"),
+        (Column::Guarantees, _) => Text::new("Guarantees", "提供的保证"),
         // A cell is the median over all runs, even of a measure such as the longest wait.
         (_, Some(Figure::Cost(Spread { name, .. }))) => {
             say!("{name} · median of runs", "{name:#} · 多次运行的中位数")
@@ -39,8 +39,8 @@ pub fn cost(app: &AppContext, spread: &Spread, survey: &Survey) -> String {
 pub fn share(app: &AppContext, tally: &Tally) -> String {
     let (broken, runs) = (tally.broken(), tally.runs());
     app.text(&match broken {
-        0 => say!("held in all {runs}", "{runs} 次均成立"),
-        _ => say!("violated in {broken} of {runs}", "{runs} 次中违反 {broken} 次"),
+        0 => say!("held in all {runs} runs", "{runs} 次运行均成立"),
+        _ => say!("violated in {broken} of {runs} runs", "{runs} 次运行中有 {broken} 次违反"),
     })
 }
 
@@ -67,7 +67,7 @@ pub fn shown(app: &AppContext, row: Row, column: Column) -> Html {
             let broken: Vec<&Tally> = failed(tallies).collect();
             let checked = tallies.iter().filter(|tally| !tally.only_possible).count();
             if broken.is_empty() {
-                return html! { { app.text(&say!("all {checked} hold", "{checked} 项均成立")) } };
+                return html! { { app.text(&say!("all {checked} properties hold", "{checked} 项均成立")) } };
             }
             html! {
                 <ul>{ for broken.into_iter().map(|tally| html! {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub const LEGEND: Text = Text::new(
     "Below each strategy is a sample run. The dashed line is the partition, with the minority above it. Filled: write. Hollow: read. Hatched: failed request. ×: lost acknowledged write.",
-    "每种方案下方是其中一次运行，时间从左到右。虚线是分区，线的上方是少数派。实心是写，空心是读，斜线是失败的请求，× 是确认后又丢失的写入。",
+    "每种方案下方是它的一次示例运行，横轴为时间。虚线表示网络分区，虚线上方是少数派。实心表示写，空心表示读，斜线表示失败的请求，× 表示确认后又丢失的写入。",
 );
 
 /// In pixels: the height of a lane, and of a bar in it.

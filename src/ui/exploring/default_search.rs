@@ -28,7 +28,7 @@ pub fn report(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html {
                     { other_timeouts(app, &inquiry.asked.scenario) }
                 }
                 if !report.others.is_empty() {
-                    <h3>{ app.text(&Text::new("Also found", "还发现")) }</h3>
+                    <h3>{ app.text(&Text::new("Also found", "其他发现")) }</h3>
                     <ul class="others">{ for report.others.iter().map(other) }</ul>
                 }
                 { coverage(app, &report.coverage) }

@@ -92,7 +92,7 @@ fn select<Value: Copy + PartialEq + 'static>(
 pub fn modes(app: &AppContext, form_state: &FormHandle) -> Html {
     let modes = [
         (Mode::Faults, "faults", Text::new("Timed fault injection", "按时间注入故障")),
-        (Mode::Orders, "orders", Text::new("All interleavings (model checking)", "所有交错（模型检查）")),
+        (Mode::Orders, "orders", Text::new("All interleavings (model checking)", "所有交错执行（模型检查）")),
         (Mode::Seeds, "seeds", Text::new("Seed sweep", "多种子采样")),
     ];
     let has_load = LoadTest::is_possible(&app.state.bench.run.scenario);

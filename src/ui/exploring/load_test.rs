@@ -26,7 +26,7 @@ pub fn load(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {
                 <div class="scroll" tabindex="0" role="region" aria-label={translate("Results", "结果")}>
                     <table class="came-to"><tbody>{ for report.figures.iter().map(|figure| line(app, figure)) }</tbody></table>
                 </div>
-                <h3>{ translate("Over virtual time", "随虚拟时间的变化") }</h3>
+                <h3>{ translate("Metrics over virtual time", "指标随虚拟时间的变化") }</h3>
                 { charts(app, report) }
                 <details>
                     <summary>{ translate("Show as tables", "以表格显示") }</summary>
@@ -44,7 +44,11 @@ fn speeds(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {
     let took = span(Span::millis(took.div_ceil(1_000)));
     let figures = [
         ("settled", Text::new("Completed requests", "已完成的请求"), grouped(report.settled.into())),
-        ("per-second", Text::new("Simulated per second", "每秒模拟的请求"), per_second(report.settled.into())),
+        (
+            "per-second",
+            Text::new("Requests simulated per second", "每秒模拟的请求数"),
+            per_second(report.settled.into()),
+        ),
         ("events", Text::new("Events", "事件数"), grouped(report.events.into())),
         ("took", Text::new("Elapsed", "耗时"), took),
         ("lasted", Text::new("Virtual time", "虚拟时间"), span(report.lasted)),

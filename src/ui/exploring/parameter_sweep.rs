@@ -13,7 +13,7 @@ use faultline::text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-pub const TITLE: Text = Text::new("What about our timeouts?", "换成我们的超时配置呢？");
+pub const TITLE: Text = Text::new("Test your own timeouts", "测试你自己的超时配置");
 
 /// The default sweep of the current run.
 pub fn asked(bench: &Bench) -> Asked {

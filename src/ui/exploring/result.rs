@@ -71,7 +71,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
             (&question.properties[..], from)
         }
         Task::SearchOrders(question) => {
-            (&question.properties[..], Text::new("all interleavings (model checking)", "所有交错（模型检查）"))
+            (&question.properties[..], Text::new("all interleavings (model checking)", "所有交错执行（模型检查）"))
         }
         Task::RunSeeds(_, seeds) | Task::FillTable(_, seeds) => {
             let (first, seeds) = (asked.scenario.seed, grouped((*seeds).into()));
@@ -108,7 +108,8 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
 fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
     let bench = &app.state.bench;
     let own = bench.beside.as_ref().map_or(&bench.run, |beside| &beside.run);
-    let warning = Text::new("This result is for a different run than the one shown.", "该结果对应的不是当前运行。");
+    let warning =
+        Text::new("This result is for a different run than the one shown.", "该结果来自另一次运行，而非当前运行。");
     html! {
         if inquiry.asked.mistake.is_none() && inquiry.asked.scenario != own.scenario {
             <p class="small">{ app.text(&warning) }</p>
@@ -211,7 +212,7 @@ fn verdicts(app: &AppContext, inquiry: &Inquiry, account: &order_search::Account
                 <th scope="row">{ app.text(&property.title) }</th>
                 <td>
                     { app.text(&verdict.judged.words(property.kind)) }
-                    if unshown { { app.text(&Text::new("; no playable run reproduces it", "；没有可播放的运行能复现")) } }
+                    if unshown { { app.text(&Text::new("; no playable run reproduces it", "；未找到能复现该结果的可播放运行")) } }
                 </td>
             </tr>
         })
@@ -234,7 +235,7 @@ fn larger_budget(app: &AppContext, inquiry: &Inquiry) -> Html {
     html! {
         <p>
             <button type="button" class="button" id="explore-more" onclick={on_press}>
-                { app.text(&Text::new("Allow one more fault", "再多允许一个故障")) }
+                { app.text(&Text::new("Allow one more fault", "故障数上限加一")) }
             </button>
         </p>
     }

@@ -54,7 +54,7 @@ fn share(app: &AppContext, inquiry: &Inquiry, tally: &Tally) -> Html {
             app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Open(Box::new(opening.clone()))));
         html! {
             <button type="button" class="button" onclick={on_press}>
-                { app.text(&say!("Open the first: seed {seed}", "打开第一个：种子 {seed}")) }
+                { app.text(&say!("Open the first such run: seed {seed}", "打开第一个：种子 {seed}")) }
             </button>
         }
     });
@@ -139,11 +139,11 @@ fn unfinished(spread: &Spread) -> Option<Text> {
     let (open, endless) = (counted(spread.goes_on.into(), "run"), counted(spread.for_ever.into(), "run"));
     match (spread.goes_on, spread.for_ever) {
         (0, 0) => None,
-        (_, 0) => Some(say!("still ongoing in {open}", "{ongoing} 次运行中尚未结束")),
-        (0, _) => Some(say!("never ends in {endless} (not shown)", "{forever} 次运行中永不结束（未画出）")),
+        (_, 0) => Some(say!("still ongoing in {open}", "在 {ongoing} 次运行中仍在持续")),
+        (0, _) => Some(say!("never ends in {endless} (not shown)", "在 {forever} 次运行中永不结束（未画出）")),
         _ => Some(say!(
             "still ongoing in {open}; never ends in {forever} (not shown)",
-            "{ongoing} 次运行中尚未结束；{forever} 次永不结束（未画出）"
+            "在 {ongoing} 次运行中仍在持续；在 {forever} 次运行中永不结束（未画出）"
         )),
     }
 }

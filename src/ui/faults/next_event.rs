@@ -25,11 +25,11 @@ const HEADING_ID: &str = "comes-next";
 /// The number of actions simulated between clock checks.
 const ACTIONS_PER_CLOCK_CHECK: u32 = 200;
 
-const FIRST: Text = Text::new("What happens first?", "哪个事件先发生？");
-const THEN: Text = Text::new("And then?", "然后呢？");
+const FIRST: Text = Text::new("Choose the first event", "选择第一个事件");
+const THEN: Text = Text::new("Choose the next event", "选择下一个事件");
 const UNDO: Text = Text::new("Undo", "撤销");
 const CLOSE: Text = Text::new("Close", "关闭");
-const TOO_LONG: Text = Text::new("This run is too long to schedule manually.", "这次运行太长，无法逐步选择。");
+const TOO_LONG: Text = Text::new("This run is too long to schedule manually.", "本次运行太长，无法手动调度事件。");
 const NOTHING: Text = Text::new("No more events can occur.", "没有可发生的事件了。");
 
 pub fn list(app: &AppContext) -> Html {
@@ -167,7 +167,7 @@ fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
         <>
             { groups }
             if left_out > 0 {
-                <p class="muted small">{ app.text(&say!("{left_out} more are due later", "还有 {left_out} 项更晚到期")) }</p>
+                <p class="muted small">{ app.text(&say!("{left_out} more events are scheduled later", "还有 {left_out} 个事件排在后面")) }</p>
             }
         </>
     }

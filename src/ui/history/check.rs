@@ -157,7 +157,7 @@ impl Attempt {
 async fn bytes_of(file: &File) -> Result<Uint8Array, Text> {
     if file.size() > f64::from(MEGABYTES_MAX << 20) {
         return Err(say!(
-            "The page reads files of up to {MEGABYTES_MAX} MB. {COMMAND_LINE}",
+            "This page accepts files of up to {MEGABYTES_MAX} MB. {COMMAND_LINE}",
             "本页最多读取 {MEGABYTES_MAX} MB 的文件。{COMMAND_LINE:#}"
         ));
     }

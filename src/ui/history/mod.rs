@@ -104,7 +104,7 @@ fn status(app: &AppContext, check: &Check) -> Html {
             <div class="controls" aria-live="off">
                 <progress max={CONFIGURATIONS_MAX.to_string()} value={tried.to_string()} aria-labelledby="tried" />
                 <button class="button" onclick={check.stop.reform(drop)}>{ translate(Text::new("Stop", "停止")) }</button>
-                <span id="tried">{ translate(say!("Searching for a linearization: {tried} tried", "正在搜索线性化顺序：已尝试 {tried} 种")) }</span>
+                <span id="tried">{ translate(say!("Searching for a linearization: {tried} configurations tried", "正在搜索线性化顺序：已尝试 {tried} 种")) }</span>
             </div>
         },
         CheckStatus::Interrupted(sentence) => {

@@ -20,7 +20,7 @@ pub fn options(app: &AppContext, check: &Check) -> Html {
             let mut reading = reading.clone();
             match change(&mut reading, event) {
                 Ok(()) => recheck.emit(Some(reading)),
-                Err(why) => dispatcher.emit(Action::Say(say!("Value not changed: {why}.", "取值未改动：{why:#}。"))),
+                Err(why) => dispatcher.emit(Action::Say(say!("Value not changed: {why}.", "修改未生效：{why:#}。"))),
             }
         })
     };
@@ -74,7 +74,7 @@ pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Htm
     let onclick = check.recheck.reform(move |_| Some(other.clone()));
     Some(html! {
         <p class="controls">
-            { app.text(&say!("It is linearizable if {condition}.", "如果{condition:#}，则满足线性一致性。")) }
+            { app.text(&say!("The history is linearizable if {condition}.", "如果{condition:#}，则满足线性一致性。")) }
             <button class="button" {onclick}>{ app.text(&Text::new("Check with that assumption", "按此重新检查")) }</button>
         </p>
     })

@@ -19,7 +19,7 @@ use yew::prelude::*;
 const KEYS_MAX: usize = 1_000;
 const LEGEND: Text = Text::new(
     "Filled: write. Hollow: read. Hatched: no response. Dot: linearization point. The axis shows order, not time.",
-    "实心是写，空心是读，斜线是没有响应，圆点是线性化点。横轴只表示先后，不表示时长。",
+    "实心表示写，空心表示读，斜线表示没有响应，圆点表示线性化点。横轴只表示先后顺序，不表示时长。",
 );
 
 #[derive(Clone, PartialEq, Properties)]
@@ -75,7 +75,7 @@ pub fn CheckResult(CheckResultProps { app, opened }: &CheckResultProps) -> Html 
             <p class="small muted">{ translate(LEGEND) }</p>
             if !relevant.is_empty() { { lines(app, key, &relevant) } }
             <details>
-                <summary>{ translate(say!("Operations shown: {drawn} of {all}", "图中的操作：{drawn} 次，共 {all} 次")) }</summary>
+                <summary>{ translate(say!("Operations shown: {drawn} of {all}", "已显示 {drawn} 个操作，共 {all} 个")) }</summary>
                 { lines(app, key, &picture.bars.iter().map(|bar| bar.operation).collect::<Vec<_>>()) }
             </details>
             if !app.state.frame.embedded { { export::buttons(app, opened, picture, sentence) } }

@@ -30,7 +30,7 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
         let [before, after] = [text.get(..problem.range.start)?, text.get(problem.range.end..)?];
         let (visit, fixed) = (visit.clone(), format!("{before}{instead}{after}"));
         let name = match instead.as_str() {
-            "" => Text::new("Open without it", "去掉它并打开"),
+            "" => Text::new("Open without it", "去掉无效部分并打开"),
             _ => say!("Open with “{instead}”", "改为“{instead}”并打开"),
         };
         let onclick = Callback::from(move |_: MouseEvent| visit(&fixed));

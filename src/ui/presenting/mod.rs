@@ -104,7 +104,7 @@ fn sentence(app: &AppContext, presented: &Presented) -> Option<String> {
     let state = &app.state;
     let scene = presented.scene.and_then(|index| Some((index + 1, state.talk.scenes.get(index)?)));
     if let Some((number, Err(why))) = scene.map(|(number, scene)| (number, &scene.link)) {
-        let why = say!("Scene {number} cannot be shown: {why}.", "第 {number} 场无法显示：{why:#}。");
+        let why = say!("Scene {number} cannot be shown: {why}.", "第 {number} 个场景无法显示：{why:#}。");
         return Some(app.text(&why));
     }
     if presented.asks {
@@ -121,7 +121,7 @@ fn footer(app: &AppContext, presented: &Presented) -> Html {
     let upcoming = presented.scene.filter(|_| is_over).and_then(|scene| state.talk.scenes.get(scene + 1));
     let upcoming = upcoming.map(|scene| {
         let name = scene.name(address::CATALOGUE);
-        say!("Next: {name}", "下一场：{name:#}")
+        say!("Next: {name}", "下一个场景：{name:#}")
     });
     let button = |id: &'static str, name: Text, sign, press: fn(&Dispatcher)| {
         let dispatcher = app.dispatcher.clone();

@@ -158,10 +158,10 @@ const NO_PAGE: Text = Text::new(
 );
 const NOT_HOSTED: Text = Text::new(
     "This is a custom run, so its image is not hosted. Save it next to your document.",
-    "这是自定义的运行，没有在线图片。请保存图片，和文章放在一起。",
+    "这是自定义的运行，没有在线图片。请保存图片，并与文档放在同一目录下。",
 );
 const BESIDE_POST: Text =
-    Text::new("Save the image too, and host it with your post.", "请一并保存图片，和文章放在一起。");
+    Text::new("Save the image too, and host it with your post.", "请一并保存图片，并与文档放在同一目录下。");
 pub const RENDER_FAILED: Text = Text::new("The browser could not render the image", "浏览器未能绘制图片");
 
 fn export(request: &ExportRequest, language: Language, made: &Uint8Array, size: Option<(u32, u32)>) -> ExportStatus {

@@ -34,7 +34,7 @@ pub struct FormatGroup {
 pub static FORMAT_GROUPS: [FormatGroup; 9] = [
     FormatGroup {
         name: Text::new("Embed", "嵌入"),
-        purpose: Text::new("interactive, for a blog post", "放进文章，读者可交互"),
+        purpose: Text::new("interactive, for a blog post", "可嵌入博客文章，支持交互"),
         formats: &[Format::Embed, Format::Frame],
     },
     FormatGroup {
@@ -137,12 +137,13 @@ impl Format {
                 "无需脚本，播放一次；读者开启“减少动态效果”时保持静止。",
             ),
             Format::Png => Text::new(
-                "Contains its link: drop it on this page to reopen the run.",
+                "The file embeds the run’s link: drop it on this page to reopen the run.",
                 "图片中含有链接：将其拖到本页面即可重新打开该运行。",
             ),
-            Format::Gif => {
-                Text::new("For chats and slides, at the player’s pace.", "用于聊天和幻灯片，节奏与播放器一致。")
-            }
+            Format::Gif => Text::new(
+                "For chats and slides; runs at the same speed as the player.",
+                "用于聊天和幻灯片，节奏与播放器一致。",
+            ),
             Format::Mermaid => Text::new(
                 "A sequence diagram as text, for documents that render Mermaid.",
                 "文本形式的时序图，用于支持 Mermaid 的文档。",

@@ -75,7 +75,7 @@ fn open(dispatcher: &Dispatcher, file: File) {
 }
 
 pub const UNREADABLE: Text = Text::new("The browser could not read the file", "浏览器无法读取该文件");
-const REOPENED: Text = Text::new("Opened the run from this file.", "已打开文件所含的运行。");
+const REOPENED: Text = Text::new("Opened the run from this file.", "已打开该文件中保存的运行。");
 
 /// The start and the end of a file, where a link can be embedded.
 async fn head_and_tail(file: &Blob) -> Option<Uint8Array> {

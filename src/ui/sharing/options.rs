@@ -45,7 +45,7 @@ pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
                 { check("read-only", Text::new("Read-only", "只读"), handle.read_only, |settings| settings.read_only ^= true) }
             }
             if has(Setting::Autoplay) {
-                { check("autoplay", Text::new("Autoplay when visible", "进入视野时播放"), handle.autoplay, |settings| settings.autoplay ^= true) }
+                { check("autoplay", Text::new("Autoplay when visible", "可见时自动播放"), handle.autoplay, |settings| settings.autoplay ^= true) }
             }
             if has(Setting::Repeats) {
                 { check("repeats", Text::new("Loop", "循环播放"), handle.repeats, |settings| settings.repeats ^= true) }
@@ -107,9 +107,9 @@ fn select(
 
 fn language(app: &AppContext, handle: &SettingsHandle) -> Html {
     let as_read = if handle.format.is_linked() {
-        Text::new("the reader’s", "随读者")
+        Text::new("match the reader’s settings", "跟随读者设置")
     } else {
-        Text::new("this page’s", "与本页一致")
+        Text::new("match this page", "与本页一致")
     };
     let options = [("", as_read), ("en", Text::same("English")), ("zh", Text::same("简体中文"))];
     let chosen = match handle.language {
@@ -128,9 +128,9 @@ fn language(app: &AppContext, handle: &SettingsHandle) -> Html {
 
 fn theme(app: &AppContext, handle: &SettingsHandle) -> Html {
     let as_read = if handle.format.is_text() || handle.format.is_linked() {
-        Text::new("the reader’s", "随读者")
+        Text::new("match the reader’s settings", "跟随读者设置")
     } else {
-        Text::new("this page’s", "与本页一致")
+        Text::new("match this page", "与本页一致")
     };
     let options = [("", as_read), ("light", Text::new("light", "浅色")), ("dark", Text::new("dark", "深色"))];
     let chosen = match handle.theme {
@@ -155,7 +155,7 @@ fn view(app: &AppContext, handle: &SettingsHandle) -> Html {
     select(
         app,
         handle,
-        ("export-view", Text::new("Show below", "下方显示")),
+        ("export-view", Text::new("Panel below the diagram", "下方显示")),
         &options,
         chosen,
         |settings, value| {

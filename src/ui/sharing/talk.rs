@@ -78,7 +78,7 @@ pub fn use_talk(app: &AppContext) -> Html {
                     <button class="button" id="start-talk" onclick={start} disabled={has_none}>
                         { translate("Present", "开始讲解") }
                     </button>
-                    <button class="button" id="copy-talk" onclick={copy} disabled={has_none}>{ translate("Copy the talk’s link", "复制讲解链接") }</button>
+                    <button class="button" id="copy-talk" onclick={copy} disabled={has_none}>{ translate("Copy presentation link", "复制讲解链接") }</button>
                     <span class="muted small" role="status">{ copy_status(app, *copied) }</span>
                 </p>
                 if *copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
@@ -91,7 +91,7 @@ pub fn use_talk(app: &AppContext) -> Html {
     html! {
         <li key="talk" class={classes!("talk", is_open.then_some("open"))}>
             <button class="opens" id="open-talk" aria-expanded={is_open.to_string()} onclick={toggle.clone()}>
-                <span>{ translate("Talk", "讲解") }</span>
+                <span>{ translate("Presentation", "讲解") }</span>
                 <span class="muted small">{ translate("several runs in sequence, full screen", "全屏连续讲解多次运行") }</span>
             </button>
             if *is_open { { opened() } } else {

@@ -13,7 +13,7 @@ pub fn loads(shop: Shop) -> Html {
         let (is_current, is_next) = (load == shop.design.load, next == Some(load));
         let name = match load {
             Load::Steady(rate) => grouped(rate.into()),
-            Load::Sale => shop.translate("Sale", "秒杀"),
+            Load::Sale => shop.translate("Flash sale", "秒杀"),
         };
         html! {
             <button class={classes!("button", is_current.then_some("first"), is_next.then_some("suggested"))}
@@ -62,7 +62,7 @@ pub fn techniques(shop: Shop) -> Html {
         }
         false => (
             shop.translate("Scaling techniques", "扩展手段"),
-            shop.translate("add one at a bottleneck", "出现瓶颈再加"),
+            shop.translate("add one when you hit a bottleneck", "出现瓶颈时再启用"),
         ),
         true => (
             if switched_on == 0 {

@@ -7,8 +7,9 @@ use faultline::scenario::shop::{Findings, LOAD_LEGEND, Layout, Load, Part, Satur
 use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {
-    let heads = [("Machines", "机器数"), ("Offered", "需求负载"), ("Admitted", "实际到达"), ("Capacity", "容量")]
-        .map(|(en, zh)| shop.translate(en, zh));
+    let heads =
+        [("Machines", "机器数"), ("Offered load", "需求负载"), ("Admitted load", "实际到达"), ("Capacity", "容量")]
+            .map(|(en, zh)| shop.translate(en, zh));
     let caption = match shop.design.load {
         Load::Steady(_) => shop.translate("Load per tier", "各层负载"),
         Load::Sale => shop.translate("Load per tier, during the one-second flash sale", "秒杀期间（1 秒）的各层负载"),

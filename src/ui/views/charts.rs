@@ -80,7 +80,7 @@ pub fn Charts(ChartsProps { ctx, is_brief }: &ChartsProps) -> Html {
     let at = ctx.at();
     let slider = |chart: &Chart| {
         let title = ctx.text(&chart.title);
-        let name = ctx.text(&Text::new("Position in the run", "运行位置"));
+        let name = ctx.text(&Text::new("Position in the run", "播放位置"));
         html! {
             <>
                 <i class="now" aria-hidden="true"></i>

@@ -118,7 +118,7 @@ impl Event<'_> {
                 Some(_) => {
                     let left = balancer(self.moment.after, self.node)?.awaited().count();
                     say!(
-                        "{sender} responds to request {number}; {here} has {left} still in flight",
+                        "{sender} responds to request {number}; {here} still has {left} in flight",
                         "{sender:#} 处理完请求 {number}；{here:#} 的在途请求剩 {left} 个"
                     )
                 }
@@ -205,7 +205,7 @@ impl Event<'_> {
             _ if awaited.1.is_last_of(after.settings().tries) => {
                 say!("{en}, and that was the last attempt", "{zh}，而这已是最后一次尝试")
             }
-            _ => say!("{en}, and no other provider is left to try", "{zh}，而且没有其他提供者可试"),
+            _ => say!("{en}, and no other provider is left to try", "{zh}，且没有其他提供者可供重试"),
         })
     }
 
@@ -251,7 +251,7 @@ impl Event<'_> {
             }
             Timer::NewWindow => Some(say!(
                 "{here} resets its average response times, so all providers look equally fast",
-                "平均响应时间重新统计：此刻在 {here:#} 看来，各提供者一样快"
+                "平均响应时间重新开始统计：此时在 {here:#} 看来，各提供者的响应速度相同"
             )),
         }
     }
@@ -275,11 +275,11 @@ impl Event<'_> {
                 "{here:#} 与 {name:#} 的连接断开，当时没有在途请求"
             ),
             _ if failed => say!(
-                "{here} loses its connection to {name} with {lost} in flight, and cannot retry every request",
+                "{here} loses its connection to {name} (requests in flight: {lost}) and cannot retry every request",
                 "{here:#} 与 {name:#} 的连接断开，其上有 {lost} 个请求，部分请求无法重试"
             ),
             _ => say!(
-                "{here} loses its connection to {name} with {lost} in flight, and retries elsewhere",
+                "{here} loses its connection to {name} (requests in flight: {lost}) and retries on another provider",
                 "{here:#} 与 {name:#} 的连接断开，其上的 {lost} 个请求改发给其他提供者"
             ),
         })
@@ -303,7 +303,7 @@ impl Event<'_> {
                 "{here:#} 空闲时宕机；负载均衡器尚未发现"
             ),
             lost => say!(
-                "{here} crashes with {lost} in flight; no balancer has detected it yet",
+                "{here} crashes (requests in flight: {lost}); no balancer has detected the failure yet",
                 "{here:#} 宕机，还有 {lost} 个在途请求；负载均衡器尚未发现"
             ),
         })
@@ -316,7 +316,10 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
     let algorithm = settings.algorithm;
     let counts = algorithm.looks() == Looks::AtLoad || algorithm == Algorithm::BoundedLoad;
     if counts && settings.mistake == Mistake::StaleCounts {
-        return say!("it is chosen by the stale counts of the last health check", "依据是上次健康检查时的在途计数");
+        return say!(
+            "it is chosen using stale in-flight counts from the last health check",
+            "依据是上次健康检查时的在途计数"
+        );
     }
     match algorithm {
         Algorithm::Random => say!("it is picked at random", "随机抽中"),
@@ -325,17 +328,20 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         }
         Algorithm::RoundRobin => say!("it is next in the rotation", "按轮询顺序选中"),
         Algorithm::NaiveWeighted => {
-            say!("it is next in the rotation, for {weight} in a row", "按轮询顺序选中，连续分配 {weight} 个请求")
+            say!(
+                "it is next in the rotation, and gets as many consecutive requests as its weight ({weight})",
+                "按轮询顺序选中，连续分配 {weight} 个请求"
+            )
         }
         Algorithm::NginxSmooth | Algorithm::DubboSmooth => {
             say!("it has the highest current weight", "它的当前权重（current weight）最大")
         }
         Algorithm::LeastActive => {
-            say!("it has the fewest in flight ({in_flight})", "它的在途请求最少（{in_flight} 个）")
+            say!("it has the fewest requests in flight ({in_flight})", "它的在途请求最少（{in_flight} 个）")
         }
         Algorithm::LeastConnections => {
             say!(
-                "it has the fewest in flight ({in_flight}) relative to its weight",
+                "it has the fewest requests in flight ({in_flight}) relative to its weight",
                 "按权重折算，它的在途请求最少（{in_flight} 个）"
             )
         }
@@ -348,7 +354,7 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         Algorithm::TwoChoices => {
             say!(
                 "it is the less loaded of two random candidates ({in_flight} in flight)",
-                "随机抽两次，取在途请求较少的（{in_flight} 个）"
+                "随机选出两个候选，它的在途请求较少（{in_flight} 个）"
             )
         }
         Algorithm::DubboRing | Algorithm::NginxRing | Algorithm::Ketama | Algorithm::EnvoyRing => {
@@ -359,16 +365,16 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
         }
         Algorithm::BoundedLoad => {
             say!(
-                "it is the first below its bound after client {key} on the ring",
+                "it is the first provider after client {key} on the ring that is below its load bound",
                 "哈希环上，它是客户端 {key} 之后第一个未达上限的提供者"
             )
         }
         Algorithm::Maglev => {
             say!("it owns the lookup table slot of client {key}", "查找表中，客户端 {key} 对应的槽位属于它")
         }
-        Algorithm::Jump => say!("client {key} hashes to its bucket", "客户端 {key} 的哈希落在它的桶里"),
+        Algorithm::Jump => say!("client {key} hashes to its bucket", "客户端 {key} 被哈希到它对应的桶"),
         Algorithm::Rendezvous => {
-            say!("it has the highest hash for client {key}", "与客户端 {key} 一起计算，它的哈希值最大")
+            say!("it has the highest hash for client {key}", "各提供者分别与客户端 {key} 组合计算哈希，它的哈希值最大")
         }
         Algorithm::Modulo => {
             say!(
@@ -376,6 +382,6 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
                 "客户端 {key} 的哈希取模后，正好是它的序号"
             )
         }
-        Algorithm::IpHash => say!("the network of client {key} hashes to it", "客户端 {key} 所在网段的哈希对应它"),
+        Algorithm::IpHash => say!("the subnet of client {key} hashes to it", "客户端 {key} 所在网段的哈希值映射到它"),
     }
 }

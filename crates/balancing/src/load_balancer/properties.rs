@@ -17,7 +17,7 @@ pub mod claim {
 
     pub const EXACT_CYCLES: Claim = always(
         "exact-cycles",
-        "Every cycle distributes requests exactly by weight",
+        "Every cycle distributes requests in exact proportion to the weights",
         "每一轮里，各提供者分到的请求数正好等于权重",
     )
     .so_far("Every cycle matched the weights so far", "目前每轮都按权重分配")
@@ -26,11 +26,11 @@ pub mod claim {
     .source("nginx, commit 52327e06: smooth weighted round robin");
     pub const KEYS_STAY: Claim = always(
         "keys-stay",
-        "A client is remapped only from a failed provider or to a new one",
+        "A client is remapped only away from a failed provider or onto a newly added one",
         "只有原提供者不可用或有新提供者加入时，客户端才会迁移",
     )
     .so_far("No needless remapping so far", "目前没有多余的迁移")
-    .broken("A client was remapped needlessly", "有客户端被无故迁移")
+    .broken("A client was remapped needlessly", "客户端发生了多余的迁移")
     .held("No client was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: Claim =
@@ -44,20 +44,20 @@ pub mod claim {
         "A balancer picks the provider with the lowest in-flight count",
         "负载均衡器总是选择在途请求最少的提供者（按它自己的统计）",
     )
-    .so_far("Least loaded picked so far", "目前都选在途最少的")
-    .broken("A busier provider was picked", "选了在途更多的提供者")
-    .held("The least loaded was always picked", "始终选在途最少的")
+    .so_far("Least-loaded provider picked so far", "目前均选中在途请求最少的节点")
+    .broken("A busier provider was picked", "选中了在途请求更多的节点")
+    .held("Always picked the least-loaded provider", "始终选中在途请求最少的节点")
     .source("Dubbo, LeastActiveLoadBalance; nginx, least_conn");
     pub const DEAD_GET_NOTHING: Claim =
         always("dead-get-nothing", "No request goes to a provider that is marked down", "不向已摘除的提供者发送请求")
-            .so_far("Down providers skipped so far", "目前没发给已摘除节点")
+            .so_far("Down providers skipped so far", "目前没有请求发往已摘除节点")
             .broken("A down provider got a request", "请求发给了已摘除节点")
-            .held("Down providers were skipped", "没有发给已摘除节点")
+            .held("Down providers were skipped", "没有请求发往已摘除节点")
             .source("HAProxy, Configuration Manual: fall; nginx: fail_timeout");
     pub const COUNTED_ONCE: Claim =
         always("counted-once", "In-flight counts match the outstanding requests", "在途计数等于实际未完成的请求数")
             .so_far("Counts are correct so far", "在途计数目前正确")
-            .broken("An in-flight count was wrong", "在途计数错了")
+            .broken("An in-flight count was wrong", "在途计数有误")
             .held("Counts stayed correct", "在途计数始终正确")
             .source("Dubbo, RpcStatus.endCount: a call that fails also decrements the count");
     pub const ANSWERED: Claim =
@@ -74,7 +74,7 @@ pub mod claim {
     pub const RETRIED: Claim = sometimes("retried", "A request is retried", "有请求被重试")
         .so_far("No request retried yet", "还没有请求重试")
         .broken("No request was retried", "没有请求重试")
-        .held("A request was retried", "有请求重试了")
+        .held("A request was retried", "有请求发生了重试")
         .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
 }
 

@@ -23,7 +23,7 @@ settings! {
         algorithm: Algorithm = choice("algorithm")
             .named("Algorithm", "算法")
             .help("How a balancer picks a provider for a request.", "负载均衡器用哪种算法为请求选择提供者。")
-            .source("nginx: the default of an upstream", "nginx：upstream 的默认算法"),
+            .source("nginx: the default for an upstream block", "nginx：upstream 的默认算法"),
         providers: u16 = number("providers", 1..=PROVIDERS_MAX, 3)
             .named("Providers", "提供者数量")
             .help("The initial number of providers.", "初始的提供者数量。"),
@@ -34,21 +34,21 @@ settings! {
         backups: u16 = number("backups", 0..=PROVIDERS_MAX - 1, 0)
             .named("Backups", "备用节点")
             .help(
-                "The last providers are backups: they get requests only when no other is available.",
-                "最后几个提供者作为备用节点：其他提供者都不可用时，才会收到请求。",
+                "How many providers at the end of the list are backups, which get requests only when no other provider is available.",
+                "列表末尾有几个提供者作为备用节点。只有其他提供者都不可用时，备用节点才会收到请求。",
             )
             .source("nginx: server … backup", "nginx：server … backup"),
         weights: Weights = choice("weights")
             .named("Weights", "权重")
             .help(
                 "Each provider's share of the requests, in order. The pattern repeats for further providers.",
-                "各提供者分到的请求比例，按编号依次对应；提供者更多时从头循环。",
+                "各提供者分到的请求比例，按编号依次对应；提供者比权重多时，循环使用这组权重。",
             )
             .source("nginx: weight=1; Dubbo: weight 100", "nginx：weight=1；Dubbo：weight 100"),
         balancers: u32 = number("balancers", 1..=BALANCERS_MAX, 1)
             .named("Balancers", "负载均衡器数量")
             .help(
-                "Each counts its own requests only, as nginx's worker processes do without a shared zone.",
+                "Each balancer counts only its own requests, as nginx's worker processes do without a shared zone.",
                 "每个负载均衡器只统计自己发出的请求，如同 nginx 未配置 zone 时的各个 worker 进程。",
             ),
         requests: u32 = number("requests", 1..=20_000, 12)
@@ -73,18 +73,18 @@ settings! {
                 "哈希类算法以客户端地址为键。",
             ),
         popularity: Popularity = choice("popularity")
-            .named("Popularity", "热度分布")
+            .named("Key distribution", "热度分布")
             .help(
                 "Requests per client: uniform, Zipf-distributed, or half from one hot client.",
                 "各客户端的请求一样多、服从 Zipf 分布，或其中一个客户端占一半。",
             )
-            .source("Zipf: Breslau and others 1999, exponent 0.8", "Zipf：Breslau 等 1999，指数 0.8"),
+            .source("Zipf: Breslau et al. 1999, exponent 0.8", "Zipf：Breslau 等 1999，指数 0.8"),
         /// Whether all clients are behind one NAT.
         one_network: bool = either("addresses", const { &[
             word("spread", "spread", "分散"),
-            word("one-network", "one network", "同一网段"),
+            word("one-network", "one subnet", "同一网段"),
         ] })
-            .named("Addresses", "客户端地址")
+            .named("Client addresses", "客户端地址")
             .help(
                 "Each client in its own subnet, or all in one /24, as behind a NAT.",
                 "每个客户端在不同网段，或都在同一个 /24 网段（例如同一个 NAT 之后）。",
@@ -99,7 +99,7 @@ settings! {
             .named("Service time", "处理耗时")
             .help(
                 "The time to serve one request: the mean, or the median if log-normal.",
-                "工作线程处理一个请求的耗时：平均值；对数正态分布时为中位数。",
+                "工作线程处理一个请求的平均耗时；采用对数正态分布时，表示中位数。",
             ),
         workers: u32 = number("workers", 1..=2_000, 2)
             .named("Workers", "工作线程")
@@ -127,10 +127,10 @@ settings! {
         tries: u32 = number("tries", 1..=10, 3)
             .named("Max attempts", "尝试次数")
             .help(
-                "Attempts per request, each on a different provider.",
+                "The maximum number of attempts per request, each on a different provider.",
                 "一个请求最多尝试几次，每次换一个提供者，都不成功才算失败。",
             )
-            .source("Dubbo: retries, 2 after the first try", "Dubbo：retries 默认 2，即首次之后再试 2 次"),
+            .source("Dubbo: retries, 2 in addition to the first attempt", "Dubbo：retries 默认 2，即首次之后再试 2 次"),
         check_every: Span = time("check-every", Span::millis(1)..=HOUR, Span::seconds(2))
             .named("Health check interval", "检查间隔")
             .help(
@@ -144,13 +144,13 @@ settings! {
             .source("HAProxy: fall, 3", "HAProxy：fall，3"),
         rise: u32 = number("rise", 1..=100, 2)
             .named("Healthy threshold", "恢复阈值（rise）")
-            .help("Consecutive passed health checks before it is marked up again.", "摘除后，连续几次健康检查通过才恢复。")
+            .help("Consecutive successful health checks before a provider is marked up again.", "摘除后，连续几次健康检查通过才恢复。")
             .source("HAProxy: rise, 2", "HAProxy：rise，2"),
         passive: PassiveChecks = choice("passive-checks")
-            .named("Passive checks", "被动检查")
+            .named("Passive health checks", "被动检查")
             .help(
                 "When failed requests mark a provider down: after one, after five in a row, or never.",
-                "请求失败时何时摘除提供者：失败一次、连续失败五次，或从不摘除。",
+                "请求失败多少次后摘除提供者：一次、连续五次，或从不摘除。",
             )
             .source(
                 "nginx: max_fails, 1; Envoy: consecutive_5xx, 5",
@@ -182,7 +182,7 @@ settings! {
                 "提供者启动后，权重从 1 升到设定值要多久；0 表示不预热。",
             )
             .source(
-                "Dubbo: warmup, 10 min; nginx has it (slow_start) in its commercial edition only",
+                "Dubbo: warmup, 10 min; nginx: slow_start, commercial edition only",
                 "Dubbo：warmup 默认 10 分钟；nginx 的 slow_start 只有商业版才有",
             ),
         virtual_nodes: u32 = number("virtual-nodes", 4..=1_000, 160)
@@ -195,7 +195,7 @@ settings! {
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
             .named("Ring size", "虚拟节点总数")
             .help(
-                "The minimum total number of virtual nodes on Envoy's ring, which bounded loads also use.",
+                "The minimum total number of virtual nodes on Envoy's ring. Also applies to consistent hashing with bounded loads.",
                 "Envoy 的哈希环上至少有多少个虚拟节点，由全部提供者分摊；有界负载用的也是这个环。",
             )
             .source("Envoy: minimum_ring_size, 1,024", "Envoy：minimum_ring_size，1,024"),
@@ -217,10 +217,10 @@ settings! {
                 "HAProxy：hash-balance-factor，建议取 125 到 200",
             ),
         latency: Span = time("latency", Span::micros(1)..=HOUR, Span::millis(1))
-            .named("Latency", "网络延迟")
+            .named("Network latency", "网络延迟")
             .help("One-way network latency.", "消息的单程网络延迟。"),
         mistake: Mistake = choice("mistake")
-            .named("Mistake", "故意的错误")
+            .named("Mistake", "故意引入的错误")
             .help("A deliberate bug in the balancer.", "在负载均衡器中故意引入的 bug。"),
     }
 }
@@ -237,7 +237,7 @@ pub enum Popularity {
     /// one hot key
     ///
     /// Half of all requests are about the first key.
-    #[word("one-hot", "一个热点")]
+    #[word("one-hot", "单个热点")]
     OneHot,
 }
 
@@ -385,7 +385,7 @@ impl Settings {
         if self.backups >= self.providers {
             return Some(Text::new(
                 "All providers would be backups: set backups lower than providers",
-                "所有提供者都成了备用：backups 必须小于 providers",
+                "所有提供者都被设成了备用节点：backups 必须小于 providers",
             ));
         }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);

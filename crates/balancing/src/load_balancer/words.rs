@@ -37,7 +37,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "非幂等请求：POST 一旦发出，nginx 默认不再重试。",
     ),
     Text::new(
-        "Dubbo's reselection once every provider has failed. This model gives up, as nginx does.",
+        "Dubbo's reselection after every provider has failed. Like nginx, this model fails the request instead.",
         "Dubbo 的重新选择：所有提供者都失败后，Dubbo 还会重选一个；这里与 nginx 一样直接放弃。",
     ),
     Text::new(

@@ -31,7 +31,7 @@ pub(super) fn cards(moment: &Moment, world: &World, settings: &Settings) -> Vec<
             database_card(view, database, log, settings)
         } else if let Some((follower, _)) = view.node::<Follower>(node) {
             let pending = follower.and_then(|follower| follower.pending);
-            Card::new(Icon::Server).optional(Text::new("to apply", "待处理"), pending.map(|it| literal(it.row.price)))
+            Card::new(Icon::Server).optional(Text::new("pending", "待处理"), pending.map(|it| literal(it.row.price)))
         } else {
             writer_card(view.node::<Writer>(node).and_then(|(writer, _)| writer))
         }

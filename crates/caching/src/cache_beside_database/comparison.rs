@@ -32,8 +32,8 @@ static STALE: Searched = Searched {
             "",
         ),
         situation("Warm cache: one reader, one writer", "已缓存，一读一写", &[NO_TIMEOUT, EARLY_READ], ""),
-        situation("Two writers, no reader", "并发写，没有读", &[NO_TIMEOUT, "writers=2", "readers=0"], ""),
-        situation("Writer crash, no reader", "写服务宕机，没有读", &[NO_TIMEOUT, "readers=0"], "crash:w1=1"),
+        situation("Two writers, no reader", "并发写，无读请求", &[NO_TIMEOUT, "writers=2", "readers=0"], ""),
+        situation("Writer crash, no reader", "写服务宕机，无读请求", &[NO_TIMEOUT, "readers=0"], "crash:w1=1"),
         situation(
             "Fills from a replica, at most one eviction",
             "回源读从库，最多淘汰一次",
@@ -61,8 +61,8 @@ pub static COMPARISON: Comparison = Comparison {
         "并发读写同一个价格：哪些方案会留下旧值，留多久？",
     ),
     about: Text::new(
-        "The TTL is 60 s. One table shows what is possible. The others are measurements, with 0.5 to 1.5 ms network latency and 5 ms commits. Each cost is the median over the seeds and links to its run.",
-        "过期时间为 60 秒。一张表列出可能的结果，其余为实测：网络延迟 0.5 到 1.5 毫秒，提交耗时 5 毫秒。各项代价取多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
+        "The TTL is 60 s. One table shows whether a stale price is possible. The others show measurements, with 0.5 to 1.5 ms network latency and 5 ms commits. Each measurement is the median across seeds and links to its run.",
+        "过期时间为 60 秒。其中一张表列出是否可能留下旧值，其余各表为实测结果：网络延迟 0.5 到 1.5 毫秒，提交耗时 5 毫秒。各项指标取多次运行（不同随机种子）的中位数，点击可打开对应的那次运行。",
     ),
     advice: Text::new(
         "Update the database, then delete the key, and always set a TTL. Leases or versioned sets stop late \
@@ -101,7 +101,7 @@ pub static COMPARISON: Comparison = Comparison {
         Trial {
             title: Text::new("A slow reader", "读请求很慢"),
             note: Text::new(
-                "It misses just before the write, and its fill is delayed.",
+                "The reader gets a cache miss just before the write, and its fill is delayed.",
                 "读请求恰好在写入前未命中，回填迟到。",
             ),
             loads: &[
@@ -127,7 +127,7 @@ pub static COMPARISON: Comparison = Comparison {
             columns: STALENESS,
         },
         Trial {
-            title: Text::new("Misses read from a replica", "回源读从库"),
+            title: Text::new("Cache misses go to a replica", "回源读从库"),
             note: Text::new(
                 "Replication lag is about 100 ms, and a read arrives 20 ms after the write starts. Nothing is \
                  evicted.",

@@ -47,7 +47,7 @@ pub(super) fn label(message: &Message, moment: &Moment, settings: &Settings) -> 
         Message::Stored { .. } => word("stored", "已写入"),
         Message::Refused { .. } => {
             let long = match settings.way.has_versions() {
-                true => Text::new("rejected: stale version", "拒绝：版本不够新"),
+                true => Text::new("rejected: stale version", "拒绝：版本过旧"),
                 false => Text::new("rejected: lease revoked", "拒绝：租约已作废"),
             };
             MessageLabel::new(long, Text::new("rejected", "拒绝"))

@@ -34,7 +34,7 @@ pub type Call = u64;
 
 /// A price change in the database's log.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
-#[word("commit", "提交记录", "数据库日志中的一次改价。")]
+#[word("commit", "提交记录", "数据库日志中的一条价格变更记录。")]
 pub struct Commit {
     pub row: Row,
     /// Starts at 1.
@@ -76,7 +76,7 @@ pub enum Message {
     #[about]
     Stored { call: Call },
     /// The lease was revoked, or the cached version is at least as new.
-    #[abort("refused" = "rejected", "拒绝写入", "租约已作废，或者缓存里的版本不比它低。")]
+    #[abort("refused" = "rejected", "拒绝写入", "租约已失效，或缓存中的版本不低于要写入的版本。")]
     #[about]
     Refused { call: Call },
     /// Invalidates the product's cache key.
@@ -88,11 +88,11 @@ pub enum Message {
     #[about]
     Deleted { call: Call },
     /// Sets the remote marker, which says that the replica may be stale.
-    #[request("mark", "设标记", "在缓存里设一个标记：从库可能落后。")]
+    #[request("mark", "设标记", "在缓存中设置标记，表示从库可能存在延迟。")]
     #[about]
     Mark { call: Call },
     /// The replica has applied a write and clears the marker.
-    #[request("unmark", "清标记", "从库收到写入后，清除标记。")]
+    #[request("unmark", "清标记", "从库回放完写入后，清除标记。")]
     Unmark,
     /// Updates the price in one transaction.
     #[request("update" = "UPDATE", "更新", "在一个事务里修改价格。")]
@@ -120,7 +120,7 @@ pub enum Message {
     #[about]
     Replicate { key: Key, row: Option<Row> },
     /// Redirects clients to this cache server.
-    #[request("switch", "切换", "客户端从现在起改用这台缓存。")]
+    #[request("switch", "切换", "通知客户端切换到这台缓存服务器。")]
     Switch,
 }
 

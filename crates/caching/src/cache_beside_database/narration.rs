@@ -54,11 +54,11 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
             )
         }
         (Some(Message::Miss { is_marked: true, .. }), Some(_)) if reader.settings.replica().is_some() => {
-            say!("The marker is set, so {here} reads from the primary", "有标记，{here:#}改读主库")
+            say!("The remote marker is set, so {here} reads from the primary", "缓存中存在标记，{here:#}改读主库")
         }
         (Some(Message::Miss { .. }), Some((source, _))) => {
             let source = moment.display_name(source);
-            say!("After the miss, {here} queries {source}", "{here:#}未命中，回源查{source:#}")
+            say!("After the miss, {here} queries {source}", "{here:#}未命中缓存，回源查询{source:#}")
         }
         (Some(Message::Miss { call, .. }), None) if reader.has_joined(*call) => {
             say!("{here} coalesces this read with its in-flight query", "{here:#}把这个请求合并到正在进行的回源")
@@ -69,7 +69,7 @@ fn at_reader(moment: &Moment, here: &Text) -> Option<Text> {
             Some(Row { price, .. }) => {
                 say!("{here} removes {price} from its local cache", "{here:#}清除本地缓存里的 {price}")
             }
-            None => say!("{here} has nothing to invalidate yet", "失效通知到了，{here:#}却还没有本地缓存"),
+            None => say!("{here} has nothing to invalidate yet", "失效通知到达时，{here:#}的本地缓存中还没有数据"),
         },
         _ => return switched(moment, here),
     })
@@ -90,7 +90,7 @@ fn response(moment: &Moment, reader: &Reader, served: u32, reads: usize, here: &
                 say!("{here} returns {served} and caches it locally", "{here:#}返回 {served}，并存入本地缓存")
             }
             _ => say!(
-                "Its placeholder was invalidated, so {here} returns {served} without caching it",
+                "The placeholder was invalidated, so {here} returns {served} without caching it",
                 "占位符已被清除，{here:#}返回 {served}，不存入本地缓存"
             ),
         },
@@ -125,16 +125,16 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
     let has_expired = before.memory.kept(key.name()).is_some() && before.memory.peek(key.name(), now).is_none();
     Some(match (moment.delivered()?, first_sent(moment).map(|(_, reply)| reply)) {
         (_, Some(&Message::Hit { row: Row { price, .. }, .. })) => {
-            noting_staleness(moment, say!("The read hits: {here} has {price}", "命中：{here:#}里是 {price}"), price)
+            noting_staleness(moment, say!("Cache hit: {here} has {price}", "命中：{here:#}里是 {price}"), price)
         }
         (_, Some(Message::Miss { token: Some(_), .. })) => {
-            say!("The read misses, and {here} grants a lease", "未命中，{here:#}发放租约")
+            say!("Cache miss: {here} grants a lease", "未命中，{here:#}发放租约")
         }
         (_, Some(Message::Miss { .. })) if has_expired => {
-            Text::new("The read misses: the entry has expired", "未命中：缓存已过期")
+            Text::new("Cache miss: the entry has expired", "未命中：缓存已过期")
         }
         (_, Some(Message::Miss { .. })) => {
-            say!("The read misses: the key is not in {here}", "未命中：{here:#}里没有价格")
+            say!("Cache miss: the key is not in {here}", "未命中：{here:#}里没有价格")
         }
         (_, Some(Message::Wait { .. })) => {
             Text::new("The lease is already held, so this read must wait", "租约已被占用，这个请求需要等待")
@@ -155,10 +155,10 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
         }
         (Message::Delete { .. } | Message::Replicate { row: None, .. }, _) => deleted(before, cache, now, here),
         (Message::Mark { .. }, _) => {
-            Text::new("The marker is set: misses read from the primary", "标记已设置：未命中时改读主库")
+            Text::new("The remote marker is set: cache misses now go to the primary", "标记已设置：未命中时改读主库")
         }
         (Message::Unmark, _) => {
-            Text::new("The marker is cleared: misses read from the replica", "标记已清除：未命中时读从库")
+            Text::new("The remote marker is cleared: cache misses now go to the replica", "标记已清除：未命中时读从库")
         }
         _ => return None,
     })
@@ -167,7 +167,7 @@ fn at_cache(moment: &Moment, here: &Text) -> Option<Text> {
 fn deleted(before: &Cache, after: &Cache, now: LocalTime, here: &Text) -> Text {
     if let Some(Row { price, .. }) = after.row(Key::List, now) {
         return say!(
-            "{here} deletes the product's key, but the list still has {price}",
+            "{here} deletes the product's key, but the cached product list still has {price}",
             "{here:#}删除商品的键，列表里仍是 {price}"
         );
     }
@@ -176,7 +176,7 @@ fn deleted(before: &Cache, after: &Cache, now: LocalTime, here: &Text) -> Text {
         None if after.is_leased(Key::Product, now) => {
             Text::new("The delete does not revoke the lease", "删除之后，租约仍然有效")
         }
-        None if before.is_leased(Key::Product, now) => Text::new("The delete revokes the lease", "删除让租约作废"),
+        None if before.is_leased(Key::Product, now) => Text::new("The delete revokes the lease", "删除操作使租约失效"),
         None => say!("{here} has nothing to delete", "{here:#}里没有这个键，无需删除"),
     }
 }
@@ -194,7 +194,7 @@ fn at_database(moment: &Moment, here: &Text) -> Option<Text> {
         Some(Message::Update { price: new, .. }) if moment.writes("commit") => {
             say!(
                 "{here} starts committing {new}; reads still see {price}",
-                "{here:#}开始提交 {new}，此时仍读到 {price}"
+                "{here:#}开始提交 {new}，此时查询读到的仍是 {price}"
             )
         }
         Some(Message::Update { .. }) => {
@@ -223,22 +223,28 @@ fn at_writer(moment: &Moment, here: &Text) -> Option<Text> {
             say!("{here}'s cache request times out, and it does not retry", "{here:#}操作缓存超时，不再重试")
         }
         (Some(Message::RolledBack), ..) => {
-            say!("{here} learns that the update to {price} rolled back", "{here:#}得知改为 {price} 的事务已回滚")
+            say!("{here} learns that the update to {price} rolled back", "{here:#}得知把价格改为 {price} 的事务已回滚")
         }
         _ if !has_advanced => return switched(moment, here),
         (_, Some(Timer::SecondDelete), _) => say!("{here} sends the second delete", "{here:#}发出第二次删除"),
         (.., Some(Step::Sleep)) => {
-            say!("{here} acknowledges the write and schedules the second delete", "{here:#}返回成功，延迟后再删一次")
+            say!(
+                "{here} acknowledges the write and schedules the second delete",
+                "{here:#}返回成功，并将在延迟结束后再删一次缓存"
+            )
         }
         (.., Some(Step::Delete | Step::Set)) if acknowledges => {
-            say!("{here} acknowledges the write before touching the cache", "{here:#}先返回成功，然后才处理缓存")
+            say!(
+                "{here} acknowledges the write before updating or invalidating the cache",
+                "{here:#}先返回成功，然后才操作缓存"
+            )
         }
         (.., Some(Step::Commit)) => {
             say!("{here} asks the database to update the price to {price}", "{here:#}请求数据库把价格改为 {price}")
         }
         (.., Some(Step::Delete)) => say!("{here} sends a delete to the cache", "{here:#}请求删除缓存"),
         (.., Some(Step::Set)) => say!("{here} sends {price} to the cache", "{here:#}把 {price} 写入缓存"),
-        (.., Some(Step::Mark)) => say!("{here} first sets a marker in the cache", "{here:#}先在缓存里设置标记"),
+        (.., Some(Step::Mark)) => say!("{here} first sets a remote marker in the cache", "{here:#}先在缓存里设置标记"),
         _ if acknowledges => say!("{here} acknowledges the write", "{here:#}返回成功"),
         (Some(_), ..) => say!("{here} is done", "{here:#}处理完毕"),
         _ => return None,

@@ -44,7 +44,7 @@ fn letter(view: &View, key: Key, row: Row) -> Letter {
     let (held, current) = (row.price, price(view));
     let (state, outcome) = match held == current {
         true => (say!("price {held}", "价格 {held}"), Outcome::Commit),
-        false => (say!("price {held}, not {current}", "价格 {held}，应为 {current}"), Outcome::Abort),
+        false => (say!("price {held}, should be {current}", "价格 {held}，应为 {current}"), Outcome::Abort),
     };
     Letter { name: key.name().into(), state, mood: Mood::Decided(outcome) }
 }

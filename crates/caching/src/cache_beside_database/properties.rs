@@ -17,11 +17,11 @@ pub mod claim {
             .source("Nishtala 2013, §3.2.1: a stale set leaves a value that is not the latest");
     pub const BOUNDED: Claim = always(
         "age-bounded",
-        "Bounded staleness: at most the TTL plus load time and lag",
+        "Bounded staleness: at most the TTL plus load time and replica lag",
         "旧值的保留时间不超过过期时间、回源耗时与主从延迟之和",
     )
-    .so_far("No stale price past the TTL so far", "目前旧值没有超期")
-    .broken("A stale price outlived the TTL", "旧值超过了过期时间")
+    .so_far("No stale price past the TTL so far", "目前没有读到超期的旧值")
+    .broken("A stale price outlived the TTL", "超过过期时间后仍读到旧值")
     .held("No stale price outlived the TTL", "没有读到超期的旧值")
     .source("an entry expires one TTL after its fill");
     pub const OWN_WRITE: Claim = always("reads-own-write", "Read your writes", "读己之写：保存后能读到自己的修改")

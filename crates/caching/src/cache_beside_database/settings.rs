@@ -24,43 +24,43 @@ settings! {
             .help("Whether the cache starts with the price 100.", "开始时缓存里是否已有价格 100。"),
         ttl: Span = time("ttl", Span::seconds(1)..=Span::days(10), Span::seconds(60))
             .named("TTL", "过期时间")
-            .help("Rounded up to whole seconds.", "向上取整到秒。"),
+            .help("Rounded up to whole seconds.", "缓存的过期时间，向上取整到秒。"),
         readers: u8 = number("readers", 0..=3, 1)
             .named("Readers", "读服务数量")
-            .help("Readers are evenly staggered.", "各读服务轮流读取。"),
+            .help("The readers' start times are evenly staggered.", "各读服务轮流读取。"),
         reads: u8 = number("reads", 0..=20, 1)
             .named("Reads", "读取次数")
             .help("Reads per reader.", "每个读服务读几次。"),
         read_at: Span = time("read-at", Span::ZERO..=HOUR, Span::ZERO)
-            .named("First read", "首次读取时刻")
+            .named("First read time", "首次读取时刻")
             .help("When the first read starts.", "第一个读请求何时开始。"),
         every: Span = time("every", Span::millis(1)..=HOUR, Span::millis(20))
             .named("Read interval", "读取间隔")
             .help("The time between one reader's reads.", "同一个读服务两次读取的间隔。"),
         writers: u8 = number("writers", 1..=2, 1)
             .named("Writers", "写服务数量")
-            .help("The first sets the price to 80, the second to 90.", "第一个把价格改为 80，第二个改为 90。"),
+            .help("The first writer sets the price to 80, the second to 90.", "第一个写服务把价格改为 80，第二个改为 90。"),
         write_at: Span = time("write-at", Span::ZERO..=HOUR, Span::ZERO)
-            .named("Write start", "写入时刻")
+            .named("Write start time", "写入时刻")
             .help("When the writes start.", "写请求何时开始。"),
         reloads: bool = off("reload")
             .named("Reload after saving", "保存后立即刷新")
             .help(
-                "The user reads through the first reader as soon as the write is acknowledged.",
+                "As soon as the write is acknowledged, the user reloads the price through the first reader.",
                 "写入成功后，用户立即通过第一个读服务读一次。",
             ),
         second_delete: Span = time("second-delete", Span::millis(1)..=HOUR, Span::millis(500))
             .named("Second delete delay", "第二次删除的延迟")
-            .help("For delayed double delete, measured from the commit.", "延迟双删：提交之后等多久再删一次。")
-            .source("common advice ranges from 500 ms to 5 s", "常见的说法从 500 毫秒到 5 秒不等"),
+            .help("How long delayed double delete waits after the commit before it deletes the key again.", "延迟双删：提交之后等多久再删一次。")
+            .source("common advice ranges from 500 ms to 5 s", "常见的建议值从 500 毫秒到 5 秒不等"),
         timeout: Span = time("timeout", Span::ZERO..=Span::seconds(60), Span::millis(200))
             .named("Cache timeout", "缓存操作超时")
             .help(
-                "A cache write that times out is retried with the timeout doubled. 0 waits forever.",
+                "A cache write that times out is retried with the timeout doubled. 0 means no timeout.",
                 "写缓存超时后重试，超时时间每次翻倍。0 表示无限等待。",
             ),
         fill_from: FillFrom = choice("fill-from")
-            .named("Misses read from", "回源目标")
+            .named("Read source on a miss", "回源目标")
             .help(
                 "A replica lags behind the primary. Concurrent writes share one marker, and the first to replicate \
                  clears it.",
@@ -76,7 +76,7 @@ settings! {
         sharing: Sharing = choice("shared-loads")
             .named("Request coalescing", "合并回源")
             .help(
-                "A miss waits for a query that is already in flight in its process.",
+                "On a cache miss, a read shares the result of any query already in flight in the same process.",
                 "未命中时，复用本进程正在进行的回源。",
             )
             .source("Go's singleflight and its Forget method", "Go 的 singleflight 及其 Forget"),
@@ -177,7 +177,7 @@ pub enum Mistake {
     #[mistake("before-commit", "事务提交前就改缓存", claim::COMMITTED)]
     BeforeCommit,
     /// the write is acknowledged before the cache is changed
-    #[mistake("answers-early", "先返回成功，再处理缓存", claim::OWN_WRITE)]
+    #[mistake("answers-early", "先返回成功，再操作缓存", claim::OWN_WRITE)]
     AnswersEarly,
     /// a failed delete is not retried
     #[mistake("failure-ignored", "删除失败不重试", claim::AGREES)]

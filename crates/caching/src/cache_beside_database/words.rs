@@ -40,12 +40,12 @@ pub const NOT_MODELLED: &[Text] = &[
         "Unlimited retries: a writer makes three attempts and the CDC consumer ten. Reads are not retried.",
         "无限重试：写服务最多尝试三次，Canal 十次；读请求不重试。",
     ),
-    Text::new("Serving a stale value while another reader refreshes it.", "其他请求回源期间先返回旧值。"),
+    Text::new("Serving a stale value while another reader refreshes it.", "在其他请求回源期间，先返回旧值。"),
     Text::new(
-        "Interactive transactions: each is one message, sent after any cache operation made inside it.",
-        "交互式事务：一个事务就是一条消息，事务内的缓存操作排在它之前。",
+        "Interactive transactions: here a transaction is a single message, sent after any cache operations inside it.",
+        "交互式事务：这里一个事务就是一条消息，事务内的缓存操作都在这条消息发出之前执行。",
     ),
-    Text::new("Serializing a key's reads and writes with a lock or a queue.", "用锁或队列把同一个键的读写串行化。"),
+    Text::new("Serialising a key's reads and writes with a lock or a queue.", "用锁或队列把同一个键的读写串行化。"),
     Text::new(
         "Failure detection: you trigger cache failover yourself. Local caches have no TTL.",
         "故障检测：缓存切换由你手动触发。本地缓存没有过期时间。",

@@ -64,7 +64,7 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     let mut card = Card::new(Icon::Server);
     if settings.filter_for > 0 {
         let blocked = instance.map(|instance| share(instance.filtered, instance.reads));
-        card = card.optional(Text::new("filtered", "布隆拦截"), blocked);
+        card = card.optional(Text::new("filtered", "已过滤"), blocked);
     }
     let card = card
         .optional(Text::new("DB queries", "回源次数"), instance.map(|instance| literal(instance.loads)))

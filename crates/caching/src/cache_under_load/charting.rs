@@ -49,8 +49,8 @@ impl Charts {
         let capacity = level(CAPACITY, self.settings.database_capacity().per_second(), &loads);
         let title = Text::new("Database queries per second", "数据库 QPS");
         let note = Text::new(
-            "Each point is an interval average, so short bursts peak higher than shown.",
-            "每个点是一段时间的平均值，更短的尖峰实际比图上更高。",
+            "Each point is an average over an interval, so short bursts can peak higher than shown.",
+            "每个点是一段时间内的平均值，短时尖峰的实际值会比图中更高。",
         );
         chart("loads", title, note, Unit::Count, vec![loads, capacity])
     }
@@ -64,8 +64,8 @@ impl Charts {
         let formula = self.formula.as_ref().filter(|formula| formula.quantity == Quantity::Hits);
         let formula = formula.map(|formula| level(Text::new("predicted", "理论值"), (formula.tenths + 5) / 10, &hits));
         let note = Text::new(
-            "Counts each read's first lookup, if the cache responds.",
-            "只统计每个请求的第一次缓存查询；缓存没有响应的不算。",
+            "Counts only the first cache lookup of each read, and only if the cache responds.",
+            "只统计每个请求的第一次缓存查询，不含缓存未响应的查询。",
         );
         chart(
             "hits",

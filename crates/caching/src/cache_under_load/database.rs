@@ -11,9 +11,9 @@ use std::collections::BTreeSet;
 pub const FAIL: &str = "fail";
 pub const INSERT: &str = "insert";
 
-/// The row of the ID that did not exist.
+/// The row inserted for a previously missing ID.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
-#[word("new-row" = "new row", "新记录", "原本不存在的那个 ID 的记录。")]
+#[word("new-row" = "new row", "新记录", "为原本不存在的 ID 新增的记录。")]
 pub struct NewRow;
 
 #[derive(Clone, Serialize)]

@@ -53,7 +53,7 @@ pub enum Message {
     #[request("get" = "GET", "查缓存", "实例到缓存里查这个键。")]
     Get { read: Read, again: bool },
     /// The cache returns the value and its remaining TTL.
-    #[word("hit", "命中", "缓存返回值和剩余的过期时间。")]
+    #[word("hit", "命中", "缓存返回该键的值和剩余过期时间。")]
     Hit { read: Read, again: bool, item: Item, left: Span },
     /// The key is not cached.
     #[word("miss", "未命中", "缓存里没有这个键。")]
@@ -74,7 +74,7 @@ pub enum Message {
     #[word("busy", "锁被占用", "互斥锁已被其他实例持有。")]
     Busy(Read),
     /// Releases the mutex if the sender still holds it.
-    #[request("unlock", "解锁", "如果锁还是自己的，就释放它。")]
+    #[request("unlock", "解锁", "如果发送方仍持有互斥锁，则释放该锁。")]
     Unlock(Read),
     /// An instance queries the database for the key.
     #[request("load" = "SELECT", "回源", "实例到数据库查这个键。")]
@@ -82,13 +82,13 @@ pub enum Message {
     #[named_by(found)]
     Loaded { read: Read, found: Found },
     /// A row was inserted: delete its cached null and add it to the Bloom filter.
-    #[request("inserted", "新增通知", "新增了一行：删除它的空值，把它加入过滤器。")]
+    #[request("inserted", "新增通知", "新增了一条记录：删除缓存的空值，并把它的键加入布隆过滤器。")]
     Inserted(Key),
     /// Acknowledges the insert notification.
-    #[word("noted" = "ack", "已处理", "新增通知已经在这里生效。")]
+    #[word("noted" = "ack", "已处理", "确认新增通知已处理。")]
     Noted(Key),
-    /// Clients learn that the row exists.
-    #[word("announce", "发布", "告诉客户端这一行已经存在。")]
+    /// Notifies clients that the row exists.
+    #[word("announce", "发布", "通知客户端该记录已存在。")]
     Announce(Key),
 }
 
@@ -105,7 +105,7 @@ pub enum Reply {
     #[word("filtered", "被过滤", "布隆过滤器判定记录不存在。")]
     Filtered,
     /// The rate limiter rejected the read. The client does not retry.
-    #[word("refused" = "rejected", "被限流", "回源已达上限，客户端不会重试。")]
+    #[word("refused" = "rejected", "被限流", "回源请求被限流，客户端不会重试。")]
     Refused,
     /// The database query failed.
     #[word("error", "出错", "回源失败。")]
@@ -141,7 +141,7 @@ pub enum Timer {
     /// The client stops waiting for this response.
     #[word("timeout", "超时", "客户端不再等待这次请求的响应。")]
     Timeout(Read),
-    /// An instance wakes up after finding the mutex taken.
+    /// An instance wakes up to retry after failing to acquire the mutex.
     #[word("sleep", "休眠", "没拿到锁的实例休眠结束。")]
     Sleep(Read),
     /// The database or a cache server finishes a request.

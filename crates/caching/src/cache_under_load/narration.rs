@@ -46,7 +46,7 @@ fn at_client(moment: &Moment, client: &Client) -> Option<Text> {
         (Some(Timer::Arrival(_)), _) => {
             let (to, Message::Read(read)) = first_sent(moment)? else { return None };
             let key = key_name(read.key, &client.settings);
-            Some(say!("A client requests {key} from {to}", "客户端向{to:#}读取{key:#}"))
+            Some(say!("A client requests {key} from {to}", "客户端向{to:#}发起请求，读取{key:#}"))
         }
         (Some(Timer::Timeout(_)), _) => Some(match retries {
             true => Text::new("A read times out, and the client retries", "请求超时，客户端重试"),
@@ -77,7 +77,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
     if let Some(Timer::Sleep(_)) = moment.fired() {
         return Some(match sends("get") {
             true => say!("{here} wakes up and checks the cache again", "{here:#}休眠结束，再查一次缓存"),
-            false => say!("{here} wakes up and retries the lock", "{here:#}休眠结束，再次尝试加锁"),
+            false => say!("{here} wakes up and tries to acquire the lock again", "{here:#}休眠结束，再次尝试加锁"),
         });
     }
     if let (StepKind::Disconnected(peer), Some((to, Message::Get { .. } | Message::Load(_)))) =
@@ -87,15 +87,17 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         return Some(say!("{here} cannot reach {peer} and falls back to {to}", "{here:#}连不上{peer:#}，改查{to:#}"));
     }
     Some(match *moment.delivered()? {
-        _ if sends("refused") => say!("{here} is at its rate limit and rejects the read", "{here:#}触发限流，拒绝请求"),
+        _ if sends("refused") => {
+            say!("{here} has reached its rate limit and rejects the read", "{here:#}触发限流，拒绝请求")
+        }
         Message::Read(read) => match (first_sent(moment)?, key_of(read)) {
             ((to, Message::Get { .. }), key) if instance.filter.is_some() => {
                 say!(
-                    "The Bloom filter passes {key}, so {here} checks {to}",
-                    "布隆过滤器判定{key:#}可能存在，{here:#}查{to:#}"
+                    "The Bloom filter reports that {key} may exist, so {here} checks {to}",
+                    "布隆过滤器判定{key:#}可能存在，{here:#}继续查询{to:#}"
                 )
             }
-            ((to, Message::Get { .. }), key) => say!("{here} looks up {key} in {to}", "{here:#}到{to:#}查{key:#}"),
+            ((to, Message::Get { .. }), key) => say!("{here} looks up {key} in {to}", "{here:#}在{to:#}中查询{key:#}"),
             (_, key) if sends("filtered") => {
                 say!("{here}'s Bloom filter rules out {key}", "{here:#}的布隆过滤器判定{key:#}不存在")
             }
@@ -105,7 +107,7 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
             let left = left.short();
             say!(
                 "{here} responds and starts an early refresh, {left} before expiry",
-                "还剩 {left} 过期：{here:#}先返回，并触发提前刷新"
+                "距离过期还有 {left}：{here:#}先返回结果，并触发提前刷新"
             )
         }
         Message::Hit { again: false, .. } if sends("lock") => {
@@ -116,10 +118,13 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         }
         Message::Hit { again: false, .. } => say!("{here} returns the cached result", "{here:#}返回缓存的结果"),
         Message::Hit { .. } | Message::Miss { again: true, .. } if sends("load") => {
-            say!("There is still no fresh value, so {here} queries the database", "仍然没有新值，{here:#}持锁回源")
+            say!(
+                "There is still no fresh value, so {here} queries the database",
+                "缓存里仍然没有新值，{here:#}持锁回源"
+            )
         }
         Message::Hit { left: Span::ZERO, .. } if sends("unlock") => {
-            say!("{here} is at its rate limit and skips the refresh", "{here:#}触发限流，暂不刷新旧值")
+            say!("{here} has reached its rate limit and skips the refresh", "{here:#}触发限流，暂不刷新旧值")
         }
         Message::Hit { .. } => {
             say!("The value is now cached, so {here} skips the query", "缓存里已有值，{here:#}无需回源")
@@ -129,21 +134,24 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text, now: LocalTime
         }
         Message::Miss { read, .. } if sends("load") => {
             let key = key_of(read);
-            say!("After the miss, {here} queries the database for {key}", "未命中，{here:#}回源查{key:#}")
+            say!("After the miss, {here} queries the database for {key}", "缓存未命中，{here:#}回源查询{key:#}")
         }
         Message::Miss { .. } => {
             say!("{here} coalesces this read with its pending load", "{here:#}把这个请求合并到正在进行的回源")
         }
         Message::Locked(_) if sends("load") => {
-            say!("{here} acquires the lock and queries without double-checking", "{here:#}拿到锁，不做双重检查就回源")
+            say!(
+                "{here} acquires the lock and queries the database without double-checking the cache",
+                "{here:#}拿到锁，不做双重检查就回源"
+            )
         }
         Message::Locked(_) => {
             say!("{here} acquires the lock and double-checks the cache", "{here:#}拿到锁，先做双重检查")
         }
         Message::Busy(_) if moment.effects().is_empty() => {
             say!(
-                "The lock is held and no read is waiting, so {here} gives up",
-                "锁被占用，也没有请求在等，{here:#}不再加锁"
+                "The lock is already held and no read is waiting, so {here} stops trying to acquire it",
+                "锁被占用，且没有等待中的请求，{here:#}放弃加锁"
             )
         }
         Message::Busy(_) => say!("The lock is held, so {here} sleeps for {SLEEP}", "锁被占用，{here:#}休眠 {SLEEP}"),
@@ -168,9 +176,12 @@ fn loaded(moment: &Moment, found: Found, here: &Text) -> Text {
                 say!("{here} fills the cache and responds to {reads} reads", "{here:#}回填缓存，并响应 {reads} 个请求")
             }
         },
-        (Found::Row, false) => say!("{here} has the row but no cache to fill", "{here:#}查到了记录，但没有缓存可回填"),
-        (Found::NoRow, true) => say!("There is no row, so {here} caches a null", "没有记录，{here:#}缓存一个空值"),
-        (Found::NoRow, false) => say!("There is no row, and {here} caches nothing", "没有记录，{here:#}不回填"),
+        (Found::Row, false) => say!(
+            "{here} has the row, but no cache server is available to store it",
+            "{here:#}查到了记录，但没有可用的缓存服务器，无法回填"
+        ),
+        (Found::NoRow, true) => say!("There is no row, so {here} caches a null", "没有查到记录，{here:#}缓存一个空值"),
+        (Found::NoRow, false) => say!("There is no row, and {here} caches nothing", "没有查到记录，{here:#}不回填缓存"),
         (Found::Failed, true) => say!("{here} caches the error as a null", "{here:#}把查询失败当成空值缓存"),
         (Found::Failed, false) => match (count("load"), count("error")) {
             (0, 0 | 1) => say!("{here}'s query fails", "{here:#}回源失败"),
@@ -186,11 +197,11 @@ fn at_cache(moment: &Moment, cache: &Cache, here: &Text, now: LocalTime) -> Opti
     let name = |key| key_name(key, &cache.settings);
     Some(match (moment.delivered(), first_sent(moment)) {
         (_, Some((_, Message::Hit { read, item, left, .. }))) => match (item.is_row, name(read.key)) {
-            (false, key) => say!("{here} has a null for {key}", "{key:#}在{here:#}中为空值"),
+            (false, key) => say!("{here} has a cached null for {key}", "{here:#}里缓存的{key:#}是空值"),
             (true, key) if left == Span::ZERO => {
                 say!("{here} has {key}, but it is stale", "{here:#}里有{key:#}，但已逻辑过期")
             }
-            (true, key) => say!("{here} has {key}", "{here:#}里有{key:#}"),
+            (true, key) => say!("{here} has {key} cached", "{here:#}里有{key:#}"),
         },
         (_, Some((_, Message::Miss { read, .. }))) => match (cache.entries.contains_key(&read.key), name(read.key)) {
             (true, key) => say!("The entry for {key} has expired", "{key:#}已经过期"),
@@ -257,9 +268,14 @@ fn at_database(moment: &Moment, database: &Database) -> Option<Text> {
             Found::Failed => say!("{to}'s query fails", "{to:#}的查询失败了"),
         },
         (_, Some((_, Message::Inserted(_)))) => say!("The row for key {key} is committed", "键 {key} 的记录已提交"),
-        (_, Some((_, Message::Announce(_)))) => say!("Key {key} is announced to the clients", "向客户端发布键 {key}"),
+        (_, Some((_, Message::Announce(_)))) => {
+            say!("The clients are notified that key {key} exists", "通知客户端键 {key} 已存在")
+        }
         (Some(Message::Noted(_)), None) => {
-            say!("Key {key} is not announced until every node acknowledges it", "各节点都确认之后，才会发布键 {key}")
+            say!(
+                "The clients are not notified of key {key} until every node has acknowledged the insert",
+                "所有节点都确认之后，才会通知客户端键 {key} 已存在"
+            )
         }
         _ => return None,
     })

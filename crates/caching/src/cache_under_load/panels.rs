@@ -13,7 +13,7 @@ pub(super) fn panels(moment: &Moment, settings: &Settings) -> Vec<Panel> {
     let view = &moment.view();
     let cached = |(node, cache): (NodeId, Option<&Cache>)| Mailbox {
         node,
-        name: Text::new("Recently used", "最近使用的键"),
+        name: Text::new("Recently used keys", "最近使用的键"),
         letters: cache.map(|cache| entries(moment, cache, view.now(node))).unwrap_or_default(),
     };
     let mut boxes: Vec<Mailbox> = view.all().map(cached).collect();

@@ -49,8 +49,8 @@ pub mod claim {
             .source("a read must find a row that was committed and announced before it");
     pub const RECOVERS: Claim = eventually(
         "recovers",
-        "Recovery: after a failure, 10% of all reads succeed consecutively",
-        "故障后能恢复：连续成功的请求达到总数的 10%",
+        "Recovery: after a failure, at least 10% of all reads succeed consecutively",
+        "故障后能恢复：连续成功的请求数达到请求总数的 10%",
     )
     .so_far("Reads have failed; no recovery yet", "有请求失败，还没恢复")
     .broken("Reads still failed near the end", "临近结束仍有请求失败")
@@ -164,6 +164,9 @@ fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> Judgement {
         return Judgement::Unchanged;
     }
     outstanding.judge(client.and_then(Client::unrecovered), |_| {
-        Text::new("reads have failed, and too few have succeeded since", "有请求失败，此后成功的请求还太少")
+        Text::new(
+            "reads have failed, and too few have succeeded since",
+            "有请求失败，且此后成功的请求太少，不足以判定为已恢复",
+        )
     })
 }

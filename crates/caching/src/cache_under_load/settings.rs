@@ -25,7 +25,7 @@ settings! {
             .cited("Go singleflight; Nishtala 2013; Vattani 2015"),
         rate: u32 = number("reads", 1..=50_000, 50)
             .named("Reads per second", "读 QPS")
-            .help("λ, the total over all clients.", "即 λ，所有客户端合计。"),
+            .help("λ: the total read rate across all clients.", "即 λ，所有客户端合计。"),
         requests: u32 = number("requests", 1..=2_000, 9)
             .named("Total reads", "读请求总数")
             .help("Clients stop after this many reads.", "请求达到此数量后停止发送。"),
@@ -42,7 +42,7 @@ settings! {
             .named("Key distribution", "访问分布")
             .help("How reads are distributed over the rows.", "读请求怎样分布在各行上。"),
         absent: u32 = number("absent", 0..=100, 0)
-            .named("Reads of nonexistent IDs (%)", "查不存在 ID 的请求（%）")
+            .named("Reads of nonexistent IDs (%)", "查询不存在 ID 的请求占比（%）")
             .help("These reads find no row in the database.", "这些请求在数据库里查不到记录。"),
         has_random_ids: bool = either("ids", const { &[
             word("same", "always the same", "总是同一个"),
@@ -51,16 +51,16 @@ settings! {
             .named("Nonexistent ID", "不存在的 ID")
             .help(
                 "A dead link repeats one ID; an attacker generates random ones.",
-                "失效链接总是同一个 ID，攻击者则随机生成。",
+                "失效链接会反复请求同一个 ID，攻击者则会随机生成 ID。",
             ),
         ttl: Span = time("ttl", Span::millis(10)..=Span::days(10), Span::seconds(60))
             .named("TTL", "过期时间")
             .help("T: how long a loaded row stays in the cache.", "即 T，回填的数据在缓存里保留多久。"),
         warm: Span = time("warm", Span::ZERO..=HOUR, Span::millis(50))
-            .named("Preloaded entries expire at", "预热数据的过期时刻")
+            .named("Expiry time of preloaded entries", "预热数据的过期时刻")
             .help(
-                "The first rows are preloaded. 0 starts with a cold cache.",
-                "缓存启动时已预热；设为 0 则是空的。",
+                "The first rows are preloaded into the cache. Set to 0 to start with a cold cache.",
+                "缓存启动时已预热前几行数据，这些数据在此时刻过期；设为 0 则从空缓存开始。",
             ),
         jitter: u32 = number("jitter", 0..=50, 0)
             .named("TTL jitter (%)", "过期时间随机浮动（%）")
@@ -74,7 +74,7 @@ settings! {
             .source("Nishtala 2013: one lease per key every 10 s", "Nishtala 2013：每个键 10 秒只发一个租约"),
         beta: u32 = number("beta", 25..=400, 100)
             .named("Early refresh β (%)", "提前刷新的 β（%）")
-            .help("A higher β refreshes earlier, with fewer concurrent loads.", "β 越大，刷新越早，并发回源越少。")
+            .help("A higher β refreshes the key earlier and causes fewer concurrent loads.", "β 越大，刷新越早，并发回源越少。")
             .cited("Vattani 2015"),
         empty_ttl: Span = time("empty-ttl", Span::ZERO..=Span::days(1), Span::ZERO)
             .named("Negative cache TTL", "空值的过期时间")
@@ -97,12 +97,12 @@ settings! {
             .help("Reads are distributed round robin.", "读请求轮询分发到各实例。"),
         load_time: Span = time("load-time", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Query latency", "单次查询耗时")
-            .help("δ is this plus 1 ms of network latency.", "加上 1 毫秒网络耗时，就是 δ。"),
+            .help("The load time δ is this value plus 1 ms of network latency.", "该值加上 1 毫秒的网络延迟，即为回源耗时 δ。"),
         connections: u32 = number("connections", 1..=1_000, 4)
             .named("Database connections", "数据库连接数")
             .help(
-                "Excess queries are queued. 40 connections at 20 ms serve 2,000 per second.",
-                "多出的查询排队。40 个连接、每次 20 毫秒，即 2000 QPS。",
+                "Excess queries are queued. At 20 ms per query, 40 connections serve 2,000 queries per second.",
+                "超出连接数的查询需要排队。40 个连接、每次查询 20 毫秒时，处理能力为 2000 QPS。",
             ),
         timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(120), Span::seconds(1))
             .named("Timeout", "超时时间")
@@ -115,7 +115,7 @@ settings! {
             .help("After a timeout or an error, the client retries immediately.", "超时或出错后，客户端立即重试。"),
         size: u32 = number("size", 1..=100_000, 1_000)
             .named("Entries per cache server", "每台缓存的容量")
-            .help("A row or a cached null takes one entry.", "一行数据或一个空值各占一个位置。"),
+            .help("A row or a cached null takes one entry.", "一行数据或一个空值各占一个缓存项。"),
         evicts: bool = unless("eviction", const { &[
             word("lru", "evict (allkeys-lru)", "淘汰（allkeys-lru）"),
             word("none", "reject writes (noeviction)", "拒绝写入（noeviction）"),
@@ -180,7 +180,7 @@ impl Strategy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Popularity {
     /// round robin
-    #[word("in-turn", "依次轮流")]
+    #[word("in-turn", "按顺序轮流访问")]
     InTurn,
     /// Zipf
     #[word("zipf", "Zipf 分布")]
@@ -209,7 +209,7 @@ pub enum OnFailure {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum HotKey {
     /// on one server
-    #[word("one-server", "一台缓存服务器")]
+    #[word("one-server", "单台缓存服务器")]
     OneServer,
     /// replicated to every server
     #[word("copies", "每台缓存各存一份")]

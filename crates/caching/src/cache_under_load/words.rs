@@ -42,19 +42,19 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Redis's approximate LRU, which samples five keys: this LRU is exact. Locks use no memory.",
-        "Redis 抽样五个键来淘汰，这里是精确的 LRU；锁不占容量。",
+        "Redis 的近似 LRU（抽样五个键）：这里使用精确的 LRU，且锁不占用内存。",
     ),
     Text::new(
-        "memcached's lease, which grants the lock with the miss. Here that takes two round trips.",
+        "memcached's lease, which grants the lock in the miss response. Here that takes two round trips.",
         "memcached 的租约在未命中时一并授予锁；这里需要两次往返。",
     ),
     Text::new(
         "Degradation under overload: a server queues up to 10,000 requests, but never slows down or crashes.",
-        "过载的服务器最多排队一万个请求，不会因此变慢或宕机。",
+        "过载时的性能下降：这里的服务器最多排队一万个请求，不会因此变慢或宕机。",
     ),
     Text::new(
-        "Rebuilding a filter: a restarted instance runs without one. The database node also acts as the writer.",
-        "过滤器的重建：实例重启后不再过滤。新增记录的写入方由数据库节点代表。",
+        "Rebuilding a Bloom filter: a restarted instance runs without one. The database node also acts as the writer.",
+        "布隆过滤器的重建：实例重启后不再使用过滤器。数据库节点同时充当新增记录的写入方。",
     ),
     Text::new("Blocking early refresh: here it runs in the background.", "同步的提前刷新：这里提前刷新在后台回源。"),
 ];
@@ -69,7 +69,7 @@ pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: FAIL,
         name: Text::new("Query failure", "查询失败"),
-        help: Text::new("The next query to finish returns an error.", "下一个结束的查询返回错误。"),
+        help: Text::new("The next query to finish returns an error.", "下一个执行完的查询将返回错误。"),
         applies: is_database,
         arguments: &[],
     },
@@ -77,8 +77,8 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: INSERT,
         name: Text::new("Missing row inserted", "插入缺失的记录"),
         help: Text::new(
-            "Caches and filters are notified first. Clients learn of the row once all have acknowledged it.",
-            "先通知缓存和过滤器，全部确认后再通知客户端。",
+            "Caches and Bloom filters are notified first. Clients learn of the row once all of them have acknowledged the insert.",
+            "插入后先通知缓存和布隆过滤器，等它们全部确认后再通知客户端。",
         ),
         applies: is_database,
         arguments: &[],

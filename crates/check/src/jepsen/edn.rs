@@ -170,7 +170,7 @@ impl<'a> Reader<'a> {
         while let Some(key) = members.next() {
             pairs.push((
                 key,
-                members.next().ok_or(Text::new("a map has a key without a value", "map 中有 key 缺少值"))?,
+                members.next().ok_or(Text::new("a map has a key without a value", "map 中有一个 key 缺少对应的值"))?,
             ));
         }
         pairs.sort();

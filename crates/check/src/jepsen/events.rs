@@ -230,13 +230,13 @@ fn map_event(form: Edn, text: &str, number: usize) -> Result<Option<Event>, Text
     if !matches!(map, Edn::Map(_)) {
         return Err(about(
             &short(&map.shown()),
-            say!("is not an operation: expected {EXAMPLE}", "不是操作，操作形如 {EXAMPLE}"),
+            say!("is not an operation: expected {EXAMPLE}", "不是有效的操作，格式应为 {EXAMPLE}"),
         ));
     }
     let part = |name: &str| {
         map.get(name)
             .map(Edn::shown)
-            .ok_or_else(|| say!("{name} is missing: expected {EXAMPLE}", "缺少 {name}，操作形如 {EXAMPLE}"))
+            .ok_or_else(|| say!("{name} is missing: expected {EXAMPLE}", "缺少 {name}，格式应为 {EXAMPLE}"))
     };
     let process = part(":process")?;
     if process.starts_with(':') {

@@ -123,7 +123,7 @@ fn answered<'a>(call: &Event, answer: &'a Event) -> Result<&'a Edn, Text> {
             let (key, line, asked) = (key.shown(), call.number, asked.shown());
             Err(say!(
                 "the response is for key “{key}”, but line {line} requested “{asked}”",
-                "第 {line} 行读的 key 是“{asked}”，响应的却是“{key}”"
+                "第 {line} 行读的 key 是“{asked}”，响应中的 key 却是“{key}”"
             ))
         }
         _ => Ok(&answer.value),

@@ -50,7 +50,7 @@ pub(super) fn contradiction(
         let had = if is_read(other) { Text::new("read", "读到") } else { Text::new("written", "写入") };
         let says = say!(
             "{me} {saw} {observed} after {subject} had {had} {new}, and nobody wrote {observed} in between.",
-            "{who:#}已经{had:#} {new}，{subject:#}之后却{saw:#} {observed}，而其间并未写入过 {observed}。"
+            "{who:#}已经{had:#} {new}，此后{subject:#}却{saw:#} {observed}，而其间并未写入过 {observed}。"
         );
         (says, source.into_iter().chain([newer]).collect())
     } else {

@@ -102,7 +102,7 @@ pub mod claim {
     pub const AGREEMENT: Claim =
         always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
             .so_far("All decisions agree so far", "目前决定都一致")
-            .broken("One committed, another aborted", "有的提交了，有的却回滚了")
+            .broken("One committed, another aborted", "部分节点提交，部分节点回滚")
             .held("All decisions agree", "决定都一致")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ALL_VOTED_YES: Claim = always(
@@ -111,8 +111,8 @@ pub mod claim {
         "有效性：所有数据库都投赞成票才能提交",
     )
     .so_far("Every commit so far was unanimous", "已提交的事务目前均获全票赞成")
-    .broken("A commit lacked a yes vote", "没有全票赞成就提交了")
-    .held("Every commit was unanimous", "提交都是全票赞成")
+    .broken("A commit lacked a yes vote", "事务未获全票赞成就已提交")
+    .held("Every commit was unanimous", "已提交的事务均获全票赞成")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ABORT_HAS_A_REASON: Claim = always(
         "abort-has-a-reason",
@@ -120,7 +120,7 @@ pub mod claim {
         "非平凡性：没有反对票、超时或故障就不会回滚",
     )
     .so_far("No unjustified abort so far", "目前没有无故回滚")
-    .broken("An order aborted for no reason", "订单被无故回滚")
+    .broken("An order was aborted for no reason", "订单被无故回滚")
     .held("No unjustified abort", "没有无故回滚")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const IRREVOCABLE: Claim =
@@ -141,7 +141,7 @@ pub mod claim {
     pub const FORGETTING: Claim = always(
         "forgets-only-what-is-done",
         "The coordinator forgets a commit only after it is durable at every database",
-        "所有数据库都落盘后，协调者才能清除提交记录",
+        "所有数据库都将提交结果落盘后，协调者才能清除提交记录",
     )
     .so_far("No commit forgotten too early so far", "目前没有过早清除提交记录")
     .broken("A commit was forgotten too early", "提交记录被过早清除")
@@ -152,9 +152,9 @@ pub mod claim {
         "Termination: no running database stays in doubt",
         "可终止性：在线的数据库最终都能得知结果",
     )
-    .so_far("A database is in doubt", "有数据库在等决定")
+    .so_far("A database is in doubt", "有数据库在等待事务结果")
     .broken("A database is blocked, still in doubt", "有数据库阻塞，等不到决定")
-    .held("No database is in doubt", "没有数据库在等决定")
+    .held("No database is in doubt", "没有数据库在等待事务结果")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const ANSWERED: Claim =
         eventually("every-order-is-answered", "Every order eventually gets a result", "每个订单最终都返回结果")

@@ -91,11 +91,11 @@ fn disagreement(observation: &Observation, committed: NodeId, aborted: NodeId) -
     match observation.kind {
         Observed::LostPreparedRecord => say!(
             "{committed} committed order {transaction:#}, but {here} lost its prepared record and rolled back",
-            "{committed:#}已提交订单 {transaction:#}，{here:#}却丢失了 prepared 记录，已经回滚"
+            "{committed:#}已提交订单 {transaction:#}，{here:#}却因丢失 prepared 记录而回滚"
         ),
         _ => say!(
             "{committed} committed order {transaction:#}, but {aborted} aborted it",
-            "{committed:#}提交了订单 {transaction:#}，{aborted:#}却回滚了它"
+            "{committed:#}提交了订单 {transaction:#}，{aborted:#}却回滚了该订单"
         ),
     }
 }
@@ -256,7 +256,7 @@ impl<P: Probe> Watch<P> for Forgetting {
                 let (here, there) = (title(view.step.node), title(node));
                 Judgement::Broken(say!(
                     "{here} forgot order {transaction:#} before {there} had committed it",
-                    "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了它的记录"
+                    "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了该订单的记录"
                 ))
             }
             _ => Judgement::Unchanged,

@@ -50,7 +50,7 @@ pub fn last_ack_received(transaction: Transaction) -> Text {
 /// The coordinator resends its decision to the databases in `missing`.
 pub fn decision_resent(missing: &Text) -> Text {
     say!(
-        "The coordinator has no ack from {missing}, so it resends the decision",
+        "The coordinator has received no ack from {missing}, so it resends the decision",
         "协调者没有收到{missing:#}的 ack，重发决定"
     )
 }

@@ -10,19 +10,22 @@ pub use crate::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 pub const PARTICIPANTS: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as u32, 3)
     .named("Databases", "数据库数量")
     .help("How many databases every order touches.", "每个订单涉及多少个数据库。")
-    .source("the smallest size at which a majority is not all nodes", "多数派不等于全部节点的最小规模");
+    .source(
+        "the smallest cluster that still has a majority with one node down",
+        "这是多数派不必包含全部节点的最小集群规模",
+    );
 
 /// The number of orders.
 pub const ORDERS: Setting<u32> = number("orders", 1..=20_000, 1)
     .named("Orders", "订单数")
     .help("How many orders the client places, one transaction each.", "客户端共下多少单，每单一个事务。")
-    .source("one order is enough to show the protocol", "一个订单就能演示协议");
+    .source("one order is enough to show the protocol", "一个订单就足以演示协议");
 
 /// The number of concurrent orders.
 pub const AT_ONCE: Setting<u32> = number("at-once", 1..=64, 1)
     .named("Concurrent orders", "并发订单数")
     .help("How many orders are in flight at once.", "同时进行的订单数。")
-    .source("one order is enough to show the protocol", "一个订单就能演示协议");
+    .source("one order is enough to show the protocol", "一个订单就足以演示协议");
 
 /// The number of rows that the orders contend for.
 pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
@@ -31,7 +34,10 @@ pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
         "Each product is one row in every database. Fewer products mean more lock contention.",
         "每种商品在各数据库中占一行。种类越少，锁竞争越激烈。",
     )
-    .source("with two, orders for different products do not block each other", "两种：不同商品的订单互不阻塞");
+    .source(
+        "with two products, orders for different products do not block each other",
+        "有两种商品时，不同商品的订单互不阻塞",
+    );
 
 /// The client's timeout. Each protocol gives the source of its default.
 pub const ANSWER_TIMEOUT: Setting<Span> =
@@ -44,12 +50,12 @@ pub const ANSWER_TIMEOUT: Setting<Span> =
 
 /// The database that rejects every order.
 pub const REFUSE: Setting<Refuser> = choice("refuse")
-    .named("Rejected by", "拒绝方")
+    .named("Rejecting database", "拒绝方")
     .help(
         "The database that rejects every order: out of stock, or the card is over its limit.",
         "拒绝所有订单的数据库：库存不足，或银行卡超出限额。",
     )
-    .source("a business rejection, not a fault", "业务上的拒绝，不是故障");
+    .source("a business rejection, not a fault", "这是业务上的拒绝，不是故障");
 
 /// The argument of an intervention that targets one transaction.
 pub const TRANSACTION: &[Argument] = &[Argument::subject("transaction", "transaction", "事务", 1..=20_000)];

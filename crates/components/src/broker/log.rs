@@ -65,24 +65,24 @@ pub struct Resolved<B> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record<B: Body> {
     /// A message appended to a topic in the broker's log.
-    #[word("append", "追加（append）", "消息写入日志中的某个主题。")]
+    #[word("append", "追加", "追加到某个主题的消息，记录在消息队列的日志中。")]
     #[about(body)]
     Append { offset: Offset, topic: Topic, body: B },
     /// The consumer's progress; if it is lost, messages are redelivered.
     ///
     /// Never forced.
-    #[word("progress", "消费进度", "消费者处理完了哪些消息；这个记录丢了，消息就会重复投递。")]
+    #[word("progress", "消费进度", "消费进度；该记录丢失会导致消息重复投递。")]
     Progress { subject: Subject, offset: Offset },
     /// A failed message and its next retry time.
     #[word("retry", "重试", "消费失败的消息及其下次投递时间。")]
     Retry { subject: Subject, offset: Offset, due: WallTime },
     /// Retries are exhausted: the message moves to the dead-letter queue for manual handling.
-    #[word("dead-letter" = "dead letter", "死信（dead letter）", "最后一次重试也失败了：消息移入死信队列，由人处理。")]
+    #[word("dead-letter" = "dead letter", "死信（dead letter）", "重试次数用尽：消息移入死信队列，等待人工处理。")]
     DeadLetter { subject: Subject, offset: Offset },
     /// A half message appended to the half topic, or re-appended for a check-back.
     ///
     /// `replaces` is the earlier copy, if it is re-appended.
-    #[word("append-half" = "append half", "追加半消息", "半消息写入半消息主题，首次写入或回查时重新追加。")]
+    #[word("append-half" = "append half message", "追加半消息", "半消息写入半消息主题，首次写入或回查时重新追加。")]
     #[about(half)]
     AppendHalf { offset: Offset, half: Half<B>, replaces: Option<Offset> },
     /// An op topic record: this half message is committed.
@@ -92,7 +92,7 @@ pub enum Record<B: Body> {
     #[abort("op-rollback" = "op: rollback", "Op：回滚", "Op 主题中的记录：这条半消息已回滚，但仍留在日志里。")]
     Operation { subject: Subject, half: Offset, outcome: Outcome },
     /// Check-backs are exhausted: the message moves to a separate topic and is not delivered.
-    #[word("park", "搁置（park）", "回查次数用尽仍没有结果：消息移到专门的主题，不再自动投递。")]
+    #[word("park", "搁置", "回查次数用尽仍没有结果：消息移到专门的主题，不再自动投递。")]
     Park { subject: Subject, half: Offset },
 }
 

@@ -7,18 +7,18 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message<B: Body> {
     /// Asks the broker to store a message in a topic.
-    #[request("publish", "发布（publish）", "请消息队列把消息存入主题。")]
+    #[request("publish", "发布", "请求消息队列把消息写入主题。")]
     #[about(body)]
     Publish { topic: Topic, body: B },
     /// The broker has appended the message to its log.
-    #[word("published", "已保存（published）", "消息已写入消息队列的日志。")]
+    #[word("published", "已保存", "消息已写入消息队列的日志。")]
     Published { subject: Subject },
     /// Asks the broker to store a message but hide it from consumers.
-    #[request("half", "半消息（half）", "请消息队列先存下消息，暂时不让消费者看到。")]
+    #[request("half", "半消息（half）", "请求消息队列保存消息，但暂时对消费者不可见。")]
     #[about(body)]
     Half { topic: Topic, body: B },
     /// The half message is stored: the local transaction may begin.
-    #[word("half-stored" = "half stored", "半消息已存", "半消息已存下：可以执行本地事务了。")]
+    #[word("half-stored" = "half message stored", "半消息已保存", "半消息已保存，可以执行本地事务。")]
     HalfStored { subject: Subject, half: Offset },
     /// The local transaction has committed: deliver the message. One-way, with no response.
     ///
@@ -34,14 +34,14 @@ pub enum Message<B: Body> {
     #[about(body)]
     CheckBack { half: Offset, body: B },
     /// A producer in the group is alive and can receive check-backs.
-    #[request("register", "注册（register）", "生产者组的一个实例在线，可以向它回查。")]
+    #[request("register", "注册", "生产者组的一个实例在线，可以向它回查。")]
     Register,
     /// A delivery or redelivery to the consumer.
-    #[request("deliver", "投递（deliver）", "把消息投递给消费者，可能是第一次，也可能是重投。")]
+    #[request("deliver", "投递", "把消息投递给消费者，可能是第一次，也可能是重投。")]
     #[about(body)]
     Deliver { offset: Offset, body: B, failures: u8 },
     /// The consumer's acknowledgement: don't redeliver this message.
-    #[word("consumed", "已消费（consumed）", "消费者处理完毕，不必再投。")]
+    #[word("consumed", "已消费", "消费者确认消费成功，无需重投。")]
     Consumed { subject: Subject, offset: Offset },
     /// The consumer has failed and asks for a later redelivery.
     ///
@@ -54,7 +54,7 @@ pub enum Message<B: Body> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// A delivery was not acknowledged in time.
-    #[word("redeliver", "重投超时", "一次投递没有得到响应。")]
+    #[word("redeliver", "重投超时", "消息投递后，超时未收到确认。")]
     Redeliver(Offset),
     /// A failed message is due for redelivery.
     #[word("retry-due" = "retry due", "下次重投", "消费失败的消息到了重投时间。")]

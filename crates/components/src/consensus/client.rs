@@ -158,7 +158,7 @@ pub fn narrate<M: Asks>(moment: &Moment, _name: fn(NodeId) -> &'static str) -> O
     let (me, server) = (moment.display_name(moment.step().node), moment.display_name(client.server));
     match moment.step().kind {
         StepKind::Fire(_) if moment.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
-            Some(say!("{me} has no result yet and retries at {server}", "{me:#}未收到结果，向{server:#}重试"))
+            Some(say!("{me} has not received a result and retries on {server}", "{me:#}未收到结果，向{server:#}重试"))
         }
         StepKind::Fire(_) if client.setup.reads => {
             Some(say!("{me} sends a read request to {server}", "{me:#}向{server:#}发送读请求"))
@@ -250,7 +250,7 @@ pub fn linearizable<M: Asks>(seen: &mut Answers, view: &View) -> Judgement {
             "读请求返回 {value}，但请求发出前计数器已达到 {least}"
         ),
         () if value > most => say!(
-            "The counter is {value}, but the requested increments add up to {most}",
+            "The counter is {value}, but the requested increments add up to only {most}",
             "计数器是 {value}，但客户端总共只请求了 {most} 次自增"
         ),
         () if !is_distinct => say!("Two different increments both returned {value}", "两次不同的自增都返回了 {value}"),

@@ -109,7 +109,7 @@ fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
     // Name the client only once if it made both calls.
     let (subject, later) = if earlier == me { ("it", &Text::NONE) } else { (&*earlier.en, me) };
     let had = match other.call {
-        CounterCall::Add => Text::new("had incremented to", "已经加到"),
+        CounterCall::Add => Text::new("had incremented to", "已将计数器加到"),
         CounterCall::Read => Text::new("had read", "已经读到"),
     };
     match wrong.call {
@@ -119,7 +119,7 @@ fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
         ),
         CounterCall::Add => say!(
             "{me}'s increment returned {returned} after {subject} {had} {value}.",
-            "{earlier:#}{had:#} {value}，{later:#}之后的自增却返回 {returned}。"
+            "{earlier:#}{had:#} {value}，此后{later:#}发起的自增却返回 {returned}。"
         ),
     }
 }
@@ -128,6 +128,6 @@ fn possible(least: u32, most: u32) -> Text {
     match most.saturating_sub(least) {
         0 => say!("could only be {least}", "只可能是 {least}"),
         1 => say!("could only be {least} or {most}", "只可能是 {least} 或 {most}"),
-        _ => say!("could only be {least} to {most}", "只可能是 {least} 到 {most}"),
+        _ => say!("could only be between {least} and {most}", "只可能是 {least} 到 {most}"),
     }
 }

@@ -84,13 +84,13 @@ pub enum Record {
     /// Log record with undo and redo. It must be durable before the database votes yes.
     ///
     /// Transactions below `ended_below` have ended at every node, so their outcomes can be forgotten.
-    #[word("prepared", "已准备（prepared）", "日志记录：undo 与 redo。落盘之后才能投赞成票。")]
+    #[word("prepared", "已准备", "日志记录：undo 与 redo。落盘之后才能投赞成票。")]
     Prepared { transaction: Transaction, images: Vec<Image>, ended_below: Transaction },
     /// Log record of a local commit.
-    #[commit("committed", "已提交（committed）", "日志记录：本库已提交。")]
+    #[commit("committed", "已提交", "日志记录：本库已提交。")]
     Committed { transaction: Transaction },
     /// Log record of a local rollback.
-    #[abort("aborted", "已回滚（aborted）", "日志记录：本库已回滚。")]
+    #[abort("aborted", "已回滚", "日志记录：本库已回滚。")]
     Aborted { transaction: Transaction },
 }
 

@@ -52,7 +52,7 @@ impl ServiceBooks<'_> {
             Anomaly::Repeated(_) => Text::new("Applied twice", "重复执行"),
             Anomaly::Late(Operation::Try) => Text::new("Late Try", "悬挂"),
             Anomaly::Late(_) => Text::new("Late action", "悬挂"),
-            Anomaly::UndoneWithoutEffect => Text::new("Bad rollback", "错误回滚"),
+            Anomaly::UndoneWithoutEffect => Text::new("Bad rollback", "误回滚"),
             Anomaly::LostUpdate => Text::new("Lost update", "丢失更新"),
             Anomaly::BelowZero => Text::new("Below zero", "出现负数"),
         };

@@ -4,7 +4,7 @@
 //! Intermediate states are visible; the guarantee is that eventually all are applied or all are undone. Properties are
 //! checked against the services' durable [books](books::Books), never against messages.
 //!
-//! A protocol keeps [`Books`] on each service's disk, implements [`Probe`], and lists the properties that apply to it.
+//! A protocol keeps [`ServiceRows`] on each service's disk, implements [`Probe`], and lists the properties that apply to it.
 //! With guards on, *eventual atomicity* and *at-most-once effects* hold. Isolation does not, which a `sometimes`
 //! property demonstrates.
 
@@ -52,8 +52,8 @@ pub mod claim {
         "Eventual atomicity: every service applies an order, or none does",
         "最终一致：订单要么在所有服务生效，要么都不生效",
     )
-    .so_far("An order is partially applied for now", "有订单暂时只部分生效")
-    .broken("An order is only partially applied", "有订单只部分生效")
+    .so_far("An order is partially applied for now", "有订单暂时只在部分服务生效")
+    .broken("An order is only partially applied", "有订单只在部分服务生效")
     .held("Every order is fully applied or undone", "订单都已全部生效或全部撤销")
     .source("atomicity of a distributed transaction");
     pub const NO_EFFECT_TWICE: Claim =
@@ -73,14 +73,14 @@ pub mod claim {
     .source("Seata: fence; dtm: barrier.go (calls that come too late)");
     pub const UNDOES_WHAT_WAS_DONE: Claim =
         always("undoes-only-what-was-done", "An empty rollback changes no data", "空回滚不修改业务数据")
-            .so_far("No empty rollback has modified data", "目前空回滚没有改数据")
+            .so_far("No empty rollback has modified data", "目前空回滚未修改数据")
             .broken("An empty rollback changed data", "空回滚修改了数据")
-            .held("No empty rollback changed data", "空回滚没有改数据")
+            .held("No empty rollback changed data", "空回滚未修改数据")
             .source("Seata: fence; dtm: barrier.go (empty rollback)");
     pub const ONE_WAY: Claim = always(
         "never-both-ways",
         "No order is confirmed at one service and cancelled at another",
-        "同一个订单不会在一个服务 Confirm、在另一个服务 Cancel",
+        "同一个订单不会在一个服务中执行 Confirm，却在另一个服务中执行 Cancel",
     )
     .so_far("Branches agree so far", "各分支目前一致")
     .broken("One branch confirmed, another cancelled", "有的分支已确认，有的却已取消")
@@ -92,8 +92,8 @@ pub mod claim {
         "任何一行的可用量与冻结量都不会为负",
     )
     .so_far("No negative amount so far", "目前没有出现负数")
-    .broken("An amount went negative", "有数量变成了负数")
-    .held("No amount went negative", "没有数量变成负数")
+    .broken("An amount went negative", "可用量或冻结量出现负数")
+    .held("No amount went negative", "没有出现负数")
     .source("every operation checks the available amount");
     pub const NO_LOST_UPDATE: Claim = always(
         "no-lost-update",

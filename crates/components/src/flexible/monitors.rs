@@ -106,7 +106,7 @@ impl Order {
                 let here = service_name::<P>(view, odd.unwrap_or(view.step.node));
                 say!(
                     "{here} applied order {transaction:#} more than once, or undid more than it had applied",
-                    "{}服务重复执行了订单 {transaction:#}，或撤销量超过了执行量",
+                    "{}服务重复执行了订单 {transaction:#}，或撤销的数量超过了实际执行的数量",
                     here.zh
                 )
             }
@@ -202,7 +202,7 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
                 let (here, what) = (service_name::<P>(view, node), operation.word());
                 return Judgement::Broken(say!(
                     "{here} rolled back order {transaction:#} ({what}), although it had never applied it",
-                    "{}服务从未执行订单 {transaction:#}，{what} 却改了数据",
+                    "{}服务从未执行过订单 {transaction:#}，却对它做了回滚（{what}）",
                     here.zh
                 ));
             }
@@ -256,7 +256,7 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
                 };
                 return Judgement::Broken(say!(
                     "after order {transaction:#}, row {row} of {here} has {lowest} {what}",
-                    "订单 {transaction:#} 之后，{}服务第 {row} 行的{what_zh}为 {lowest}",
+                    "处理订单 {transaction:#} 之后，{}服务第 {row} 行的{what_zh}为 {lowest}",
                     here.zh
                 ));
             }
@@ -338,12 +338,11 @@ impl<P: Probe> Watch<P> for Conserved {
         self.0.judge(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {
             let yuan = imbalance_yuan.unsigned_abs();
             match imbalance_yuan {
-                ..0 => say!(
-                    "goods worth {yuan} yuan were shipped but not paid for",
-                    "价值 {yuan} 元的商品已出库，却未收款"
-                ),
+                ..0 => {
+                    say!("goods worth ¥{yuan} were shipped but not paid for", "价值 {yuan} 元的商品已出库，却未收款")
+                }
                 _ => {
-                    say!("{yuan} yuan were paid for goods that were never shipped", "已收款 {yuan} 元，商品却未出库")
+                    say!("¥{yuan} was paid for goods that were never shipped", "已收款 {yuan} 元，商品却未出库")
                 }
             }
         })

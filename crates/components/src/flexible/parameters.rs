@@ -14,11 +14,11 @@ pub const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as
         "The number of services per order. Each has its own database.",
         "每个订单涉及的服务数，各服务有独立的数据库。",
     )
-    .source("the same default as atomic commitment", "与原子提交协议相同");
+    .source("the same default as for the atomic commit protocols", "与原子提交协议的默认值相同");
 
 /// The service that rejects every order.
 pub const REFUSE: Setting<Refuser> = shared::REFUSE.help(
-    "A service that rejects every order: out of stock, or a card over its limit.",
+    "The service that rejects every order, because the product is out of stock or the card is over its limit.",
     "拒绝所有订单的服务：库存不足，或银行卡超限。",
 );
 
@@ -32,7 +32,7 @@ pub const CALL_TIMEOUT: Setting<Span> = time("call-timeout", Span::millis(1)..=S
 pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3_600), Span::seconds(1))
     .named("Retry interval", "重试间隔")
     .help(
-        "The delay between retries of an unacknowledged call. Retries never stop.",
+        "The delay between retries of an unacknowledged call. There is no retry limit.",
         "调用未成功时的重试间隔，重试次数不限。",
     )
     .source(
@@ -43,9 +43,9 @@ pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=Span::seconds(3
 /// Whether the retry interval doubles.
 pub const BACK_OFF: Setting<bool> =
     either("back-off", const { &[word("none", "fixed", "固定间隔"), word("doubling", "exponential", "指数退避")] })
-        .named("Backoff", "退避")
-        .help("Whether the retry interval is fixed or doubles each time.", "两次重试之间的间隔保持不变，还是每次翻倍。")
-        .source("Seata: none; dtm: 10, 20, 40 s …", "Seata：不变；dtm：10、20、40 s…");
+        .named("Backoff", "退避策略")
+        .help("Whether the retry interval is fixed or doubles each time.", "重试间隔是保持不变，还是每次翻倍。")
+        .source("Seata: none; dtm: 10, 20, 40 s …", "Seata：间隔固定；dtm：10、20、40 s…");
 
 /// Caps the backoff at 1,024 times the first interval.
 const DOUBLINGS_MAX: u8 = 10;

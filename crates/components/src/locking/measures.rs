@@ -38,7 +38,7 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
         ),
         measure(
             "freed-after",
-            "Longest time to free a crashed holder's lock",
+            "Longest recovery time after a holder crash",
             "持有者宕机到锁释放的最长耗时",
             Unit::Micros,
             freed_after(trace, &ends),
@@ -53,7 +53,7 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure(
             "without-leader",
             "Longest time without a live holder",
-            "没有在线持有者的最长时间",
+            "无存活持有者的最长时间",
             Unit::Micros,
             // A lock that ends up free is an outage only if a client is waiting for it.
             Total { goes_on: leading.without.goes_on && is_waited_for(trace), ..leading.without },

@@ -205,11 +205,11 @@ pub mod claim {
     pub const SERVED: Claim = eventually(
         "every-client-is-served",
         "Every live client eventually gets the lock",
-        "在线的客户端最终都能拿到锁",
+        "存活的客户端最终都能拿到锁",
     )
     .so_far("Not all clients have finished yet", "还有客户端未完成")
     .broken("A client is still blocked", "有客户端一直被阻塞")
-    .held("Every live client got the lock", "在线的客户端都拿到了锁")
+    .held("Every live client got the lock", "存活的客户端都拿到了锁")
     .source("Redis documentation, Distributed locks: deadlock free");
     pub const FREED: Claim = eventually(
         "freed-after-a-crash",
@@ -218,7 +218,7 @@ pub mod claim {
     )
     .so_far("A crashed client still holds the lock", "宕机的客户端仍持有锁")
     .broken("A crashed client still holds the lock", "宕机的客户端一直持有锁")
-    .held("No crashed client holds the lock", "没有宕机的客户端持有锁")
+    .held("No crashed client holds the lock", "锁未被宕机客户端占用")
     .source("Redis documentation, Distributed locks: deadlock free");
     pub const CONTENDED: Claim = sometimes(
         "contended",

@@ -120,7 +120,7 @@ pub fn served<P: Probe>() -> Box<dyn Monitor> {
                 let client = number(client);
                 Judgement::Pending(say!(
                     "Client {client} has not finished its critical section",
-                    "客户端 {client} 还没完成需要持锁的业务"
+                    "客户端 {client} 还没有执行完临界区代码"
                 ))
             }
         }
@@ -163,7 +163,7 @@ pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
         match overtaken {
             Some((new, first)) if P::PROMISES_ORDER => Judgement::Broken(say!(
                 "Client {new} gets the lock before Client {first}, which asked first and is still waiting",
-                "客户端 {first} 来得更早，还在等，锁却先给了客户端 {new}"
+                "客户端 {new} 先于更早排队的客户端 {first} 拿到锁"
             )),
             Some(_) => Judgement::Met,
             None => Judgement::Unchanged,

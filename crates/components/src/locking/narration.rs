@@ -118,8 +118,8 @@ impl<'a, R: Recipe> Event<'a, R> {
                 "{node:#}加锁成功，再向发号器申请 fencing token"
             ),
             (Stage::LookingAgain(token), Stage::Holding(_)) => say!(
-                "{node} still owns the lock, so token {token} is valid and the work can start",
-                "锁仍归{node:#}，token {token} 有效，开始执行业务"
+                "{node} still owns the lock, so token {token} is valid and it starts work",
+                "{node:#}仍持锁，token {token} 有效，开始执行业务"
             ),
             (Stage::LookingAgain(token), Stage::Waiting) => say!(
                 "{node} has lost the lock and discards token {token}, which may be higher than the next holder's",
@@ -127,7 +127,7 @@ impl<'a, R: Recipe> Event<'a, R> {
             ),
             (Stage::Asking, Stage::Asking) if self.moment.sends("get") => say!(
                 "{node} is denied, but an earlier request timed out, so it checks whether it owns the lock",
-                "{node:#}加锁失败，但之前有请求超时，于是检查锁是否已归自己"
+                "{node:#}加锁失败，但之前有请求超时，于是检查自己是否已持锁"
             ),
             (Stage::Asking, Stage::Waiting) => {
                 say!("{node} fails to get the lock and will retry", "{node:#}加锁失败，稍后重试")
@@ -204,8 +204,8 @@ impl<'a, R: Recipe> Event<'a, R> {
             counter::Message::Draw { hold } => {
                 let client = self.client_name(*hold);
                 say!(
-                    "{node} issues the next token to {client} without knowing whether it holds the lock",
-                    "{node:#}把下一个 token 发给{client:#}，但不知道它是否持锁"
+                    "{node} issues the next token to {client} without checking who holds the lock",
+                    "{node:#}把下一个 token 发给{client:#}，不校验对方是否持锁"
                 )
             }
             counter::Message::Token { token, .. } => match self.after()?.stage() {

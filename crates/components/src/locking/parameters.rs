@@ -10,13 +10,13 @@ use faultline_protocol::prelude::*;
 pub const CLIENTS: Setting<u8> = number("clients", 1..=CLIENTS_MAX as u32, 2)
     .named("Clients", "客户端数量")
     .help("Clients competing for the lock.", "竞争这把锁的客户端数。")
-    .source("the minimum for contention", "形成竞争的最小值");
+    .source("the minimum for contention", "产生竞争的最小值");
 
 /// Acquisitions per client.
 pub const TURNS: Setting<u32> = number("turns", 1..=1_000, 1)
     .named("Rounds", "轮数")
     .help("Acquisitions per client.", "每个客户端的加锁次数。")
-    .source("arbitrary default", "任选的默认值");
+    .source("arbitrary default", "无特殊依据");
 
 /// The length of the critical section.
 pub const WORK: Setting<Span> = time("work", Span::ZERO..=Span::seconds(3_600), Span::seconds(1))
@@ -28,7 +28,7 @@ pub const WORK: Setting<Span> = time("work", Span::ZERO..=Span::seconds(3_600), 
 pub const THINK: Setting<Span> = time("think", Span::ZERO..=Span::seconds(3_600), Span::millis(10))
     .named("Think time", "请求间隔")
     .help("Maximum random delay before each round.", "每轮加锁前随机等待的上限。")
-    .source("short, to cause contention", "取小值以形成竞争");
+    .source("short, to cause contention", "取小值以制造竞争");
 
 /// Whether a client checks its lease.
 pub const LEASE_END: Setting<bool> =
@@ -65,7 +65,7 @@ pub const AFTER_TOKEN: Setting<bool> = unless(
 .help(
     "The recheck proves that the token was issued while the lock was held. Without it, a paused \
      client can get a higher token than the next holder.",
-    "复查能确认 token 是在持锁期间取的。不复查，停顿过的客户端可能拿到比下一个持有者更大的 token。",
+    "复查可确认 token 取自持锁期间。否则，停顿过的客户端的 token 可能比下一个持有者的更大。",
 )
 .source("Kleppmann 2016: tokens must increase with every grant", "Kleppmann 2016：每次加锁成功，token 都要递增");
 

@@ -57,7 +57,7 @@ pub fn label(message: &Redis, request: Option<&Redis>, moment: &Moment) -> Messa
         }
         .unwrap_or_else(|| MessageLabel::of(raw(reply))),
         Redis::Published { .. } => {
-            MessageLabel::new(Text::new("message: lock is free", "通知：锁已释放"), Text::new("lock free", "锁已释放"))
+            MessageLabel::new(Text::new("release notification", "通知：锁已释放"), Text::new("lock free", "锁已释放"))
         }
         Redis::Changed { record } => {
             let short = Text::new("replicate", "复制");
@@ -112,7 +112,7 @@ fn command_label(command: &Command) -> Option<MessageLabel> {
 
 fn reply_label(command: &Command, reply: &Reply, moment: &Moment) -> Option<MessageLabel> {
     use Command::Eval;
-    let (acquired, not_yours) = (Text::new("acquired", "加锁成功"), Text::new("not yours", "不是你的锁"));
+    let (acquired, not_yours) = (Text::new("acquired", "加锁成功"), Text::new("not owner", "非持有者"));
     let (word, meaning) = match (command, reply) {
         (Command::Set { .. }, Reply::Ok) => ("OK", acquired),
         (Eval(Script::Enter { .. }), Reply::Nil) => ("nil", acquired),

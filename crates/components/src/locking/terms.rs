@@ -3,11 +3,8 @@
 use super::{counter, resource};
 use faultline_protocol::prelude::*;
 
-const WANT: Term = term(
-    "want",
-    Text::new("next acquire", "下次加锁"),
-    Text::new("The client starts to acquire the lock.", "客户端开始加锁。"),
-);
+const WANT: Term =
+    term("want", Text::new("next acquire", "下次加锁"), Text::new("The client requests the lock.", "客户端开始加锁。"));
 const NO_REPLY: Term = term(
     "no-reply",
     Text::new("request timeout", "请求超时"),

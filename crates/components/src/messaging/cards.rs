@@ -52,7 +52,7 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
     let unpaid = sender.orders.difference(&disk.done).next().map(Transaction);
     if disk.done.difference(sender.orders).next().is_some() {
         let detail = Text::new("charged for an uncommitted order", "订单未提交，却已收款");
-        card = flagged(card, Text::new("False charge", "错误扣款"), detail);
+        card = flagged(card, Text::new("False charge", "误扣款"), detail);
     } else if unpaid.is_some_and(|order| disk.table.has_rejected(order)) {
         let detail = Text::new("refused, stock deducted", "拒绝收款，库存却已扣减");
         card = flagged(card, Text::new("Unpaid", "未收款"), detail);
@@ -87,7 +87,7 @@ pub fn broker_card(business: Business, log: &Log<Event>, has_halves: bool) -> Ca
         card = card.optional(Text::new("check-backs", "回查次数"), checks.map(literal));
     }
     if !log.dead().is_empty() {
-        let detail = Text::new("retries exhausted: dead-letter queue", "重试用尽，进入死信队列");
+        let detail = Text::new("retries exhausted: dead-letter queue", "重试耗尽，进入死信队列");
         return flagged(card, Text::new("Dead letter", "死信"), detail);
     }
     if !log.parked().is_empty() {

@@ -12,18 +12,18 @@ use std::marker::PhantomData;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
     /// The client places an order. On a timeout it retries with the same order ID.
-    #[request("order", "下单（order）", "客户端下单，要求只执行一次；没有响应就用同一个订单号重发。")]
+    #[request("order", "下单", "客户端下单；超时后用同一个订单号重试。")]
     Order { transaction: Transaction, order: Order },
     /// The outcome of the order.
     ///
     /// It is committed, or it did not happen and never will.
-    #[word("result", "结果（result）", "订单的结果。")]
+    #[word("result", "结果", "订单的结果。")]
     Result { transaction: Transaction, outcome: Outcome },
 }
 
 /// The client times out and retries its order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
-#[word("answer" = "response timeout", "响应超时", "客户端没有等到响应，重发订单。")]
+#[word("answer" = "response timeout", "响应超时", "客户端等待响应超时，重试下单。")]
 pub struct AnswerTimeout(pub Transaction);
 
 /// The client's configuration.

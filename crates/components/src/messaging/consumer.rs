@@ -18,13 +18,13 @@ use std::marker::PhantomData;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
     /// An order's message, sent directly to the receiver.
-    #[request("notify", "通知（notify）", "把订单的消息直接发给接收方。")]
+    #[request("notify", "通知", "把订单的消息直接发给接收方。")]
     Notify { event: Event },
     /// The receiver has applied the order, so the sender can stop resending.
-    #[word("done", "完成（done）", "接收方已执行，发送方不必重发。")]
+    #[word("done", "完成", "接收方已执行，发送方不必重发。")]
     Done { transaction: Transaction },
-    /// The receiver refuses the order. This protocol can't roll back the sender.
-    #[word("refused", "拒绝（refused）", "接收方拒绝执行。发送方已提交的部分，这个协议无法撤销。")]
+    /// The receiver rejects the order. This protocol can't roll back the sender's transaction.
+    #[word("refused", "拒绝", "接收方拒绝该订单。本协议无法回滚发送方已提交的事务。")]
     Refused { transaction: Transaction },
 }
 
@@ -32,10 +32,10 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
     /// A dedup record: this order's message has been processed.
-    #[word("seen", "去重记录（seen）", "去重表中的一行：这个订单的消息已处理过。")]
+    #[word("seen", "去重记录", "去重记录：该订单的消息已处理过。")]
     Seen { transaction: Transaction },
     /// A record for manual handling: the receiver refused this order.
-    #[word("rejected", "拒绝记录（rejected）", "待人工处理的一行：业务拒绝了这个订单。")]
+    #[word("rejected", "拒绝记录", "待人工处理的记录：接收方拒绝了该订单。")]
     Rejected { transaction: Transaction },
 }
 

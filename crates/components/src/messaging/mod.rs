@@ -46,7 +46,7 @@ pub const fn words<const COUNT: usize>(kinds: [&str; COUNT]) -> [Term; COUNT] {
         broker::message::Message::<Event>::TERMS,
         broker::Record::<Event>::TERMS,
         broker::message::Timer::TERMS,
-        &[term("clean", Text::new("clean", "清理"), Text::new("The dedup table is cleared.", "去重表的记录被删除。"))],
+        &[term("clean", Text::new("clean", "清理"), Text::new("The dedup table is cleared.", "删除去重表中的记录。"))],
     ];
     chosen_terms(ALL, kinds)
 }
@@ -145,7 +145,7 @@ pub mod claim {
     .source("Richardson, Microservices Patterns, 2018, §3.3; Apache RocketMQ, Transaction message 事务消息");
     pub const IN_HANDS: Claim = always(
         "always-in-somebodys-hands",
-        "No message loss: a message exists on some node or disk until the receiver applies it",
+        "No message loss: every message is retained in memory or on disk until the receiver applies it",
         "消息不丢失：接收方执行之前，消息始终保存在某个节点或磁盘上",
     )
     .so_far("No message lost so far", "目前没有消息丢失")

@@ -82,15 +82,15 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
     Some(match (was_done, first_write) {
         _ if moment.sends("consume-later") => say!(
             "{here} fails to process order {transaction:#}, changes nothing and asks for redelivery",
-            "{here:#}消费订单 {transaction:#} 失败，没有改动任何数据，请求稍后重投",
+            "{here:#}消费订单 {transaction:#} 的消息失败，没有改动任何数据，请求稍后重投",
         ),
         (true, Some("local-commit")) => say!(
             "{here} has already charged for order {transaction:#}, but fails to detect the duplicate and charges again",
-            "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
+            "{here:#}已为订单 {transaction:#} 收过款，却没有识别出这是重复消息，再次收款",
         ),
         _ if acks_first => say!(
             "{here} acknowledges order {transaction:#} before charging: if it crashes in between, the broker won't redeliver",
-            "{here:#}先确认消费订单 {transaction:#}，再收款：如果在两者之间宕机，消息队列不会重投",
+            "{here:#}先确认消费订单 {transaction:#} 的消息，再收款：如果在两步之间宕机，消息队列不会重投",
         ),
         (_, Some("seen")) => say!(
             "{here} writes order {transaction:#} to its dedup table and charges in a second transaction, so it can \
@@ -111,12 +111,12 @@ pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(moment: &Moment, e
             "{here:#}为订单 {transaction:#} 收款（{zh}），但去重记录不在同一个事务里",
         ),
         _ if inbox.has_rejected(transaction) => say!(
-            "{here} has already refused order {transaction:#} and returns the same result",
+            "{here} has already rejected order {transaction:#} and returns the same result",
             "{here:#}已拒绝过订单 {transaction:#}，直接返回相同的结果",
         ),
         _ if inbox.has_seen(transaction) => say!(
             "{here} finds order {transaction:#} in its dedup table, skips it and responds again",
-            "订单 {transaction:#} 已在{here:#}的去重表里：不再执行，只返回响应",
+            "订单 {transaction:#} 已在{here:#}的去重表里：不再重复执行，直接返回响应",
         ),
         _ if !before.desk().allows(Operation::Action, order) => say!(
             "{here} can't charge for order {transaction:#} and doesn't respond",
@@ -145,14 +145,14 @@ fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
             let transaction = posting.transaction;
             say!(
                 "{here} persists the charge for order {transaction:#} together with its dedup record",
-                "订单 {transaction:#} 的收款已在{here:#}落盘，去重记录也一起落盘",
+                "{here:#}已将订单 {transaction:#} 的收款记录和去重记录一起落盘",
             )
         }
         Record::Local { posting, row: None } => {
             let transaction = posting.transaction;
             say!(
                 "{here} persists the charge for order {transaction:#} with no dedup record in the same transaction",
-                "订单 {transaction:#} 的收款已在{here:#}落盘，去重记录不在同一个事务里",
+                "{here:#}已将订单 {transaction:#} 的收款记录落盘，但去重记录不在同一个事务里",
             )
         }
         Record::Row(Row::Seen { transaction }) => say!(
@@ -160,7 +160,7 @@ fn durable_at_receiver(moment: &Moment, record: &Record<Row>) -> Option<Text> {
             "{here:#}已将订单 {transaction:#} 的去重记录落盘，重投的消息会被跳过",
         ),
         Record::Row(Row::Rejected { transaction }) => say!(
-            "{here} records the refusal of order {transaction:#} for manual handling",
+            "{here} records the rejection of order {transaction:#} for manual handling",
             "{here:#}记录订单 {transaction:#} 已被拒绝，待人工处理",
         ),
     })
@@ -200,11 +200,11 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                 Some(_) => say!(
                     "{from} acknowledges order {transaction:#}, so {here} records it as consumed and won't redeliver \
                      it",
-                    "{from:#}确认消费订单 {transaction:#}：{here:#}记录消费进度，不再重投",
+                    "{from:#}确认已消费订单 {transaction:#} 的消息：{here:#}记录消费进度，不再重投",
                 ),
                 None => say!(
                     "{from} acknowledges order {transaction:#} again; {here} has already recorded it",
-                    "{from:#}再次确认消费订单 {transaction:#}：{here:#}此前已记录",
+                    "{from:#}再次确认已消费订单 {transaction:#} 的消息：{here:#}此前已记录过消费进度",
                 ),
             }
         }
@@ -215,12 +215,12 @@ pub fn at_broker<M: Carries<Brokered<Event>>>(
                     let failures = entry.failures;
                     say!(
                         "The consumer fails to process order {transaction:#} (attempt {failures}), so {here} will redeliver it",
-                        "订单 {transaction:#} 已消费失败 {failures} 次：{here:#}稍后重投",
+                        "订单 {transaction:#} 的消息已消费失败 {failures} 次：{here:#}稍后重投",
                     )
                 }
                 None => say!(
                     "The last retry of order {transaction:#} fails, so {here} moves it to the dead-letter queue",
-                    "订单 {transaction:#} 最后一次重试也失败了：{here:#}把它移入死信队列，待人工处理",
+                    "订单 {transaction:#} 的消息最后一次重试也失败了：{here:#}把它移入死信队列，待人工处理",
                 ),
             }
         }
@@ -290,14 +290,14 @@ fn broker_timer<M: Carries<Brokered<Event>>>(moment: &Moment, timer: BrokerTimer
             let transaction = transaction_at(offset)?;
             say!(
                 "Delivery of order {transaction:#} times out: the message or its ack was lost, or the consumer is down. {here} redelivers it",
-                "订单 {transaction:#} 投递超时：可能是消息或确认丢失，也可能是消费者宕机。{here:#}重新投递",
+                "订单 {transaction:#} 的消息投递超时：可能是消息或确认丢失，也可能是消费者宕机。{here:#}重新投递",
             )
         }
         BrokerTimer::RetryDue(offset) => {
             let transaction = transaction_at(offset)?;
             say!(
                 "The retry delay for order {transaction:#} expires, and the broker redelivers it",
-                "订单 {transaction:#} 到了重投时间，再次投递",
+                "订单 {transaction:#} 的消息到了重投时间，再次投递",
             )
         }
         BrokerTimer::CheckHalves | BrokerTimer::Flush => return None,
@@ -313,7 +313,7 @@ pub fn strike_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(moment:
     if disk_before.table != disk_after.table && state_after.is_some() {
         return Some(say!(
             "{here} clears its dedup table, so duplicates will be treated as new messages",
-            "{here:#}的去重表被清空：重复的消息会被当成新的",
+            "{here:#}的去重表被清空：重复消息会被当成新消息处理",
         ));
     }
     let mismatch = consumer::half_remembered(disk_after);

@@ -12,18 +12,18 @@ pub const TIME_MAX: Span = Span::seconds(100_000);
 
 /// The service that refuses orders.
 pub const REFUSE: Setting<Refuser> = choice("refuse")
-    .named("Refusing service", "拒绝方")
+    .named("Rejecting service", "拒绝方")
     .help(
-        "Which service refuses orders. If the sender is out of stock, nothing commits. If the receiver's account is over its limit, the sender has already committed.",
+        "Which service rejects orders. If the sender is out of stock, nothing commits. If the account at the receiver is over its limit, the sender has already committed by then.",
         "哪一方因业务原因拒绝订单。发送方库存不足时，事务不会提交；接收方账户超限时，发送方已经提交。",
     )
-    .source("neither, to show the happy path first", "默认都不拒绝，先看正常流程");
+    .source("neither service, so the default run is the happy path", "默认都不拒绝，先看正常流程");
 
 /// How the receiver handles a refusal.
 pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
-    .named("On refusal", "业务拒绝时")
+    .named("On rejection", "业务拒绝的处理方式")
     .help(
-        "How the receiver handles a refused order: record it for manual handling, or return an error, which causes repeated redelivery.",
+        "How the receiver handles an order that it rejects: record it for manual handling, or return an error, which causes repeated redelivery.",
         "接收方拒绝订单后的处理方式：记录并转人工处理；或按普通错误返回失败，导致消息反复重投。",
     )
     .source(
@@ -68,8 +68,8 @@ pub fn is_receiver(node: NodeId, topology: &Topology) -> bool {
 
 /// The parameter that selects a deliberate mistake.
 pub const fn mistakes<T: Choices>() -> Setting<T> {
-    choice("mistake").named("Mistake", "植入的错误").help(
+    choice("mistake").named("Mistake", "故意引入的错误").help(
         "A deliberate one-line bug in the protocol, of a kind seen in real systems.",
-        "在协议中故意植入一行 bug。这类错误在真实系统中都出现过。",
+        "在协议中故意引入一个只有一行代码的 bug。这类错误在真实系统中都出现过。",
     )
 }

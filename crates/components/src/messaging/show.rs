@@ -57,7 +57,7 @@ pub fn ledger<S, R>(
     let is_in_flight = unapplied.is_some_and(in_hands);
     let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
     let elsewhere = Elsewhere {
-        name: Text::new("in flight", "在途消息中"),
+        name: Text::new("in flight", "在途资金"),
         yuan: if is_in_flight { missing_yuan.max(0) } else { 0 },
     };
     let sites = [sender.site(business, SENDER), receiver.site(business, RECEIVER)];

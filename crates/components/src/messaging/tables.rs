@@ -1,6 +1,6 @@
 //! A service's database: business rows and a message table in one log, so that a transaction updates both atomically.
 //!
-//! [`Tables`] is the durable state, and [`Desk`] the in-memory state including unsynced writes. Transactions are serial
+//! [`Tables`] is the durable state, and [`VolatileState`] the in-memory state including unsynced writes. Transactions are serial
 //! in the log, so a crash that loses one also loses those that depend on it.
 
 use crate::business::{Business, Order};

@@ -5,7 +5,10 @@ use faultline_protocol::prelude::*;
 pub const SET: Term = term(
     "set",
     Text::same("SET"),
-    Text::new("Sets a key. NX: only if absent. PX: TTL in ms.", "写入 key。NX：不存在才写；PX：过期毫秒数。"),
+    Text::new(
+        "Sets a key. NX: only if absent. PX: TTL in ms.",
+        "写入 key。NX：仅当 key 不存在时写入；PX：过期时间（毫秒）。",
+    ),
 );
 pub const GET: Term = term("get", Text::same("GET"), Text::new("Reads a key.", "读取 key。"));
 pub const DEL: Term = term("del", Text::same("DEL"), Text::new("Deletes a key unconditionally.", "无条件删除 key。"));
@@ -29,17 +32,17 @@ pub const EVICT: Term = term(
 pub const EVAL_LOCK: Term = term(
     "eval-lock",
     Text::new("EVAL lock", "EVAL 加锁"),
-    Text::new("Lua script: acquires the lock atomically.", "Lua 脚本：原子加锁。"),
+    Text::new("Lua script: acquires the lock atomically.", "Lua 脚本：以原子操作加锁。"),
 );
 pub const EVAL_UNLOCK: Term = term(
     "eval-unlock",
     Text::new("EVAL unlock", "EVAL 解锁"),
-    Text::new("Lua script: releases the caller's own lock.", "Lua 脚本：只释放自己的锁。"),
+    Text::new("Lua script: releases the lock only if the caller owns it.", "Lua 脚本：只释放自己的锁。"),
 );
 pub const EVAL_RENEW: Term = term(
     "eval-renew",
     Text::new("EVAL renew", "EVAL 续期"),
-    Text::new("Lua script: renews the caller's own lock.", "Lua 脚本：只续期自己的锁。"),
+    Text::new("Lua script: renews the lock only if the caller owns it.", "Lua 脚本：只为自己持有的锁续期。"),
 );
 pub const SUBSCRIBE: Term =
     term("subscribe", Text::same("SUBSCRIBE"), Text::new("Subscribes to a channel.", "订阅频道。"));
@@ -47,11 +50,15 @@ pub const UNSUBSCRIBE: Term =
     term("unsubscribe", Text::same("UNSUBSCRIBE"), Text::new("Unsubscribes from a channel.", "退订频道。"));
 pub const PUBLISHED: Term = term(
     "published",
-    Text::new("release message", "释放通知"),
+    Text::new("release notification", "释放通知"),
     Text::new("A Pub/Sub message, delivered at most once.", "Pub/Sub 消息，最多投递一次。"),
 );
 pub const OK: Term = term("ok", Text::same("OK"), Text::new("Success.", "执行成功。"));
-pub const NIL: Term = term("nil", Text::same("nil"), Text::new("No value, or NX failed.", "没有值，或 NX 未写入。"));
+pub const NIL: Term = term(
+    "nil",
+    Text::same("nil"),
+    Text::new("The key does not exist, or the NX condition was not met.", "key 不存在，或不满足 NX 条件。"),
+);
 pub const INTEGER: Term = term(
     "integer",
     Text::new("integer reply", "整数响应"),
@@ -74,17 +81,20 @@ pub const REPLICATE: Term = term(
 pub const PROMOTED: Term = term(
     "promoted",
     Text::new("new primary", "新主库通知"),
-    Text::new("Announces the new primary, as Sentinel does.", "通告新主库的地址，与 Sentinel 相同。"),
+    Text::new("Announces the new primary, as Sentinel does.", "告知新主库的地址，作用与 Sentinel 的通知相同。"),
 );
 pub const FOLLOW: Term =
     term("follow", Text::same("REPLICAOF"), Text::new("Demotes the old primary.", "把旧主库降为从库。"));
 pub const APPEND_PUT: Term = term(
     "append-put",
     Text::new("AOF: set", "AOF 写入记录"),
-    Text::new("Logs a key with its absolute expiry time.", "记录 key 及其绝对过期时间。"),
+    Text::new("Records a key and its absolute expiry time in the AOF.", "记录 key 及其绝对过期时间。"),
 );
-pub const APPEND_DELETE: Term =
-    term("append-delete", Text::new("AOF: delete", "AOF 删除记录"), Text::new("Logs a deletion.", "记录一次删除。"));
+pub const APPEND_DELETE: Term = term(
+    "append-delete",
+    Text::new("AOF: delete", "AOF 删除记录"),
+    Text::new("Records a key's deletion in the AOF.", "记录一次删除。"),
+);
 pub const APPEND_LOAD: Term =
     term("append-load", Text::new("AOF rewrite", "AOF 重写"), Text::new("Replaces the whole AOF.", "重写整个 AOF。"));
 pub const FSYNC: Term =
@@ -94,12 +104,15 @@ pub const RECONNECT: Term =
 pub const COME_BACK: Term = term(
     "come-back",
     Text::new("resume", "恢复服务"),
-    Text::new("The restart delay ends; any lost lock has expired.", "延迟重启结束，丢失的锁都已过期。"),
+    Text::new(
+        "The restart delay ends; any lock lost in the crash has expired by now.",
+        "延迟重启的等待期结束，宕机时丢失的锁此时都已过期。",
+    ),
 );
 pub const WAIT: Term = term(
     "wait",
     Text::same("WAIT"),
-    Text::new("Blocks until replicas acknowledge, or times out.", "阻塞直到从库确认或超时。"),
+    Text::new("Blocks until replicas acknowledge, or times out.", "阻塞等待，直到从库确认或超时。"),
 );
 pub const HOW_FAR: Term = term(
     "replconf-getack",
@@ -111,10 +124,13 @@ pub const THIS_FAR: Term =
 pub const WAITED: Term = term(
     "waited",
     Text::new("WAIT timeout", "WAIT 超时"),
-    Text::new("Too few replicas acknowledged in time.", "从库未按时确认。"),
+    Text::new("Too few replicas acknowledged in time.", "超时前确认的从库数量不足。"),
 );
 pub const REPORT: Term = term(
     "report",
     Text::new("replica check", "检查从库"),
-    Text::new("Runs every second for min-replicas-to-write.", "每秒检查一次是否满足 min-replicas-to-write。"),
+    Text::new(
+        "Checks the replicas every second to enforce min-replicas-to-write.",
+        "每秒检查一次是否满足 min-replicas-to-write。",
+    ),
 );

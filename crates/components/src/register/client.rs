@@ -162,7 +162,7 @@ fn narrate_reply(me: &Text, verb: Verb, reply: &Reply) -> Text {
         (Reply::Refused, _) => say!("{me}'s request is rejected and has no effect", "{me:#}的请求被拒绝，数据没有改动"),
         (Reply::Error, Verb::Read) => say!("{me}'s read fails with an error", "{me:#}的读请求报错"),
         (Reply::Error, _) => {
-            say!("{me} gets an error, but its write may have taken effect", "{me:#}收到报错，但写入可能已经生效")
+            say!("{me} gets an error, but its write may have taken effect", "{me:#}收到错误响应，但写入可能已经生效")
         }
         (Reply::TimedOut, Verb::Read) => say!("{me}'s read times out", "{me:#}的读请求超时"),
         (Reply::TimedOut, _) => {

@@ -41,7 +41,7 @@ pub enum Answer<R: Row> {
     #[word("no-row" = "no row", "没有记录", "没有查到已提交的记录。")]
     Missing,
     /// The result of a table scan.
-    #[word("rows", "扫描结果", "表中的记录。")]
+    #[word("rows", "扫描结果", "全表扫描的结果。")]
     Rows(Vec<R>),
     /// The local transaction is durable.
     #[word("committed", "已提交", "本地事务已落盘。")]

@@ -8,12 +8,12 @@ pub const ALL: &[Term] = &[
     term(
         "connect",
         Text::new("connect", "建立会话"),
-        Text::new("Opens a session, or resumes one on a new connection.", "在新连接上请求新会话，或继续原有会话。"),
+        Text::new("Opens a session, or resumes one on a new connection.", "创建会话，或在新连接上恢复原有会话。"),
     ),
     term(
         "connected",
         Text::new("connected", "会话有效"),
-        Text::new("The session is valid, with the negotiated timeout.", "会话有效，并告知协商后的超时。"),
+        Text::new("The session is valid, with the negotiated timeout.", "确认会话有效，并返回协商后的会话超时时间。"),
     ),
     term(
         "expired",
@@ -54,7 +54,10 @@ pub const ALL: &[Term] = &[
     term(
         "sync",
         Text::same("sync"),
-        Text::new("Waits until the server has applied all earlier commits.", "等待服务器应用此前已提交的事务。"),
+        Text::new(
+            "Waits until the server has applied all earlier commits.",
+            "等待服务器把此前已提交的事务应用到本地。",
+        ),
     ),
     term(
         "close",
@@ -87,7 +90,7 @@ pub const ALL: &[Term] = &[
         "set-watches",
         Text::same("setWatches"),
         Text::new(
-            "Re-registers watches after a reconnect, and fires missed events.",
+            "Re-registers watches after a reconnect, and triggers any events that the client missed.",
             "重连后重新注册 watch，补发错过的事件。",
         ),
     ),
@@ -98,7 +101,7 @@ pub const ALL: &[Term] = &[
         Text::new("read timeout", "连接超时"),
         Text::new(
             "The client drops a connection that is silent for 2/3 of the session timeout.",
-            "服务器无响应达到会话超时的 2/3 时，客户端断开连接。",
+            "服务器无响应的时间达到会话超时的 2/3 时，客户端断开连接。",
         ),
     ),
     term(
@@ -117,9 +120,9 @@ pub const ALL: &[Term] = &[
     ),
     term(
         "elected",
-        Text::new("elected", "选定"),
+        Text::new("elected", "选举完成"),
         Text::new(
-            "A quorum agrees, and no better vote arrived within finalizeWait.",
+            "A quorum has voted for the same server, and no better vote arrived within finalizeWait.",
             "多数派达成一致，且 finalizeWait 内没有更优的选票。",
         ),
     ),
@@ -138,7 +141,7 @@ pub const ALL: &[Term] = &[
         Text::same("LEADERINFO"),
         Text::new(
             "The new epoch, higher than any that the quorum has accepted.",
-            "新 epoch，大于多数派已接受的所有 epoch。",
+            "新的 epoch，比多数派已接受的任何 epoch 都大。",
         ),
     ),
     term(
@@ -177,7 +180,10 @@ pub const ALL: &[Term] = &[
     term(
         "revalidate",
         Text::same("REVALIDATE"),
-        Text::new("Asks the leader to validate a reconnecting client's session.", "请 Leader 校验重连客户端的会话。"),
+        Text::new(
+            "Asks the leader to validate a reconnecting client's session.",
+            "客户端重连时，请求 Leader 校验它的会话。",
+        ),
     ),
     term("valid", Text::new("validity", "校验结果"), Text::new("Whether the session is valid.", "会话是否有效。")),
     term(
@@ -192,7 +198,7 @@ pub const ALL: &[Term] = &[
     term(
         "commit",
         Text::same("COMMIT"),
-        Text::new("A quorum has persisted the transaction, so it is committed.", "多数派已落盘，事务提交。"),
+        Text::new("A quorum has persisted the transaction, so it is committed.", "事务已在多数派节点落盘，随即提交。"),
     ),
     term(
         "heartbeat",
@@ -206,7 +212,7 @@ pub const ALL: &[Term] = &[
     ),
     term(
         "half-tick",
-        Text::new("half a tick", "半个 tick"),
+        Text::new("half-tick timer", "半个 tick"),
         Text::new(
             "Sends pings and checks that the leader or quorum is reachable.",
             "发送心跳，并检查 Leader 或多数派是否可达。",
@@ -219,7 +225,7 @@ pub const ALL: &[Term] = &[
     ),
     term(
         "log-promise",
-        Text::new("accepted epoch", "接受 epoch"),
+        Text::new("accepted epoch", "已接受的 epoch"),
         Text::new(
             "Leaders of lower epochs are rejected (acceptedEpoch).",
             "拒绝 epoch 更小的 Leader（acceptedEpoch）。",

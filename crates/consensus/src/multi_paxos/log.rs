@@ -50,14 +50,14 @@ pub struct Disk {
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record {
     /// The server persists its promise, which covers all slots.
-    #[word("promised", "承诺记录（promised）", "服务器把承诺落盘：一个承诺对所有槽位有效。")]
+    #[word("promised", "承诺记录", "服务器把承诺落盘：一个承诺对所有槽位有效。")]
     #[about]
     Promised { number: Number },
     /// The server persists the proposal that it accepted in this slot.
-    #[word("proposal", "提案记录（proposal）", "服务器把该槽位接受的提案落盘。")]
+    #[word("proposal", "提案记录", "服务器把该槽位接受的提案落盘。")]
     Proposal { slot: u32, proposal: Proposal },
     /// A snapshot of the state machine, which replaces the earlier slots.
-    #[word("state", "快照（state）", "当前状态的快照，此前的槽位不必再保留。")]
+    #[word("state", "快照", "当前状态的快照，此前的槽位不必再保留。")]
     #[about]
     State(Snapshot),
 }

@@ -21,7 +21,7 @@ pub enum Message {
     #[about]
     Promise { number: Number, snapshot: Option<Snapshot>, accepted: Vec<(u32, Proposal)> },
     /// The server has already promised a higher proposal number.
-    #[word("refuse" = "Reject", "Reject", "服务器已经承诺了更大的编号。")]
+    #[word("refuse" = "Reject", "Reject", "服务器已经承诺了更大的提案编号。")]
     #[about]
     Refuse { promised: Number },
     /// Phase 2a: asks servers to accept this command in this slot.
@@ -29,7 +29,7 @@ pub enum Message {
     #[about(slot)]
     Accept { number: Number, slot: u32, command: Command, chosen: u32 },
     /// Phase 2b: the server has persisted the command.
-    #[word("accepted" = "Accepted", "Accepted", "服务器已把这个命令落盘。")]
+    #[word("accepted" = "Accepted", "Accepted", "服务器已将这条命令落盘。")]
     #[about(slot)]
     Accepted { number: Number, slot: u32 },
     /// The leader's heartbeat, which announces the chosen prefix of the log.
@@ -45,16 +45,16 @@ pub enum Message {
     #[about]
     Snapshot { number: Number, snapshot: Snapshot },
     /// Increments the counter.
-    #[request("add", "加一（add）", "给计数器加一。")]
+    #[request("add", "加一", "给计数器加一。")]
     Add { number: u32 },
     /// Reads the counter.
-    #[request("read", "读取（read）", "读取计数器。")]
+    #[request("read", "读取", "读取计数器。")]
     Read { number: u32 },
     /// The counter's value.
-    #[word("value", "结果（value）", "计数器的值。")]
+    #[word("value", "结果", "计数器的值。")]
     Value { number: u32, value: u32 },
-    /// The server is not the leader, and names the leader if it knows it.
-    #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果知道 Leader 是谁，就一并返回。")]
+    /// The server is not the leader, and redirects the client to the leader if known.
+    #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果知道当前的 Leader，就返回给客户端。")]
     Elsewhere { number: u32, leader: Option<NodeId> },
 }
 
@@ -81,13 +81,13 @@ impl Asks for Message {
 #[about]
 pub enum Timer {
     /// The server has not heard from a leader, and starts an election.
-    #[word("election" = "election timeout", "选举超时", "太久没收到 Leader 的消息，发起选举。")]
+    #[word("election" = "election timeout", "选举超时", "超时未收到 Leader 的消息，发起选举。")]
     Election,
     /// The leader sends its next heartbeat.
-    #[word("beat" = "heartbeat due", "心跳定时器", "Leader 发送下一次心跳。")]
+    #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
     Beat,
     /// The client sends its next request.
-    #[word("next" = "next request", "下一个请求", "客户端要发下一个请求了。")]
+    #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
     /// The request timed out, and the client retries at another server.
     #[word("patience" = "request timeout", "请求超时", "客户端请求超时，换一台服务器重试。")]

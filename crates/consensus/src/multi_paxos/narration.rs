@@ -34,7 +34,7 @@ fn server(moment: &Moment) -> Option<Text> {
         };
         return Some(say!(
             "{me} sees proposal number {new}, higher than its own {old}, and steps down",
-            "{me:#}发现编号 {new} 比自己的 {old} 大，退为 Follower"
+            "{me:#}发现提案编号 {new} 大于自己的 {old}，转为 Follower"
         ));
     }
     match moment.step().kind {
@@ -53,7 +53,7 @@ fn server(moment: &Moment) -> Option<Text> {
                 Some(say!("{me} is not a voter, so it doesn't start an election", "{me:#}没有投票权，不发起选举"))
             }
             (Timer::Election, _) => Some(say!(
-                "{me} times out, but must wait until the lease it granted expires",
+                "{me} times out, but can't start an election until the lease it granted expires",
                 "{me:#}选举超时，但它授予的租约还没到期，只能继续等待"
             )),
             _ => None,
@@ -123,7 +123,7 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
     Some(match last - before.applied {
         2.. if after.settings.mistake == Mistake::OutOfOrder => say!(
             "Slot {last} is chosen and applied immediately, ignoring earlier gaps",
-            "槽位 {last} 已选定并立即执行，不管前面是否有空洞"
+            "槽位 {last} 已选定并被立即执行，没有检查前面是否有空洞"
         ),
         1 => say!(
             "A majority has accepted {command} in slot {last}: it is chosen",
@@ -148,8 +148,8 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             Message::Prepare { .. } | Message::Accept { .. } | Message::Heartbeat { .. },
             Some(Message::Refuse { promised }),
         ) => Some(say!(
-            "{me} rejects {from}: it has promised a higher number, {promised}",
-            "{me:#}已承诺更大的编号 {promised}，拒绝{from:#}"
+            "{me} rejects the request from {from}: it has already promised a higher proposal number, {promised}",
+            "{me:#}已承诺更大的提案编号 {promised}，拒绝{from:#}的请求"
         )),
         (Message::Accept { slot, command, .. }, _) => {
             let other = before.written.accepted.get(slot).map(|other| other.command);
@@ -174,11 +174,11 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
             let slot = after.applied;
             Some(say!(
                 "{me} learns which slots are chosen and applies the log up to slot {slot}",
-                "{me:#}得知哪些槽位已选定，执行到槽位 {slot}"
+                "{me:#}得知了哪些槽位已选定，将日志执行到槽位 {slot}"
             ))
         }
         (Message::Refuse { promised }, _) => Some(say!(
-            "{from} rejects {me}: it has promised {promised}",
+            "{from} rejects the request from {me}: it has already promised proposal number {promised}",
             "{me:#}被{from:#}拒绝：对方已承诺编号 {promised}"
         )),
         (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { leader: Some(leader), .. })) => {
@@ -188,9 +188,10 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
                 "{me:#}不是 Leader，把{from:#}重定向到{leader:#}"
             ))
         }
-        (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { .. })) => {
-            Some(say!("{me} is not the leader and has no known leader", "{me:#}不是 Leader，也不知道谁是 Leader"))
-        }
+        (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { .. })) => Some(say!(
+            "{me} is not the leader and doesn't know which server is",
+            "{me:#}不是 Leader，也不知道谁是 Leader"
+        )),
         (Message::Read { .. }, Some(Message::Value { .. })) => Some(say!(
             "{me} serves the read locally, without contacting a majority",
             "{me:#}不经多数派确认，直接返回本地的值"
@@ -214,18 +215,19 @@ fn delivered(moment: &Moment, from: &Text, message: &Message, before: &Server, a
                 "未选定的槽位已达上限 {window} 个，{me:#}将命令加入队列"
             ))
         }
-        (Message::Prepare { number, .. }, _) => {
-            Some(say!("{me} promises to reject proposals below {number}", "{me:#}承诺不再接受编号小于 {number} 的提案"))
-        }
+        (Message::Prepare { number, .. }, _) => Some(say!(
+            "{me} promises to reject proposals numbered below {number}",
+            "{me:#}承诺不再接受编号小于 {number} 的提案"
+        )),
         (Message::Promise { .. }, _) => {
             Some(say!("{me} receives a Promise from {from}", "{me:#}收到{from:#}的 Promise"))
         }
         (Message::Accepted { slot, .. }, _) => {
-            Some(say!("{from} has also accepted slot {slot}", "{from:#}也接受了槽位 {slot}"))
+            Some(say!("{from} has also accepted the proposal for slot {slot}", "{from:#}也接受了槽位 {slot} 的提案"))
         }
         (Message::Heartbeat { .. }, _) => Some(say!(
             "{me} receives a heartbeat from {from} and resets its election timeout",
-            "{me:#}收到{from:#}的心跳，重置选举超时"
+            "{me:#}收到{from:#}的心跳，重置选举计时器"
         )),
         (Message::Following { lacks, .. }, _) if lacks.is_empty() => {
             Some(say!("{from} acknowledges the heartbeat from {me}", "{from:#}确认了{me:#}的心跳"))
@@ -262,7 +264,7 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
         ),
         (Record::Proposal { slot, .. }, None) if after.leadership().is_some() => say!(
             "The leader has persisted slot {slot}, so its own vote now counts",
-            "Leader 已将槽位 {slot} 落盘，自己的一票计入多数派"
+            "Leader 已将槽位 {slot} 落盘，它自己的一票也计入多数派"
         ),
         (Record::Proposal { slot, .. }, _) => {
             say!("{me} has persisted slot {slot}", "{me:#}已将槽位 {slot} 落盘")

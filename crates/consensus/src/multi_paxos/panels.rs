@@ -164,7 +164,8 @@ fn chosen(replicas: &[Replica], members: &Members, settings: &Settings) -> Optio
         let all = count(members.groups.at(slot));
         let (by, Proposal { command, .. }) = quorums.find(|(by, _)| count(*by) >= majority(all))?;
         let (count, command) = (count(by), settings.called(command));
-        let says = say!("{command} chosen: on {count} of {all}", "{command} 已选定：{all} 台中的 {count} 台");
+        let says =
+            say!("{command} chosen: accepted by {count} of {all}", "{command} 已选定：{all} 台中 {count} 台已接受");
         Some(Quorum { on: QuorumOn::Entry(slot), servers: nodes(by).collect(), decides: true, says })
     })
 }

@@ -32,7 +32,7 @@ pub const CAUGHT_UP: Claim =
     eventually("caught-up", "Every live server eventually catches up", "所有存活的服务器最终都会追上")
         .so_far("A server is lagging", "有服务器落后")
         .broken("A server never caught up", "有服务器一直落后")
-        .held("All servers have caught up", "所有服务器都已追上")
+        .held("All servers have caught up", "所有服务器都已追平日志")
         .source("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2");
 
 pub static PROPERTIES: &[Property] = &[

@@ -53,14 +53,14 @@ settings! {
             .named("Election jitter", "选举超时抖动")
             .help(
                 "The maximum random time added to each election timeout, so that elections rarely collide.",
-                "选举超时随机增量的上限，避免多台服务器同时发起选举。",
+                "每次选举超时额外增加的随机时间上限，用于避免多台服务器同时发起选举。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §3"),
         window: u32 = number("open-slots", 1..=1_000, 5)
             .named("Window (α)", "窗口大小（α）")
             .help(
                 "The maximum number of in-flight slots. A membership change takes effect this many slots later.",
-                "同时处于未选定状态的槽位数上限。成员变更也在相同数量的槽位之后生效。",
+                "同时处于未选定状态的槽位数上限。成员变更也要再过这么多个槽位才生效。",
             )
             .cited("van Renesse, Altinbuken 2015: Paxos Made Moderately Complex, §2.1 (WINDOW)"),
         reads: Reads = choice("reads")
@@ -68,9 +68,9 @@ settings! {
             .help("How the leader avoids stale reads.", "Leader 如何避免读到旧值。")
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.2"),
         lease: Span = time("lease", Span::ZERO..=Span::seconds(60), Span::seconds(1))
-            .named("Lease", "租约")
+            .named("Lease duration", "租约")
             .help(
-                "For lease reads: how long followers refuse to elect another leader after a heartbeat. The leader relies on only 90% of it.",
+                "For lease reads: how long followers refuse to elect another leader after a heartbeat. The leader treats its lease as valid for only 90% of this time.",
                 "用于租约读：Follower 收到心跳后，在这段时间内不选举新 Leader。Leader 只使用租期的 90%。",
             )
             .cited("Chandra, Griesemer, Redstone 2007: Paxos Made Live, §5.2"),
@@ -128,29 +128,29 @@ pub enum Mistake {
     /// none
     #[word("none", "无")]
     None,
-    /// ignore the proposals that promises report
+    /// ignore proposals returned in a Promise
     #[mistake("reports-ignored", "忽略 Promise 返回的提案", ONE_COMMAND)]
     ReportsIgnored,
     /// put new commands before reported ones
-    #[mistake("new-commands-first", "新命令先于待恢复的命令", ONE_COMMAND)]
+    #[mistake("new-commands-first", "先提议新命令，再恢复旧命令", ONE_COMMAND)]
     NewCommandsFirst,
     /// recover only from the new leader's own log
     #[mistake("own-report-only", "只采用自己接受过的命令", ONE_COMMAND)]
     OwnReportOnly,
     /// prepare only the first undecided slot
-    #[mistake("one-slot-prepared", "只对第一个未定槽位做 Prepare", ONE_COMMAND)]
+    #[mistake("one-slot-prepared", "只对第一个未选定的槽位做 Prepare", ONE_COMMAND)]
     OneSlotPrepared,
     /// skip phase 1
     #[mistake("nothing-prepared", "跳过 Prepare 直接成为 Leader", ONE_COMMAND)]
     NothingPrepared,
     /// announce chosen slots without a proposal number
-    #[mistake("notice-without-number", "选定通知不校验编号", SAME_ORDER)]
+    #[mistake("notice-without-number", "收到选定通知时不校验编号", SAME_ORDER)]
     NoticeWithoutNumber,
     /// stay leader after promising a higher number
     #[mistake("counts-itself-always", "已承诺更大编号仍不退位", ONE_COMMAND)]
     CountsItselfAlways,
     /// omit chosen slots from a Promise
-    #[mistake("chosen-not-reported", "不报告已选定的槽位", ONE_COMMAND)]
+    #[mistake("chosen-not-reported", "Promise 不报告已选定的槽位", ONE_COMMAND)]
     ChosenNotReported,
     /// lose promises on restart
     #[mistake("promise-forgotten", "重启后丢失承诺记录", ONE_COMMAND)]

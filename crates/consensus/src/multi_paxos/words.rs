@@ -6,13 +6,13 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "State machine replication with one Paxos instance per log slot. A leader runs phase 1 once for all slots. Each command then takes one round trip, and is chosen when a majority accepts it. A new leader first recovers the slots that its predecessor left undecided.",
-    "基于 Paxos 的状态机复制，日志的每个槽位是一个 Paxos 实例。Leader 对所有槽位只做一次 Prepare；之后每条命令只需一次往返，多数派接受即选定。新 Leader 先恢复前任未完成的槽位。",
+    "基于 Paxos 的状态机复制，日志的每个槽位是一个 Paxos 实例。Leader 对所有槽位只做一次 Prepare；之后每条命令只需一次往返，多数派接受即选定。新 Leader 会先恢复旧 Leader 遗留的未选定槽位。",
 );
 
 pub static MODELLED: &[Text] = &[
     Text::new(
-        "One phase 1 for all undecided slots; recovery with no-ops for gaps; fsync before every response.",
-        "一次 Prepare 覆盖所有未定槽位；恢复日志并用 no-op 填补空洞；先落盘再响应。",
+        "A single phase 1 for all undecided slots; log recovery that fills gaps with no-ops; fsync before every response.",
+        "一次 Prepare 覆盖所有未选定的槽位；恢复日志并用 no-op 填补空洞；先落盘再响应。",
     ),
     Text::new(
         "Heartbeats that announce chosen slots and drive follower catch-up; randomized backoff after a rejection.",
@@ -21,7 +21,7 @@ pub static MODELLED: &[Text] = &[
     Text::new("Log compaction with snapshots, which include client sessions.", "用快照压缩日志；快照包含客户端会话。"),
     Text::new(
         "A window of α in-flight slots; membership changes that take effect α slots later.",
-        "用窗口限制未选定的槽位最多 α 个；成员变更在 α 个槽位后生效。",
+        "用窗口把未选定的槽位数限制在 α 个以内；成员变更在 α 个槽位后生效。",
     ),
     Text::new(
         "Majority-confirmed, lease, log and local reads; client sessions.",

@@ -85,12 +85,12 @@ fn contradiction(calls: &[Call], index: usize, moment: &Moment) -> Contradiction
             let other_name = moment.display_name(other);
             say!(
                 "{me} returned {returned} after {other_name} had returned {value}.",
-                "{other_name:#}已经返回 {value}，{me:#}之后却返回 {returned}。"
+                "{other_name:#}已经返回 {value}，此后{me:#}却返回 {returned}。"
             )
         }
         None => say!(
             "{me} returned {returned}, which no client proposed.",
-            "{me:#}返回了 {returned}，但没有客户端提议过它。"
+            "{me:#}返回了 {returned}，但没有任何客户端提议过这个值。"
         ),
     };
     Contradiction {

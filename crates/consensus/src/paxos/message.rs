@@ -33,7 +33,7 @@ pub enum Message {
 pub enum Timer {
     /// The proposer starts a round with a new proposal number.
     #[about]
-    #[word("new-round" = "new round", "新一轮", "提议者用新的编号开始一轮。")]
+    #[word("new-round" = "new round", "新一轮", "提议者用新的提案编号发起新一轮提案。")]
     NewRound,
     /// The proposer resends its request to acceptors that have not responded.
     #[about]

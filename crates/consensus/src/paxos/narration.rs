@@ -49,15 +49,15 @@ impl Event<'_> {
                 }
                 (0, _) => say!(
                     "{here} will propose {own}. Other proposers have other values, and only one can be chosen",
-                    "{here:#}要提议 {own}。其他提议者有不同的值，而最终只能选定一个"
+                    "{here:#}要提议 {own}。其他提议者要提议不同的值，而最终只能选定一个"
                 ),
                 (_, Mistake::ReuseNumber) => say!(
                     "{here} restarts from round 1, reusing a proposal number",
                     "{here:#}重启后又从第 1 轮开始，重复使用提案编号"
                 ),
                 _ => say!(
-                    "{here} restarts. Its disk shows that it used round {round}, so it picks a higher one",
-                    "{here:#}重启。磁盘记录它用过第 {round} 轮，所以要取更大的编号"
+                    "{here} restarts, reads its last round ({round}) from disk and picks a higher one",
+                    "{here:#}重启，从磁盘记录得知第 {round} 轮已经用过，于是选取更大的编号"
                 ),
             });
         }
@@ -112,7 +112,7 @@ impl Event<'_> {
                 )
             }
             _ => say!(
-                "{here} has accepted nothing yet. It will promise to reject proposals below {number}",
+                "{here} has accepted nothing yet. It will promise to reject proposals numbered below {number}",
                 "{here:#}还没有接受过提案。它将承诺不再接受编号小于 {number} 的提案"
             ),
         })
@@ -141,7 +141,7 @@ impl Event<'_> {
             ),
             _ => say!(
                 "{here} missed Prepare {number} but may still accept {value}, which also counts as a promise",
-                "{here:#}没收到 Prepare {number}，但仍可接受 {value}，这同时也是承诺"
+                "{here:#}没收到 Prepare {number}，但仍可接受 {value}，接受提案也相当于做出承诺"
             ),
         })
     }
@@ -172,7 +172,7 @@ impl Event<'_> {
             ),
             (std::cmp::Ordering::Equal, None) if !before => say!(
                 "{value} is now chosen: {count} of {all} acceptors have accepted proposal {number}. No node knows this yet",
-                "{value} 在这一刻选定：{all} 个接受者中已有 {count} 个接受提案 {number}。此时还没有节点知道"
+                "{value} 已被选定：{all} 个接受者中已有 {count} 个接受提案 {number}，但还没有节点知道这个结果"
             ),
             (std::cmp::Ordering::Less, None) if !before => say!(
                 "{value} ({number}) is accepted by {count} of {all} acceptors, and needs {needed} to be chosen",
@@ -205,7 +205,7 @@ impl Event<'_> {
         if !self.is_chosen(value) {
             return say!(
                 "{here} believes that {value} is chosen, but no quorum has persisted it under one proposal number",
-                "{here:#}以为 {value} 已选定，其实没有多数派以同一编号将它落盘"
+                "{here:#}以为 {value} 已选定，但实际上还没有多数派以同一编号将它落盘"
             );
         }
         say!("{here} learns that {value} is chosen", "{here:#}得知 {value} 已选定")
@@ -215,7 +215,7 @@ impl Event<'_> {
         let here = &self.here;
         say!(
             "{here} misses the notification that {value} is chosen. Any later round will find the same value",
-            "{here:#}没有收到 {value} 已选定的消息。结果不受影响，再运行一轮就能得知"
+            "{here:#}没有收到“{value} 已选定”的通知。结果不受影响，再运行一轮就能得知"
         )
     }
 
@@ -226,7 +226,7 @@ impl Event<'_> {
         let number = after.number()?;
         Some(match timer {
             Timer::NewRound if number.round == 1 => say!(
-                "{here} picks proposal number {number}: the round, then its own ID to make it unique",
+                "{here} picks proposal number {number}: the round number followed by its own ID, which makes it unique",
                 "{here:#}选取提案编号 {number}：轮次加上自己的 ID，保证唯一"
             ),
             Timer::NewRound => say!(
@@ -234,8 +234,8 @@ impl Event<'_> {
                 "{here:#}开始新一轮，编号 {number} 比它见过的都大"
             ),
             Timer::AskAgain => say!(
-                "{here} has too few responses, and resends its request for proposal {number}",
-                "{here:#}收到的响应不够，重发提案 {number} 的请求"
+                "{here} has no quorum of responses yet, and resends its request for proposal {number}",
+                "{here:#}收到的响应数量不足，重发提案 {number} 的请求"
             ),
         })
     }
@@ -271,7 +271,7 @@ impl Event<'_> {
             _ => {
                 return Some(say!(
                     "{here} ignores a Promise for {number}: that round is over",
-                    "{here:#}忽略对 {number} 的承诺：那一轮已结束"
+                    "{here:#}忽略针对提案 {number} 的承诺：那一轮已结束"
                 ));
             }
         };
@@ -288,7 +288,7 @@ impl Event<'_> {
             ),
             false => say!(
                 "{here} ignores a stale Promise for {number}: it is now preparing {current}",
-                "{here:#}忽略对 {number} 的过期承诺：当前编号是 {current}"
+                "{here:#}忽略针对提案 {number} 的过期承诺：当前编号是 {current}"
             ),
         })
     }
@@ -302,7 +302,7 @@ impl Event<'_> {
         match reported {
             None => say!(
                 "{count} of {all} acceptors have promised and none reports a value, so {here} proposes its own, {own}",
-                "{all} 个接受者中已有 {count} 个承诺，而且都没有接受过提案：{here:#}可以提议自己的 {own}"
+                "{all} 个接受者中已有 {count} 个做出承诺，而且都没有接受过提案：{here:#}可以提议自己的值 {own}"
             ),
             Some(highest) if highest.value != value => {
                 let Proposal { number, value: required } = highest;
@@ -341,14 +341,14 @@ impl Event<'_> {
             (Stage::Proposes { .. }, Stage::Knows { value }) => {
                 let own = after.own();
                 say!(
-                    "{here} learns that {value} is chosen. Its client asked for {own} and gets {value}",
+                    "{here} learns that {value} is chosen and returns {value} to its client, which proposed {own}",
                     "{here:#}得知选定的是 {value}。客户端请求提议 {own}，得到的结果是 {value}"
                 )
             }
             (Stage::Proposes { .. }, Stage::Proposes { accepted, .. }) => {
                 let (count, needed) = (accepted.len(), after.settings().acceptances());
                 say!(
-                    "{here} has {count} of the {needed} acceptances it needs",
+                    "{here} has {count} of the {needed} Accepted responses it needs",
                     "{here:#}需要 {needed} 个 Accepted 响应，已收到 {count} 个"
                 )
             }
@@ -369,21 +369,21 @@ impl Event<'_> {
         if before.number() != Some(number) {
             return Some(say!(
                 "{here} ignores a rejection of {number}: that round is over",
-                "{here:#}忽略对 {number} 的拒绝：那一轮已结束"
+                "{here:#}忽略针对提案 {number} 的拒绝响应：那一轮已结束"
             ));
         }
         Some(match after.settings().retry {
             Retry::RandomWait => say!(
                 "{from} has promised {promised}, so {here} abandons {number} and backs off for a random time",
-                "{from:#}已承诺 {promised}。{here:#}放弃 {number}，随机退避"
+                "{from:#}已承诺编号 {promised}。{here:#}放弃提案 {number}，随机退避"
             ),
             Retry::AtOnce => say!(
                 "{from} has promised {promised}, so {here} abandons {number} and retries immediately",
-                "{from:#}已承诺 {promised}。{here:#}放弃 {number}，立即重试"
+                "{from:#}已承诺编号 {promised}。{here:#}放弃提案 {number}，立即重试"
             ),
             Retry::OneLeader => say!(
-                "{from} has promised {promised}, so {here} abandons {number}. Only the first proposer retries",
-                "{from:#}已承诺 {promised}。{here:#}放弃 {number}：只有第一个提议者会重试"
+                "{from} has promised {promised}, so {here} abandons {number}. Only the first proposer may retry",
+                "{from:#}已承诺编号 {promised}。{here:#}放弃提案 {number}：只有第一个提议者会重试"
             ),
         })
     }

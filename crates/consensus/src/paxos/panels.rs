@@ -95,8 +95,11 @@ fn accepted(acceptances: &Book, settings: &Settings) -> Vec<Quorum> {
     let quorum = |(Proposal { value, .. }, servers): (Proposal, Vec<NodeId>)| {
         let (decides, count, all) = (is_quorum(&servers), servers.len(), settings.acceptors);
         let says = match decides {
-            true => say!("{value} chosen by {count} of {all}", "{value} 已选定：{all} 台中 {count} 台接受过"),
-            false => say!("{value} on {count} of {all}: not chosen", "{value} 只在 {all} 台中的 {count} 台上：未选定"),
+            true => say!("{value} chosen: accepted by {count} of {all}", "{value} 已选定：{all} 台中 {count} 台接受过"),
+            false => say!(
+                "{value} accepted by {count} of {all}: not chosen",
+                "{value} 未选定：{all} 台中只有 {count} 台接受"
+            ),
         };
         Quorum { on: QuorumOn::Entry(1), servers, decides, says }
     };

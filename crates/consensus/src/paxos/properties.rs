@@ -39,15 +39,15 @@ pub mod claim {
         .source("Lamport, Paxos Made Simple, 2001, §2.2, P1a");
     pub const ONE_PER_NUMBER: Claim =
         always("one-value-per-number", "Each proposal number has at most one value", "一个提案编号只对应一个值")
-            .so_far("No number has two values", "没有编号对应两个值")
+            .so_far("One value per proposal number so far", "目前每个编号只对应一个值")
             .broken("A proposal number has two values", "同一编号有两个值")
-            .held("No number had two values", "没有编号对应过两个值")
+            .held("No proposal number had two values", "每个编号都只对应一个值")
             .source("Lamport, Paxos Made Simple, 2001, §2.2: different proposals have different numbers");
     pub const ANNOUNCED: Claim =
         always("announced-is-chosen", "Only a chosen value is learned", "只有选定的值才会被学习")
-            .so_far("No unchosen value is learned", "目前只学习了已选定的值")
+            .so_far("Only chosen values learned so far", "目前只学习了已选定的值")
             .broken("A value is learned but not chosen", "学习了尚未选定的值")
-            .held("No unchosen value was learned", "只学习了已选定的值")
+            .held("Only chosen values were learned", "只学习了已选定的值")
             .source("Lamport, Paxos Made Simple, 2001, §2.1: a learner learns only what has been chosen");
     pub const HIGHEST: Claim = always(
         "highest-number-decides",
@@ -185,7 +185,7 @@ fn higher_numbers_agree((acceptances, promised): &mut Accepted, view: &View) -> 
     }
     Judgement::Broken(say!(
         "{value} is accepted in proposal {number}, but a lower-numbered proposal may have chosen another value",
-        "{value} 以编号 {number} 被接受，而编号更小的另一个值可能已经选定"
+        "{value} 以编号 {number} 被接受，但编号更小的提案可能已经选定了另一个值"
     ))
 }
 
@@ -203,7 +203,7 @@ fn promises_are_kept(promises: &mut SortedMap<NodeId, Number>, view: &View) -> J
     match promises.insert(node, number) {
         Some(promised) if promised > number => Judgement::Broken(say!(
             "An acceptor promised {promised}, then granted a request with the lower number {number}",
-            "接受者已承诺 {promised}，却又同意了更小的编号 {number}"
+            "接受者已承诺 {promised}，却又同意了编号更小（{number}）的请求"
         )),
         _ => Judgement::Unchanged,
     }

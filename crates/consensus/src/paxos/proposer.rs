@@ -11,7 +11,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// The proposer persists its proposal number so that it never reuses it.
-    #[word("round", "轮次记录（round）", "提议者把这一轮的编号落盘：编号不能重复使用。")]
+    #[word("round", "轮次记录", "提议者把这一轮的编号落盘：编号不能重复使用。")]
     Round { number: Number },
 }
 

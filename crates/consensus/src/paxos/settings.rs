@@ -14,7 +14,7 @@ settings! {
         proposers: u8 = number("proposers", 1..=3, 2)
             .named("Proposers", "提议者")
             .help("The number of proposers. Their values are X, Y and Z, in that order.", "提议者（Proposer）的数量，依次提议 X、Y、Z。")
-            .source("the minimum for contention", "形成竞争的最小值"),
+            .source("the minimum for contention", "产生竞争所需的最少数量"),
         quorums: Quorums = choice("quorums")
             .named("Quorums", "Quorum 规则")
             .help(
@@ -41,21 +41,21 @@ settings! {
             )
             .source("same as the timeout", "与超时时间相同"),
         second_starts: Span = time("p2-starts", Span::ZERO..=Span::seconds(3_600), Span::millis(100))
-            .named("Proposer 2 starts at", "提议者 2 开始时间")
+            .named("Proposer 2 start time", "提议者 2 开始时间")
             .help("When Proposer 2 gets its client's request. Proposer 1 starts immediately.", "提议者 2 何时收到客户端请求。提议者 1 立即开始。"),
         third_starts: Span = time("p3-starts", Span::ZERO..=Span::seconds(3_600), Span::millis(200))
-            .named("Proposer 3 starts at", "提议者 3 开始时间")
+            .named("Proposer 3 start time", "提议者 3 开始时间")
             .help("When Proposer 3 gets its client's request.", "提议者 3 何时收到客户端请求。"),
         answers_early: bool = either("answer", const { &[
             word("after-fsync", "after fsync", "落盘之后"),
             wrong("before-fsync", "before fsync", "落盘之前", claim::ONE_VALUE),
         ] })
-            .named("Acceptors respond", "接受者响应时机")
+            .named("When acceptors respond", "接受者响应时机")
             .help("Whether an acceptor persists its state before it responds.", "接受者是否先落盘再响应。")
             .cited("Lamport, Paxos Made Simple, 2001, §2.5"),
         slow_disk: u8 = shared::slow_disk(5).help(
             "The ID of the acceptor and proposer whose disks are 30 times slower; 0 for none.",
-            "指定 ID 的接受者和提议者，其磁盘慢 30 倍；0 表示没有慢盘。",
+            "ID 等于该值的接受者和提议者，磁盘慢 30 倍；0 表示没有慢盘。",
         ),
         latency: Span = shared::LATENCY,
         fsync: Span = shared::FSYNC,
@@ -119,7 +119,7 @@ pub enum Mistake {
     #[mistake("low-promise", "接受提案时不更新承诺编号", claim::ONE_VALUE)]
     LowPromise,
     /// Prepare carries a value, which counts as accepted
-    #[mistake("prepare-with-value", "Prepare 带上值，并当作已接受", claim::SAFE)]
+    #[mistake("prepare-with-value", "Prepare 携带值，且被当作已接受的值", claim::SAFE)]
     PrepareWithValue,
     /// acceptances are counted by value, not by proposal number
     #[mistake("count-by-value", "统计接受数时只看值，不看编号", claim::ANNOUNCED)]

@@ -5,7 +5,7 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "Consensus on a single value. In phase 1 a proposer collects promises from a majority of acceptors, which report what they have accepted. In phase 2 it proposes the highest-numbered reported value, or its own if there is none. Any two majorities intersect, so a chosen value never changes.",
-    "就单个值达成共识。Prepare 阶段，提议者获得多数派接受者的承诺，并得知它们已接受的提案；Accept 阶段，提议其中编号最大的值，没有才用自己的。任意两个多数派必有交集，所以选定的值不会再变。",
+    "就单个值达成共识。Prepare 阶段，提议者获得多数派接受者的承诺，并得知它们已接受的提案；Accept 阶段，提议其中编号最大的提案的值，如果没有则提议自己的值。任意两个多数派必有交集，所以选定的值不会再变。",
 );
 
 pub static MODELLED: &[Text] = &[

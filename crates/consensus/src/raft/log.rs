@@ -145,10 +145,10 @@ pub enum Record {
     #[word("term", "任期（term）", "持久化 currentTerm 和 votedFor。")]
     Term { term: u32, vote: Option<NodeId> },
     /// Log entries, replacing any existing ones from their first index on.
-    #[word("entries", "日志条目（entries）", "从指定位置起写入日志，覆盖原有条目。")]
+    #[word("entries", "日志条目", "从指定位置起写入日志，覆盖原有条目。")]
     Entries { first: u32, entries: Vec<Entry> },
     /// A snapshot of the state machine. The entries that it covers are discarded.
-    #[word("state" = "snapshot", "快照（snapshot）", "状态机的快照，它包含的日志可以删除。")]
+    #[word("state" = "snapshot", "快照（snapshot）", "状态机快照，已包含在快照中的日志会被删除。")]
     #[about]
     State(Snapshot),
 }

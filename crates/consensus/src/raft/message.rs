@@ -31,7 +31,7 @@ pub enum Message {
     #[request("pre-vote" = "PreVote", "PreVote", "预投票：试探自己能否当选，双方都不改变任期，也不真正投票。")]
     PreVote { term: u32, last: EntryId },
     /// The response to PreVote: whether the server would grant its vote.
-    #[word("pre-voted" = "PreVote response", "PreVote 响应", "是否会投票给对方。")]
+    #[word("pre-voted" = "PreVote response", "PreVote 响应", "PreVote 的响应：本节点是否会投赞成票。")]
     PreVoted { term: u32, granted: bool },
     /// RequestVote asks for a vote in the candidate's term, with its lastLogIndex and lastLogTerm.
     #[request("vote" = "RequestVote", "RequestVote", "Candidate 请求投票，带上任期、lastLogIndex 和 lastLogTerm。")]
@@ -48,7 +48,7 @@ pub enum Message {
     #[request("append" = "AppendEntries", "AppendEntries", "Leader 复制日志，带上 prevLogIndex、prevLogTerm 和 leaderCommit。")]
     Append(Append),
     /// An AppendEntries without entries. It resets the follower's election timer.
-    #[request("heartbeat", "心跳（heartbeat）", "不带日志的 AppendEntries，会重置 Follower 的选举计时器。")]
+    #[request("heartbeat", "心跳", "不带日志的 AppendEntries，会重置 Follower 的选举计时器。")]
     #[about]
     Heartbeat(Append),
     /// AppendEntries succeeded: the log matches the leader's up to this index, and is on disk.
@@ -68,10 +68,10 @@ pub enum Message {
     #[about]
     Lead { term: u32 },
     /// A client request to increment the counter.
-    #[request("add", "加一（add）", "客户端请求给计数器加一。")]
+    #[request("add", "加一", "客户端请求给计数器加一。")]
     Add { number: u32 },
     /// A client request to read the counter.
-    #[request("read", "读取（read）", "客户端请求读取计数器。")]
+    #[request("read", "读取", "客户端请求读取计数器。")]
     Read { number: u32 },
     /// The response to a client: the counter's value.
     #[word("value" = "response", "响应（response）", "返回给客户端的计数器值。")]
@@ -138,10 +138,10 @@ impl Asks for Message {
 #[about]
 pub enum Timer {
     /// The server hasn't heard from a leader in time, and starts an election.
-    #[word("election" = "election timeout", "选举超时", "一直没有收到 Leader 的心跳，发起选举。")]
+    #[word("election" = "election timeout", "选举超时", "超时未收到 Leader 的心跳，发起选举。")]
     Election,
     /// The leader's next heartbeat is due.
-    #[word("beat" = "heartbeat due", "心跳定时器", "Leader 该发送下一次心跳了。")]
+    #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
     Beat,
     /// The leadership transfer didn't finish in time.
     #[word("handover" = "transfer timeout", "转移超时", "Leader 转移没有按时完成。")]

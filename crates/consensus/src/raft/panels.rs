@@ -139,10 +139,10 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, moment: &Moment) -> V
         let says = match decides {
             // The cluster may have grown since the election.
             true if count < majority(servers as usize) => {
-                say!("{name} won with {count}", "{name:#}以 {count} 票当选")
+                say!("{name} won with {count} votes", "{name:#}以 {count} 票当选")
             }
-            true => say!("{name} won {count} of {servers}", "{name:#}当选 {count}/{servers}"),
-            false => say!("{name}: {count} of {servers}", "{name:#}得 {count}/{servers} 票"),
+            true => say!("{name} won {count} of {servers} votes", "{name:#}以 {count}/{servers} 票当选"),
+            false => say!("{name}: {count} of {servers}", "{name:#}获得 {count}/{servers} 票"),
         };
         quorums.push(Quorum { on: QuorumOn::Epoch, servers: voters, decides, says });
     }

@@ -24,7 +24,7 @@ settings! {
             .named("First candidate", "首个 Candidate")
             .help(
                 "The server that times out first at startup, and so becomes the leader; 0 means random.",
-                "启动后最先选举超时、从而当选的服务器；0 表示随机。",
+                "启动后最先触发选举超时并当选的服务器；0 表示随机。",
             ),
         /// The size of the initial configuration; 0 for all servers.
         members_at_start: u8 = shared::members(SERVERS_MAX),
@@ -57,8 +57,8 @@ settings! {
         pre_vote: PreVote = choice("pre-vote")
             .named("PreVote", "预投票（PreVote）")
             .help(
-                "A server checks that it could win before it increments its term. Servers that still hear from a leader deny the PreVote, unless set to compare logs only.",
-                "服务器先确认自己能当选，再增加任期。仍能收到 Leader 心跳的节点会拒绝，除非设为只比较日志。",
+                "A server checks that it could win an election before it increments its term. Servers that still hear from a leader deny the PreVote, unless they are configured to check only the candidate's log.",
+                "服务器先确认自己能当选，再增加任期。仍能收到 Leader 心跳的节点会拒绝预投票，除非此项设为“只比较日志”。",
             )
             .cited("Ongaro 2014: Consensus: Bridging Theory and Practice, §9.6; etcd 3.5: --pre-vote"),
         steps_down: bool = on("step-down")
@@ -72,7 +72,7 @@ settings! {
             .named("Leader stickiness", "Leader 粘性")
             .help(
                 "A server that has heard from the leader within the election timeout ignores RequestVote and PreVote.",
-                "选举超时内收到过 Leader 消息的节点，会忽略 RequestVote 和 PreVote。",
+                "节点如果在一个选举超时时间内收到过 Leader 的消息，就会忽略 RequestVote 和 PreVote。",
             )
             .cited("Ongaro 2014, §4.2.3; etcd-io/raft: CheckQuorum"),
         no_op: bool = on("no-op")
@@ -103,7 +103,7 @@ settings! {
             .cited("Ongaro 2014, §6.4; etcd-io/raft: ReadOnlySafe, ReadOnlyLeaseBased"),
         /// The server that the reading client tries first; 0 if only the leader serves reads.
         reads_at: u8 = number("reads-at", 0..=SERVERS_MAX as u32, 0)
-            .named("Read at server", "在哪台服务器读取")
+            .named("Read target", "处理读请求的服务器")
             .help(
                 "The server that the reading client tries first. This enables follower reads, which get a read \
                  index from the leader. With 0, only the leader serves reads.",
@@ -115,18 +115,18 @@ settings! {
             .help(
                 "How long the leader may serve reads locally after sending a heartbeat that a majority \
                  acknowledges. The lease must expire before another leader can be elected.",
-                "心跳得到多数派确认后，Leader 从发出心跳起可以直接读本地的时长。租约必须在新 Leader 可能当选之前到期。",
+                "Leader 可以直接读取本地数据的时长，从发出心跳时算起，前提是该心跳得到多数派确认。租约必须在新 Leader 可能当选之前到期。",
             )
             .source("90% of the election timeout, to allow for clock drift", "选举超时的 90%，为时钟漂移留余量"),
         snapshot_every: u32 = number("snapshot", 0..=1_000_000, 0)
             .named("Snapshot interval", "快照间隔")
             .help(
-                "The number of applied entries after which a server takes a snapshot and compacts its log; 0 disables it.",
+                "The number of applied entries after which a server takes a snapshot and compacts its log; 0 disables snapshots.",
                 "每应用多少条日志就生成快照并压缩日志；0 表示禁用。",
             )
             .source(
                 "etcd 3.6: --snapshot-count, 10,000 (100,000 in 3.5), never reached in a short run",
-                "etcd 3.6：--snapshot-count，10,000 条（3.5 是 100,000 条），短时间的运行达不到",
+                "etcd 3.6：--snapshot-count，10,000 条（3.5 是 100,000 条），短时间运行不会达到该阈值",
             ),
         sessions: bool = unless("sessions", const { &[
             word("on", "on", "开启"),
@@ -144,7 +144,7 @@ settings! {
             .help(
                 "Single-server changes add or remove one voter at a time. Joint consensus changes any number, and \
                  needs majorities of both the old and the new configuration.",
-                "单节点变更一次只增删一个节点；联合共识可以一次变更多个，期间需要新旧配置各自的多数派同意。",
+                "单节点变更一次只增删一个节点；联合共识可以一次变更多个节点，期间需要同时得到新、旧配置中多数派的同意。",
             )
             .cited("Ongaro 2014: Consensus: Bridging Theory and Practice, §4.1 and §4.3"),
         learners: bool = on("learners")
@@ -202,7 +202,7 @@ pub enum Reads {
     #[word("log", "日志读")]
     Log,
     /// local read
-    #[mistake("local", "直接读本地", LINEARIZABLE)]
+    #[mistake("local", "本地读", LINEARIZABLE)]
     Local,
 }
 
@@ -250,7 +250,7 @@ pub enum Mistake {
     #[mistake("old-votes-counted", "计入旧任期的选票", ELECTION_SAFETY)]
     OldVotesCounted,
     /// treat half as a majority
-    #[mistake("half-is-enough", "半数就算多数派", ELECTION_SAFETY)]
+    #[mistake("half-is-enough", "把恰好半数当作多数派", ELECTION_SAFETY)]
     HalfIsEnough,
     /// use one majority of old and new members
     #[mistake("union-is-enough", "新旧配置合并计算多数派", ELECTION_SAFETY)]
@@ -274,7 +274,7 @@ pub enum Mistake {
     #[mistake("commits-own-last", "Follower 提交到本地日志末尾", LEADER_COMPLETENESS)]
     CommitsOwnLast,
     /// acknowledge the follower's last index
-    #[mistake("confirms-own-last", "Follower 确认到本地日志末尾", LEADER_COMPLETENESS)]
+    #[mistake("confirms-own-last", "Follower 确认时返回本地日志末尾的索引", LEADER_COMPLETENESS)]
     ConfirmsOwnLast,
     /// advance matchIndex on a rejection
     #[mistake("refusal-confirms", "被拒绝也推进 matchIndex", LEADER_COMPLETENESS)]
@@ -298,7 +298,7 @@ pub enum Mistake {
     #[mistake("counts-itself-early", "Leader 未落盘就把自己计入多数派", LEADER_COMPLETENESS)]
     CountsItselfEarly,
     /// serve reads before committing in this term
-    #[mistake("reads-too-early", "本任期尚无提交就处理读请求", LINEARIZABLE)]
+    #[mistake("reads-too-early", "未提交本任期日志就处理读请求", LINEARIZABLE)]
     ReadsTooEarly,
     /// restart in term 0
     #[mistake("term-lost", "重启后任期归零", ELECTION_SAFETY)]
@@ -322,7 +322,7 @@ pub enum Mistake {
     #[mistake("never-goes-back", "被拒绝后不回退 nextIndex", REPLICATION_PROGRESS)]
     NeverGoesBack,
     /// lower nextIndex on a stale rejection
-    #[mistake("old-refusals-heeded", "收到过期的拒绝也回退 nextIndex", REPLICATION_PROGRESS)]
+    #[mistake("old-refusals-heeded", "收到过期的拒绝响应也回退 nextIndex", REPLICATION_PROGRESS)]
     OldRefusalsHeeded,
     /// keep a log that conflicts with a snapshot
     #[mistake("conflicting-log-kept", "保留与快照冲突的日志", REPLICATION_PROGRESS)]

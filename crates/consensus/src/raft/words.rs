@@ -38,7 +38,7 @@ const INTERVENTIONS: &[Term] = &[
     members::TERM,
     term(
         "forget",
-        Text::new("entry lost", "丢失条目"),
+        Text::new("entry lost", "丢失日志条目"),
         Text::new("The disk loses its last log entry.", "磁盘丢失最后一条日志。"),
     ),
 ];

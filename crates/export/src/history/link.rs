@@ -37,6 +37,6 @@ pub fn read(link: &str) -> Result<(String, Reading), Text> {
     };
     unpacked().ok_or(Text::new(
         "This link was cut off or corrupted. Ask for the full link or the original file.",
-        "这个链接在转发时被截断或改动了。请向对方要完整的链接或原文件。",
+        "链接不完整或已损坏。请向分享者索取完整链接或原文件。",
     ))
 }

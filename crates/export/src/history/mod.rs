@@ -30,7 +30,7 @@ const LINE_MAX: usize = 200;
 /// The hint that ends an error about a limit.
 pub const COMMAND_LINE: Text = Text::new(
     "For larger histories, run “faultline linearizable”.",
-    "更大的历史记录请用命令 faultline linearizable 检查。",
+    "如需检查更大的历史记录，请使用 faultline linearizable 命令。",
 );
 
 /// Where a history comes from.
@@ -70,15 +70,15 @@ impl Opened {
         let count = |is: fn(&Explained) -> bool| self.keys.iter().filter(|key| is(&key.history.explained)).count();
         let (broken, keys) = (count(|explained| matches!(explained, Explained::Not(_))), self.keys.len());
         match (broken, count(|explained| *explained == Explained::Undecided)) {
-            (0, 0) => Text::new("Linearizable.", "满足线性一致。"),
-            (0, _) => say!("Undecided. {COMMAND_LINE}", "尚无结论。{}", COMMAND_LINE.zh),
+            (0, 0) => Text::new("Linearizable.", "满足线性一致性。"),
+            (0, _) => say!("Inconclusive. {COMMAND_LINE}", "尚无结论。{}", COMMAND_LINE.zh),
             (_, 0) if keys > 1 => {
                 say!(
                     "Not linearizable for {broken} of {keys} keys.",
-                    "不满足线性一致：{keys} 个 key 中有 {broken} 个不满足。"
+                    "不满足线性一致性：{keys} 个 key 中有 {broken} 个不满足。"
                 )
             }
-            _ => Text::new("Not linearizable.", "不满足线性一致。"),
+            _ => Text::new("Not linearizable.", "不满足线性一致性。"),
         }
     }
 }

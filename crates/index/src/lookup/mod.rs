@@ -92,13 +92,15 @@ impl Results<'_> {
             Coverage::Exact => say!("{count} scenarios match.", "找到 {count} 个场景。"),
             Coverage::Scattered => say!(
                 "No exact match for “{typed}”. These scenarios contain all of the words, but not as a phrase:",
-                "没有与“{typed}”完全匹配的场景。以下场景在不同位置提到了其中的每个词："
+                "没有与“{typed}”完全匹配的场景。以下场景包含所有搜索词，但这些词分散在不同位置："
             ),
             Coverage::Corrected(word) => say!(
                 "No exact match for “{word}”. These scenarios have a similar word:",
                 "没有与“{word}”完全匹配的场景。以下场景包含拼写相近的词："
             ),
-            Coverage::Partial => say!("No scenario matches all of “{typed}”.", "没有场景包含“{typed}”中的所有词。"),
+            Coverage::Partial => {
+                say!("No scenario matches all the words in “{typed}”.", "没有场景包含“{typed}”中的所有词。")
+            }
             Coverage::Missing(words) => {
                 let (en, zh) = (words.join("” or “"), words.join("”或“"));
                 say!("No scenario mentions “{en}”.", "没有场景提到“{zh}”。")
@@ -107,7 +109,7 @@ impl Results<'_> {
         };
         match (count, self.related.len()) {
             (0, 1) => say!("{sentence} The closest is:", "{}最接近的是：", sentence.zh),
-            (0, 2..) => say!("{sentence} The closest are:", "{}最接近的是：", sentence.zh),
+            (0, 2..) => say!("{sentence} Closest matches:", "{}最接近的是：", sentence.zh),
             _ => sentence,
         }
     }

@@ -41,7 +41,8 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
         Memcached::Answer { reply, .. } => Some(reply),
         Memcached::Ask { .. } => None,
     });
-    let nothing = || say!("There is no lock on {here} for {client} to release", "{here:#}上没有{client:#}的锁可释放");
+    let nothing =
+        || say!("There is no lock on {here} for {client} to release", "{here:#}上没有{client:#}的锁，无需释放");
     Some(match (command, reply?) {
         (Command::Add { .. }, Reply::Stored) => match other {
             Some(other) if was.is_some_and(|hold| event.believes(hold)) => say!(
@@ -49,11 +50,11 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
                 "{other:#}的锁已在服务端过期，{client:#}加锁成功；而{other:#}仍认为自己持有锁"
             ),
             Some(_) => say!(
-                "The key has expired, so add stores {client}'s owner ID: the lock is acquired",
+                "The key has expired, so add stores {client}'s owner ID and acquires the lock",
                 "键已过期：add 写入{client:#}的标识，加锁成功"
             ),
             None => say!(
-                "The key does not exist, so add stores {client}'s owner ID: the lock is acquired",
+                "The key does not exist, so add stores {client}'s owner ID and acquires the lock",
                 "键不存在：add 写入{client:#}的标识，加锁成功"
             ),
         },
@@ -102,7 +103,7 @@ fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
     let (before, after) = (event.before()?, event.after()?);
     Some(match (before.stage(), after.stage()) {
         (Stage::Releasing, Stage::Releasing) => say!(
-            "{here} is still the owner, and removes the key only if its CAS value is unchanged",
+            "{here} is still the owner, and deletes the key only if the CAS value is unchanged",
             "{here:#}仍是持有者，仅在版本号未变时删除键"
         ),
         (Stage::Releasing, _) => match reply {
@@ -115,7 +116,7 @@ fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
             ),
             _ if left_behind(event) => say!(
                 "{here} does not find its lock and assumes it is released, but the lock is on another server",
-                "{here:#}查不到自己的锁，认为已经释放；但锁在另一台服务器上"
+                "{here:#}查不到自己的锁，误以为锁已释放；其实锁在另一台服务器上"
             ),
             _ => event.nothing_released(before.recipe().repeats()),
         },
@@ -136,8 +137,8 @@ fn on_timeout(event: &Event) -> Option<Text> {
     let (was, is) = (server(before.recipe().server()), server(after.recipe().server()));
     Some(if was != is {
         say!(
-            "{here} ejects {was} and fails over to {is}, which does not have its keys",
-            "{here:#}剔除{was:#}，切换到{is:#}；后者没有前者的数据"
+            "{here} ejects {was} and fails over to {is}, which does not have the ejected server's keys",
+            "{here:#}摘除{was:#}，切换到{is:#}，但新服务器上没有原来的数据"
         )
     } else {
         event.unanswered()
@@ -151,7 +152,7 @@ fn on_fault(event: &Event) -> Option<Text> {
     if event.holder_dies() {
         return Some(say!(
             "{here} crashes holding the lock: only a TTL can free it now",
-            "{here:#}持锁宕机：只能靠过期时间释放锁"
+            "{here:#}持锁时宕机：只能靠过期时间释放锁"
         ));
     }
     let holder = event.moment.display_name(holder(event.moment.before, event.node)?.client);

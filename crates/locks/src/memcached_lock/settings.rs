@@ -24,10 +24,10 @@ settings! {
                 "memcached 没有默认值；取 30 s，与 Redis 锁一致，便于比较",
             ),
         never_expires: bool = either("expiry", const { &[
-            word("lease", "after the lease", "租期后过期"),
+            word("lease", "after the lease", "租期结束后过期"),
             word("never", "never", "永不过期"),
         ] })
-            .named("Expiry", "过期")
+            .named("Expiry", "过期方式")
             .help(
                 "Whether add sets a TTL. With exptime 0, the lock never expires.",
                 "加锁时是否设置过期时间。exptime 为 0 时，锁永不过期。",
@@ -67,11 +67,11 @@ settings! {
             .named("Servers", "服务器数量")
             .help(
                 "Keys are sharded across independent servers, with client-side routing.",
-                "键分片到几台相互独立的服务器，由各客户端自行路由。",
+                "相互独立的服务器的数量。键分片到这些服务器上，由各客户端自行路由。",
             )
             .source("a single lock needs only one", "单个锁只需一台服务器"),
         failures_max: u32 = number("failures", 1..=10, 2)
-            .named("Failures before ejection", "剔除前的失败次数")
+            .named("Failures before ejection", "摘除前的失败次数")
             .help(
                 "Consecutive timeouts before a client ejects a server and fails over. twemproxy does this only \
                  with auto_eject_hosts (off by default); spymemcached fails over by default.",
@@ -83,10 +83,10 @@ settings! {
                 "twemproxy 开启 auto_eject_hosts 时：server_failure_limit，2",
             ),
         ejected_for: Span = time("ejected", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
-            .named("Ejection time", "剔除时长")
+            .named("Ejection duration", "摘除时长")
             .help(
                 "How long a client waits before retrying an ejected server.",
-                "剔除服务器后，等待多久再重试。",
+                "摘除服务器后，等待多久再重试。",
             )
             .source(
                 "twemproxy with auto_eject_hosts: server_retry_timeout, 30,000 ms",

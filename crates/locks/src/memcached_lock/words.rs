@@ -21,7 +21,7 @@ pub(super) static MODELLED: &[Text] = &[
     ),
     Text::new(
         "Client-side server selection, with ejection of unresponsive servers.",
-        "客户端选择服务器，并剔除无响应的服务器。",
+        "由客户端选择服务器，并摘除无响应的服务器。",
     ),
     Text::new(
         "Fencing tokens from a separate counter, since memcached provides none.",
@@ -32,8 +32,8 @@ pub(super) static MODELLED: &[Text] = &[
 pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new("Lease renewal: common clients of this lock do not renew.", "续期：这种锁的常见客户端都不续期。"),
     Text::new(
-        "Consistent hashing: an ejected server's key simply moves to the next server.",
-        "一致性哈希：服务器被剔除后，键直接落到下一台。",
+        "Lease renewal: common memcached lock clients do not renew the lease.",
+        "续期：常见的 memcached 锁客户端都不续期。",
     ),
     Text::new("Other keys: eviction is an injected fault.", "其他键：淘汰通过故障注入触发。"),
 ];

@@ -32,10 +32,7 @@ pub(super) static MODELLED: &[Text] = &[
 ];
 
 pub(super) static NOT_MODELLED: &[Text] = &[
-    Text::new(
-        "Sentinel's voting: the scenario, or you, trigger the failover.",
-        "Sentinel 投票：切换由场景或手动触发。",
-    ),
+    Text::new("Sentinel voting: you or the scenario trigger the failover.", "Sentinel 投票：切换由场景或手动触发。"),
     Text::new(
         "WAIT on Redisson's renewals: with wait=replica, each is sent once, without WAIT.",
         "Redisson 续期时的 WAIT：wait=replica 时，续期只发一次，不带 WAIT。",

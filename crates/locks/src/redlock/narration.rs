@@ -93,7 +93,7 @@ fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
             None if was.is_some() => {
                 say!("{client} releases the lock on {node}", "{client:#}释放{node:#}上的锁")
             }
-            None => say!("{node} has no lock to release", "{node:#}上没有锁可释放"),
+            None => say!("{node} has no lock to release", "{node:#}上没有锁，无需释放"),
         },
         Command::Eval(Script::DeleteIfMine { .. }) => match (was, is, other) {
             (_, _, Some(other)) => say!(
@@ -101,11 +101,11 @@ fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
                 "{node:#}上的锁归{other:#}，Lua 脚本不会删除它"
             ),
             (Some(_), None, None) => say!("{client} releases the lock on {node}", "{client:#}释放{node:#}上的锁"),
-            _ => say!("{client} has no lock on {node} to release", "{client:#}在{node:#}上没有锁可释放"),
+            _ => say!("{client} has no lock on {node} to release", "{client:#}在{node:#}上没有锁，无需释放"),
         },
         Command::Eval(Script::ExpireIfMine { .. }) => match (is, other) {
             (Some(_), None) => say!("{node} resets the TTL of {client}'s lock", "{node:#}为{client:#}的锁重置 TTL"),
-            _ => say!("{client} has no lock on {node} to extend", "{client:#}在{node:#}上没有锁可续期"),
+            _ => say!("{client} has no lock on {node} to extend", "{client:#}在{node:#}上没有锁，无法续期"),
         },
         _ => return None,
     })
@@ -116,7 +116,7 @@ fn on_server_timer(event: &Event, timer: ServerTimer) -> Option<Text> {
     Some(match timer {
         ServerTimer::Fsync => event.fsynced(),
         ServerTimer::ComeBack => say!(
-            "{node} resumes serving: every lock from before its restart has expired",
+            "{node} resumes serving requests: every lock from before its restart has expired",
             "重启前的锁都已过期，{node:#}恢复服务"
         ),
         ServerTimer::Reconnect | ServerTimer::Waited { .. } | ServerTimer::Report => return None,
@@ -135,28 +135,28 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
     let is_new = before.stage() == Stage::Asking;
     Some(match (before.stage(), after.stage()) {
         (Stage::Asking, Stage::Asking) if *reply == Reply::Ok => say!(
-            "{node} gets a grant from {server}: {agreed} of the {quorum} required",
-            "{node:#}收到{server:#}的成功响应：已有 {agreed} 个，需要 {quorum} 个"
+            "{node} gets a grant from {server} and has {agreed} of the {quorum} required grants",
+            "{node:#}收到{server:#}的成功响应：已有 {agreed} 个节点成功，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Asking) => say!(
             "{node} is rejected by {server} and has {agreed} of the {quorum} required grants",
-            "{node:#}在{server:#}上加锁失败：已成功 {agreed} 个，需要 {quorum} 个"
+            "{node:#}在{server:#}上加锁失败：目前有 {agreed} 个节点成功，需要 {quorum} 个"
         ),
         (Stage::Asking, Stage::Holding(_)) => say!(
-            "{server}'s grant makes a majority, so {node} considers the lock acquired",
-            "{server:#}返回成功后已过半，{node:#}认为加锁成功"
+            "{server}'s grant completes a majority, so {node} considers the lock acquired",
+            "{server:#}返回成功，成功节点数已过半，{node:#}认为加锁成功"
         ),
         (Stage::Asking, Stage::Waiting) if *reply == Reply::Ok => say!(
-            "{node} has a majority, but the validity time has run out, so it unlocks",
+            "{node} has a majority, but the validity time has run out, so it releases the lock",
             "{node:#}虽已在过半节点加锁，但有效期已耗尽，于是解锁"
         ),
         (Stage::Asking, Stage::Waiting) => say!(
-            "{node} can no longer reach a majority, so it unlocks and will retry",
-            "{node:#}已不可能过半，先解锁，稍后重试"
+            "{node} can no longer win a majority, so it releases its grants and will retry",
+            "{node:#}已无法在过半节点上加锁，先解锁，稍后重试"
         ),
         (Stage::LookingAgain(_), Stage::LookingAgain(_)) if *reply != Reply::Ok => say!(
             "{node} rechecks {server} and has {agreed} of the {quorum} confirmations it needs",
-            "{node:#}复查{server:#}：已确认 {agreed} 个，需要 {quorum} 个"
+            "{node:#}复查{server:#}上的锁：已有 {agreed} 个节点确认，需要 {quorum} 个"
         ),
         (Stage::Releasing, Stage::Releasing) => {
             say!("{server} acknowledges {node}'s release", "{server:#}响应了{node:#}的解锁请求")
@@ -166,13 +166,13 @@ fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
         }
         (Stage::Holding(_), Stage::Holding(_)) if after.recipe().renewals() > before.recipe().renewals() => {
             say!(
-                "{server} confirms, so {node}'s lock is extended on a majority",
+                "{server} confirms the extension, so {node}'s lock is extended on a majority",
                 "{server:#}确认后，{node:#}已在过半节点续期成功"
             )
         }
         (_, Stage::Drawing(_) | Stage::LookingAgain(_) | Stage::Holding(_)) if *reply == Reply::Ok && !is_new => say!(
             "{node} already has a majority and gets an extra grant from {server}",
-            "{node:#}已获多数派，在{server:#}上也加锁成功"
+            "{node:#}已在过半节点上加锁，又收到{server:#}的成功响应"
         ),
         _ => {
             return event.progressed().or_else(|| {
@@ -188,15 +188,15 @@ fn on_client_timer(event: &Event, timer: Timer) -> Option<Text> {
     Some(match (timer, before.stage(), after.stage()) {
         (Timer::Extend(_), ..) => say!(
             "A third of the TTL has passed, so {node} extends the lock on all instances",
-            "租期过了 1/3，{node:#}向所有节点续期"
+            "租期过了 1/3，{node:#}向所有节点发送续期请求"
         ),
         (Timer::Reply(_), Stage::Releasing, _) => say!(
             "{node}'s release times out; any instance that missed it keeps the lock until it expires",
-            "{node:#}解锁超时；没收到请求的节点要等锁过期"
+            "{node:#}解锁超时；未收到请求的节点会把锁保留到过期"
         ),
         (Timer::Reply(_), ..) => say!(
-            "{node} times out without a majority, so it unlocks and will retry",
-            "{node:#}超时仍未过半，先解锁，稍后重试"
+            "{node} times out without a majority, so it releases its grants and will retry",
+            "{node:#}等待超时，成功节点数仍未过半，先解锁，稍后重试"
         ),
     })
 }
@@ -207,7 +207,7 @@ fn on_fault(event: &Event) -> Option<Text> {
     let node = event.name();
     if event.holder_dies() {
         return Some(say!(
-            "{node} crashes while holding the lock, which must now expire on each instance",
+            "{node} crashes while holding the lock, which stays held on each instance until it expires",
             "{node:#}持锁时宕机，只能等各节点上的锁过期"
         ));
     }

@@ -16,7 +16,7 @@ settings! {
             .named("Redis instances", "Redis 节点数")
             .help(
                 "Independent masters, with no replication between them. A majority must grant the lock.",
-                "相互独立、互不复制的主节点数。过半加锁成功才算持锁。",
+                "相互独立、互不复制的主节点数。在过半节点上加锁成功才算持锁。",
             )
             .source("Redis documentation, Distributed locks: N = 5", "Redis 文档 Distributed locks：N = 5"),
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(30))
@@ -32,8 +32,8 @@ settings! {
         ] })
             .named("Validity check", "有效期检查")
             .help(
-                "Checked: a majority counts only if the TTL exceeds the elapsed time plus the drift allowance. Unchecked: elapsed time is ignored.",
-                "检查：TTL 减去加锁耗时和时钟漂移后仍有剩余，才算成功。不检查：只要过半就算，不论耗时多久。",
+                "Checked: the lock is acquired only if the TTL exceeds the elapsed time plus the drift allowance. Unchecked: elapsed time is ignored.",
+                "检查：TTL 减去加锁耗时和时钟漂移后仍有剩余，才算加锁成功。不检查：只要过半节点成功即可，不论耗时多久。",
             )
             .source(
                 "Redis documentation, Distributed locks; unchecked in RedissonRedLock 2.2.17 to 2.2.24. Later \
@@ -73,7 +73,7 @@ settings! {
             .help(
                 "Mutual exclusion holds only within the validity time. A client that keeps working can overlap \
                  with the next holder.",
-                "互斥只在有效期内成立。到期后继续执行，可能与下一个持有者重叠。",
+                "互斥只在有效期内成立。客户端到期后继续执行，就可能与下一个持有者并发执行。",
             )
             .source("Redis documentation, Distributed locks", "Redis 文档 Distributed locks"),
         fencing: bool = shared::FENCING_BY_COUNTER,
@@ -122,7 +122,7 @@ settings! {
             .named("Retry delay", "重试延迟")
             .help(
                 "A random delay keeps competing clients from splitting the vote again.",
-                "随机延迟可避免多个客户端反复瓜分节点、都不过半。",
+                "随机延迟可避免多个客户端反复冲突、谁都无法在过半节点上加锁。",
             )
             .source("Redis documentation, Distributed locks", "Redis 文档 Distributed locks"),
         zones: bool = either("zones", const { &[

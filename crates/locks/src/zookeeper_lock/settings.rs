@@ -33,7 +33,7 @@ settings! {
             )
             .source("ZooKeeper documentation, Recipes: Locks", "ZooKeeper 文档 Recipes：Locks"),
         protects: bool = unless("protection", const { &[word("guid", "GUID", "GUID"), word("none", "none", "无")] })
-            .named("Protection", "创建保护")
+            .named("GUID protection", "GUID 保护")
             .help(
                 "Whether the znode's name contains a client GUID, to find it after a lost create response. Without \
                  one, the client creates a second znode and waits behind its first.",
@@ -41,14 +41,14 @@ settings! {
             )
             .source("Curator: withProtection; LockInternals", "Curator：withProtection；LockInternals"),
         session: Span = time("session", Span::millis(1)..=Span::seconds(3_600), Span::seconds(60))
-            .named("Requested session timeout", "请求的会话超时")
+            .named("Requested session timeout", "申请的会话超时")
             .help(
                 "The server clamps it to between 2 and 20 ticks: 4 to 40 s with a 2 s tick.",
                 "服务器将其限制在 2 到 20 个 tick：tick 为 2 秒时，即 4 到 40 秒。",
             )
             .source(
                 "Curator: DEFAULT_SESSION_TIMEOUT_MS, 60,000; with a tick of 2 s ZooKeeper grants 40 s",
-                "Curator：DEFAULT_SESSION_TIMEOUT_MS，60,000；tick 为 2 秒时，ZooKeeper 只给 40 秒",
+                "Curator：DEFAULT_SESSION_TIMEOUT_MS，60,000；tick 为 2 秒时，ZooKeeper 协商后的值为 40 秒",
             ),
         tick: Span = time("tick", Span::millis(100)..=Span::seconds(60), TICK)
             .named("Tick", "tick 时长")
@@ -65,7 +65,7 @@ settings! {
             word("ignored", "keep working", "继续执行"),
             word("heeded", "stop", "暂停业务"),
         ] })
-            .named("Connection lost", "连接断开时")
+            .named("On connection loss", "连接断开时")
             .help(
                 "A disconnected holder cannot know whether its session is valid. It either stops on a disconnect \
                  or connection timeout, or continues until it receives Expired.",
@@ -91,7 +91,7 @@ settings! {
             word("own", "own znode", "自己的节点"),
             wrong("first", "first znode", "序号最小的节点", claim::OWNER_RELEASES),
         ] })
-            .named("Release", "释放方式")
+            .named("Znode to delete on release", "释放方式")
             .help(
                 "Delete the client's own znode, or the first one without checking its owner.",
                 "删除自己的节点；或不校验持有者，直接删除序号最小的节点。",
@@ -105,9 +105,9 @@ settings! {
             .help(
                 "How long a client waits for Storage before retrying a write. ZooKeeper requests fail only on \
                  connection loss.",
-                "等待存储响应多久后重试写入。ZooKeeper 请求只在连接断开时才失败。",
+                "等待存储响应的最长时间，超时后重试写入。ZooKeeper 请求只在连接断开时才失败。",
             )
-            .source("as with the other locks here", "与这里的其他锁一致"),
+            .source("same as the other locks here", "与本站其他分布式锁的设置一致"),
         think: Span = shared::THINK,
         latency: Span = shared::LATENCY,
         fsync: Span = shared::FSYNC,

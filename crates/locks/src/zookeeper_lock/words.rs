@@ -39,7 +39,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Deleting and recreating the lock's parent znode: here it is the clients' chroot.",
-        "锁的父节点被删除重建：这里它是客户端看到的根（chroot），从不删除。",
+        "删除并重建锁的父节点：这里父节点是客户端的根路径（chroot），不会被删除。",
     ),
     Text::new(
         "Observers, reconfiguration, access control, multi-operation transactions.",

@@ -1,4 +1,4 @@
-//! The recap: a label at the edge of the view that names the faults which have scrolled out of it.
+//! The recap: a label at the edge of the view that names the faults which have scrolled out of it, and the last expiry after them.
 
 use super::lanes::{Area, Orientation};
 use super::layout::Layout;

@@ -14,7 +14,7 @@ impl MarkKind {
         match self {
             MarkKind::Durable => Text::new("fsync", "落盘"),
             MarkKind::Timer => Text::new("Timer", "定时器"),
-            MarkKind::Holds => Text::new("Holds", "持有"),
+            MarkKind::Holds => Text::new("Holder", "持有"),
             MarkKind::BelievesToHold => Text::new("Stale holder", "误以为持锁"),
             MarkKind::WaitsForLock => Text::new("Waiting", "等待中"),
             MarkKind::InDoubt => Text::new("In doubt", "存疑"),
@@ -54,7 +54,7 @@ impl MarkKind {
             }
             MarkKind::WaitsForLock => Text::new("Amber band: waiting for a lock", "黄色条：等待锁"),
             MarkKind::InDoubt => {
-                Text::new("Amber band: prepared, and waiting for the decision", "黄色条：已准备，等待最终决定")
+                Text::new("Amber band: prepared, and waiting for the decision", "黄色条：已准备，等待事务决定")
             }
             MarkKind::Leads => {
                 Text::new("Purple band: the node considers itself the leader", "紫色条：节点认为自己是 Leader")
@@ -66,7 +66,7 @@ impl MarkKind {
                 Text::new("Hatching: the node is paused; clocks keep running", "斜纹：节点停顿，时间照常流逝")
             }
             MarkKind::Down | MarkKind::PowerLoss => {
-                Text::new("Hatching without a lifeline: the node is down", "没有生命线的斜纹：节点已宕机")
+                Text::new("Hatching without a lifeline: the node is down", "斜纹且生命线中断：节点已宕机")
             }
             MarkKind::Restart => {
                 Text::new("Triangle: the node restarts and recovers from disk", "三角：节点重启，从磁盘恢复")
@@ -82,13 +82,13 @@ impl MarkKind {
             }
             MarkKind::Partition => Text::new("Zigzag: a network partition", "锯齿线：网络分区"),
             MarkKind::OneWay => Text::new(
-                "Zigzag with end ticks: messages from that side are dropped",
+                "Zigzag with end ticks: messages from the marked side are dropped",
                 "带短线的锯齿线：这一侧发出的消息全部丢失",
             ),
             MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),
             MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
             MarkKind::ClockRate => Text::new("Clock: the node's clock runs fast or slow", "时钟：节点时钟偏快或偏慢"),
-            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：违反性质的事件"),
+            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：导致性质被违反的事件"),
         }
     }
 }

@@ -51,7 +51,7 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
     let count = grouped(last(server).into());
     let newest = server.entries.iter().flatten().next_back().map(|entry| {
         let (epochs, epoch) = (&shown.logs.epochs, &entry.epoch.name);
-        say!("last {epochs} {epoch}", "最后一条属于{} {epoch}", epochs.zh)
+        say!("last entry in {epochs} {epoch}", "最后一条属于{} {epoch}", epochs.zh)
     });
     let number = |place: usize| grouped(u64::from(server.snapshot) + place as u64 + 1);
     let hole = server.entries.iter().position(Option::is_none).map(number);
@@ -68,9 +68,9 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
     let all = [
         Some(say!("last index {count}", "最新索引 {count}")),
         newest,
-        snapshot.map(|first| say!("snapshot up to {first}", "快照至 {first}")),
-        hole.map(|hole| say!("gap at {hole}", "索引 {hole} 处有空洞")),
-        replaced.map(number).map(|from| say!("conflicting from {from}", "从索引 {from} 起冲突")),
+        snapshot.map(|first| say!("snapshot up to index {first}", "快照至 {first}")),
+        hole.map(|hole| say!("gap at index {hole}", "索引 {hole} 处有空洞")),
+        replaced.map(number).map(|from| say!("conflicting entries from index {from}", "从索引 {from} 起冲突")),
         applied.map(|applied| say!("{applied} applied", "已应用 {applied} 条")),
         place,
     ];

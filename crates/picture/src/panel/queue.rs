@@ -54,7 +54,7 @@ impl Tile {
             (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍持有锁"), CRASHED]),
             (false, true) => ("held", [Text::new("holds the lock", "持有锁"), Text::new("holder", "持有锁")]),
             (false, false) => {
-                ("held", [Text::new("owner, but unaware", "已获锁，但不知情"), Text::new("owner", "已获锁")])
+                ("held", [Text::new("owner, not yet notified", "已获锁，尚不知情"), Text::new("owner", "已获锁")])
             }
         };
         let tag = holder.entry.clone().or_else(|| token(holder.fencing_token));
@@ -116,7 +116,7 @@ fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
         LockState::Held(holder) => (Some(holder.node), Tile::holder(canvas, holder, is_down(holder.node))),
         LockState::Free => (None, Tile::plain(Text::new("Free", "空闲"), both(Text::new("no holder", "无人持有")))),
         LockState::Unknown => {
-            let state = [Text::new("the lock service is down", "锁服务已宕机"), Text::new("no service", "服务宕机")];
+            let state = [Text::new("the lock service is down", "锁服务已宕机"), Text::new("service down", "服务宕机")];
             (None, Tile::plain(Text::new("Unknown", "未知"), state))
         }
     };
@@ -130,9 +130,10 @@ fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
 /// With a `column` of some width the title is to the left of the tiles, and otherwise above them.
 pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kind): (&Queue, Kind), scene: &Scene) {
     let (title, subtitle) = match kind {
-        Kind::Queue => {
-            (Text::new("Lock queue", "锁的等待队列"), Text::new("Holder first, then in order", "持有者在前，依次排队"))
-        }
+        Kind::Queue => (
+            Text::new("Lock queue", "锁的等待队列"),
+            Text::new("Holder, then waiters in order", "持有者在前，等待者排队"),
+        ),
         _ => (Text::new("Lock", "锁"), Text::new("Holder and waiters", "持有者与等待者")),
     };
     let row = if column > 0.0 {

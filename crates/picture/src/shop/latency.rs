@@ -80,13 +80,13 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
     let seconds = findings.design.assumptions.patience;
     let caption = match room.is_wide() {
         true => Text::new(
-            "Response times over 10 s: each bar is one sampled request",
+            "Response times in a 10 s window: one bar per sampled request",
             "10 秒内的响应时间，每根竖线是一个抽样请求",
         ),
-        false => Text::new("Response times over 10 s", "10 秒内各请求的响应时间"),
+        false => Text::new("Response times, 10 s window", "10 秒内各请求的响应时间"),
     };
     strip.label("muted", 0.0, top + 13.0, &caption);
-    strip.label("muted end", width, top + 13.0, &say!("top: {seconds} s timeout", "顶端为 {seconds} 秒超时"));
+    strip.label("muted end", width, top + 13.0, &say!("max: {seconds} s (timeout)", "上限：{seconds} 秒超时"));
     let first_timeout = findings.outcome.as_ref().and_then(|outcome| outcome.first_gave_up);
     let marker_x = first_timeout.map_or(width, |at| strip.x(at.as_micros()));
     strip.marks.path("ground", |path| {
@@ -105,7 +105,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
             path.stroke((from, base + DROP + 3.5), (to, base + DROP + 3.5));
         });
         let buyers = grouped(BUYERS.into());
-        strip.label("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "1 万人抢"));
+        strip.label("cased end", from - 6.0, base - 8.0, &say!("{buyers}", "1 万人抢购"));
     }
     if let Some(at) = first_timeout {
         strip.vertical_line("torn", marker_x);
@@ -114,7 +114,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
         // The backlog grows by the offered load beyond the capacity.
         let after = u64::from(seconds) * usage.capacity / (usage.offered_total() - usage.capacity);
         let after = after.max(LASTS.as_micros() / 1_000_000);
-        let text = say!("timeouts will start after about {after} s", "约 {after} 秒后请求开始超时");
+        let text = say!("requests will start timing out after about {after} s", "约 {after} 秒后请求开始超时");
         strip.label("cased waits end", width, base - tallest(room) + 13.0, &text);
     }
     strip.marks.group(1, "customers".to_owned())

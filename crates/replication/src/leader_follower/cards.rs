@@ -162,7 +162,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
     match message {
         Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
         Message::PassOn(request) => named(Text::new("forward", "转发"), &cards::request_label(request.verb).long),
-        Message::Follow { term: number } => named(Text::new("repoint", "换主"), &term(number)),
+        Message::Follow { term: number } => named(Text::new("repoint", "切主"), &term(number)),
         Message::Subscribe { term_ends, .. } => {
             let next = term_ends.last().map_or(0, |end| end.index) + 1;
             named(Text::new("binlog dump", "请求 binlog"), &position(next))
@@ -179,7 +179,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         Message::Received { index, .. } => named(Text::same("ACK"), &position(*index)),
         Message::Applied { index, .. } => named(Text::new("applied", "已回放"), &position(*index)),
         Message::Heartbeat { .. } | Message::Lease { .. } => heartbeat_label(),
-        Message::Poll { .. } => MessageLabel::of(Text::new("position?", "询问位点")),
+        Message::Poll { .. } => MessageLabel::of(Text::new("position?", "查询位点")),
         Message::Position { term_ends, .. } => {
             named(Text::new("position", "位点"), &position(term_ends.last().map_or(0, |end| end.index)))
         }

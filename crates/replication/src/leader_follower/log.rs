@@ -81,12 +81,12 @@ pub fn covers(term_ends: &[LogPosition], position: LogPosition) -> bool {
 #[derive(Clone, Debug, Serialize, Named)]
 pub enum Record {
     /// A write, at its position in the log.
-    #[word("entry" = "log entry", "日志条目", "一次写入，记在日志的某个位点上。")]
+    #[word("entry" = "log entry", "日志条目", "日志中某个位点上的一条写入记录。")]
     Entry { index: u32, write: Write },
     /// The log is truncated after this position.
-    #[word("rewind" = "log truncation", "截断日志", "丢弃这个位点之后的日志。")]
+    #[word("rewind" = "log truncation", "截断日志", "截断该位点之后的日志。")]
     Rewind { index: u32 },
-    /// The latest term that the node knows, and its primary if there is one yet.
+    /// The latest term known to the node, and that term's primary if one has been chosen.
     #[word("term", "任期", "节点已知的最新任期，以及该任期的主库（如果已经选出）。")]
     Term { term: u32, leader: Option<NodeId> },
 }

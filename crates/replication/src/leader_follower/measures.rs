@@ -32,14 +32,14 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
         measure("served-per-second", "Throughput (requests/s)", "吞吐量（QPS）", Unit::Count, served_per_second(trace)),
         measure(
             "reads-per-server",
-            "Maximum reads served per server",
+            "Maximum reads served by one server",
             "单库处理的最大读请求数",
             Unit::Count,
             reads.values().copied().max(),
         ),
         measure(
             "writes-per-follower",
-            "Maximum writes applied per replica",
+            "Maximum writes applied by one replica",
             "单个从库回放的最大写入数",
             Unit::Count,
             most_applied,

@@ -13,7 +13,7 @@ pub enum Message {
     #[inner]
     Client(ClientMessage),
     /// A server forwards a client request to the server that must handle it.
-    #[request("pass-on" = "forward", "转发", "把客户端请求转发给应当处理它的库。")]
+    #[request("pass-on" = "forward", "转发", "把客户端请求转发给负责处理的节点。")]
     PassOn(Request),
     /// The response to a forwarded request, relayed to the client.
     #[word("pass-back" = "forwarded response", "转发响应", "被转发请求的响应，沿原路返回客户端。")]
@@ -45,10 +45,10 @@ pub enum Message {
     #[word("lease", "续约", "监控节点承诺租约到期前不切换主库。")]
     Lease { term: u32, since: Option<LocalTime> },
     /// A new term starts: stop replicating from the old primary and report your position.
-    #[request("poll" = "position query", "询问位点", "新任期开始：停止从旧主库复制，并上报位点。")]
+    #[request("poll" = "position query", "查询位点", "新任期开始：停止从旧主库复制，并上报位点。")]
     Poll { term: u32 },
     /// The end of the server's durable log.
-    #[word("position", "上报位点", "这个库已落盘日志的末尾位点。")]
+    #[word("position", "上报位点", "该节点已落盘日志的末尾位点。")]
     Position { term: u32, term_ends: Vec<LogPosition>, sent: LocalTime },
     /// Apply the remaining log and become the primary.
     #[request("promote", "升为主库", "回放完剩余的日志，然后成为主库。")]
@@ -107,10 +107,10 @@ pub enum Timer {
     #[word("served", "处理完成", "排队的请求处理完毕。")]
     Served { ticket: u32, request: Request },
     /// The primary stops waiting for a replica's ACK.
-    #[word("wait-limit" = "ACK timeout", "ACK 超时", "主库不再等待从库的 ACK。")]
+    #[word("wait-limit" = "ACK timeout", "ACK 超时", "主库等待从库 ACK 超时。")]
     WaitLimit { index: u32 },
     /// A read stops waiting for the replica to reach its position.
-    #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求不再等待从库回放到它的位点。")]
+    #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求等待从库回放到指定位点超时。")]
     ReadWait { ticket: u32 },
     /// The server retries a broken connection.
     #[word("reconnect", "重连", "连接断开后尝试重连。")]

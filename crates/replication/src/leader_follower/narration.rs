@@ -68,24 +68,24 @@ fn at_monitor(moment: &Moment, monitor: &FailoverMonitor) -> Option<Text> {
         (Some(Message::Heartbeat { .. }), None) => {
             say!(
                 "The monitor ignores a heartbeat from {from}: its term is stale",
-                "{from:#}的任期已过期，监控节点忽略它的心跳"
+                "{from:#}的任期已过时，监控节点忽略它的心跳"
             )
         }
         (Some(Message::Position { term_ends, .. }), sent) => {
             let end = term_ends.last().map_or(0, |end| end.index);
             match sent.map(|(primary, _)| name(moment, primary)) {
                 Some(primary) => say!(
-                    "{from} is at position {end}. The monitor promotes {primary}",
+                    "{from} is at log position {end}. The monitor promotes {primary}",
                     "{from:#}的位点是 {end}。监控节点把{primary:#}提升为新主库"
                 ),
                 None if monitor.candidates.is_some() => {
                     say!(
-                        "{from} is at position {end}. The monitor waits for more responses",
-                        "{from:#}的位点是 {end}。监控节点继续等待其他库"
+                        "{from} is at log position {end}. The monitor waits for more responses",
+                        "{from:#}的位点是 {end}。监控节点继续等待其他库的响应"
                     )
                 }
                 None => say!(
-                    "{from} is at position {end}, but its response is too late",
+                    "{from} is at log position {end}, but its response arrives too late",
                     "{from:#}的位点是 {end}，但响应来得太晚"
                 ),
             }
@@ -158,14 +158,14 @@ impl AtServer<'_> {
             Message::Follow { term: old } | Message::Log { term: old, .. } if old < term => {
                 say!(
                     "{me} is in term {term}, and rejects a stale message from {from}",
-                    "{me:#}已在任期 {term}，拒绝{from:#}的过期消息"
+                    "{me:#}已进入任期 {term}，拒绝{from:#}的过期消息"
                 )
             }
             Message::Follow { .. } => say!("{me} starts replicating from {from}", "{me:#}开始从{from:#}复制"),
             Message::Subscribe { .. } if self.moment.sends("log") => {
                 say!(
-                    "{me} sends its binlog to {from}, from their last common position",
-                    "{me:#}从双方一致的位点起，向{from:#}发送 binlog"
+                    "{me} sends its binlog to {from}, starting at their last common position",
+                    "{me:#}从双方日志一致的位点开始，向{from:#}发送 binlog"
                 )
             }
             Message::Log { end, .. } => self.log(end, from)?,
@@ -209,7 +209,7 @@ impl AtServer<'_> {
             (Verb::Read, _, Some(server)) if after.settings.reads == Reads::Sticky => {
                 say!(
                     "{me} forwards the read to {server}, which this client is pinned to",
-                    "该客户端固定读{server:#}，{me:#}转发读请求"
+                    "该客户端固定从{server:#}读取，{me:#}把读请求转发过去"
                 )
             }
             (Verb::Read, _, Some(primary)) => {
@@ -219,8 +219,8 @@ impl AtServer<'_> {
             _ if after.waiting_reads.len() > before.waiting_reads.len() => {
                 let (wanted, applied) = (after.waiting_reads.last()?.1.session.position.index, after.applied);
                 say!(
-                    "The read needs position {wanted}, but {me} is at {applied}, so it waits",
-                    "读请求要求位点 {wanted}，{me:#}只回放到 {applied}，请求等待"
+                    "The read requires log position {wanted}, but {me} has only applied up to {applied}, so the read waits",
+                    "读请求需要位点 {wanted}，但{me:#}只回放到 {applied}，因此请求进入等待"
                 )
             }
             _ if after.tickets > before.tickets => say!("{me} queues the request", "请求在{me:#}排队"),
@@ -259,7 +259,7 @@ impl AtServer<'_> {
             ServerState::Follows(ReplicaState { leader: None, .. }) => {
                 say!(
                     "{me} rejects the request: it doesn't know the current primary",
-                    "{me:#}不知道当前的主库，拒绝请求"
+                    "{me:#}不知道当前主库是哪个节点，拒绝请求"
                 )
             }
             ServerState::Follows(_) => {
@@ -276,7 +276,7 @@ impl AtServer<'_> {
             let values = register::calls::listed(&dropped.iter().map(|write| write.value).collect::<Vec<_>>());
             say!(
                 "{me} truncates the writes that {from} doesn't have: {values}",
-                "{me:#}截断{from:#}没有的写入：{values:#}"
+                "{me:#}截断日志，丢弃{from:#}上没有的写入：{values:#}"
             )
         } else if moment.writes("entry")
             && moment.sends("received")
@@ -298,7 +298,10 @@ impl AtServer<'_> {
         let (me, value) = (&self.me, self.value(index));
         let is_degraded = |server: &Server| matches!(&server.state, ServerState::Leads(primary) if primary.is_degraded);
         if is_degraded(self.before) && !is_degraded(self.after) {
-            say!("{from} has caught up, so {me} resumes waiting for ACKs", "{from:#}已追上，{me:#}恢复等待 ACK")
+            say!(
+                "{from} has caught up, so {me} resumes waiting for ACKs",
+                "{from:#}已追平日志，{me:#}恢复为等待 ACK 后再返回"
+            )
         } else if self.acknowledges() {
             say!(
                 "{from} acknowledges x = {value}. One ACK is enough, so {me} returns OK",
@@ -306,7 +309,7 @@ impl AtServer<'_> {
             )
         } else {
             say!(
-                "{from} acknowledges position {index}, but no write is waiting for it",
+                "{from} acknowledges position {index}, but no write is waiting for this ACK",
                 "{from:#}确认了位点 {index}，但没有写请求在等待该 ACK"
             )
         }
@@ -332,8 +335,8 @@ impl AtServer<'_> {
             )
         } else if self.after.leads() && self.after.applied > self.before.applied {
             say!(
-                "{me} commits x = {value}: other clients can read it while the writer waits",
-                "{me:#}提交 x = {value}：对其他客户端已可见，写入方仍在等待"
+                "{me} commits x = {value}: other clients can read it while the write is still waiting for an ACK",
+                "{me:#}提交 x = {value}：该值对其他客户端已可见，写入方仍在等待响应"
             )
         } else if self.after.leads() {
             say!("{me} persists x = {value}, but doesn't commit it yet", "{me:#}持久化 x = {value}，但暂不提交")
@@ -360,7 +363,7 @@ impl AtServer<'_> {
                 } else if after.value != before.value && index < before.applied {
                     say!(
                         "{me} applies x = {value}, overwriting the newer value {old}",
-                        "{me:#}回放 x = {value}，覆盖了更新的值 {old}"
+                        "{me:#}回放 x = {value}，覆盖了较新的值 {old}"
                     )
                 } else if self.responses().next().is_some() {
                     say!(
@@ -374,7 +377,7 @@ impl AtServer<'_> {
             Timer::Served { request, .. } => self.request(request.verb)?,
             Timer::WaitLimit { .. } if self.acknowledges() => {
                 say!(
-                    "The ACK times out, so {me} falls back to async and returns OK",
+                    "{me} times out waiting for an ACK, so it falls back to async and returns OK",
                     "等待 ACK 超时，{me:#}退化为异步复制，仍返回成功"
                 )
             }
@@ -382,7 +385,7 @@ impl AtServer<'_> {
                 let primary = self.forwarded_to()?;
                 say!(
                     "{me} is still lagging, so it forwards the read to {primary}",
-                    "{me:#}还没追上，把读请求转发给{primary:#}"
+                    "{me:#}还没追上主库，把读请求转发给{primary:#}"
                 )
             }
             Timer::Beat => say!("{me} sends a heartbeat", "{me:#}发送心跳"),

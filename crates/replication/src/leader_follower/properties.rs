@@ -26,12 +26,12 @@ pub mod claim {
             .source("MySQL replication: why AFTER_SYNC is the default wait point");
     pub const ONE_LEADER: Claim = always(
         "one-leader",
-        "No split brain: the old primary accepts no writes after the new one does",
-        "不发生脑裂：新主库写入后，旧主库不再接受写入",
+        "No split brain: once the new primary accepts a write, the old primary accepts no more writes",
+        "不发生脑裂：新主库接受写入后，旧主库不再接受写入",
     )
-    .so_far("Only one primary accepts writes so far", "目前只有一个主库接受写入")
+    .so_far("No split brain so far", "目前只有一个主库接受写入")
     .broken("Split brain: two primaries took writes", "脑裂：两个主库都接受了写入")
-    .held("Only one primary took writes at a time", "始终只有一个主库接受写入")
+    .held("Only one primary accepted writes at a time", "始终只有一个主库接受写入")
     .source("two divergent logs cannot both be kept");
     pub const COPIES_EQUAL: Claim =
         eventually("copies-equal", "Convergence: live servers eventually agree", "最终一致性：存活的各库最终收敛")
@@ -99,7 +99,7 @@ fn writes_kept(observed: &mut Observed, view: &View) -> Judgement {
     observed.missing(view, acknowledged).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
             "The write of {value} was acknowledged, but the new primary (term {term}) does not have it",
-            "写入 {value} 已确认，新主库（任期 {term}）上却没有"
+            "值 {value} 的写入已确认，但新主库（任期 {term}）上没有这次写入"
         ))
     })
 }
@@ -109,7 +109,7 @@ fn reads_kept(observed: &mut Observed, view: &View) -> Judgement {
     observed.missing(view, read).map_or(Judgement::Unchanged, |(value, term)| {
         Judgement::Broken(say!(
             "A client read {value}, but the new primary (term {term}) does not have it",
-            "客户端读到过 {value}，新主库（任期 {term}）上却没有"
+            "客户端读到过 {value}，但新主库（任期 {term}）上没有这个值"
         ))
     })
 }

@@ -13,7 +13,7 @@ settings! {
         way: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
-                "What the primary requires of one replica before it acknowledges a write.", "主库返回成功之前，要等一个从库完成到哪一步。",
+                "Whether the primary waits for one replica to receive or apply a write before acknowledging it.", "主库返回成功之前，需要等待某个从库把复制进行到哪一步。",
             )
             .source("MySQL replication is asynchronous by default; semi-sync: rpl_semi_sync_source_wait_point", "MySQL 复制默认是异步的；半同步见 rpl_semi_sync_source_wait_point"),
         reads: Reads = choice("reads")
@@ -25,7 +25,7 @@ settings! {
             .help("Which requests clients send, and to which server.", "客户端向哪个库发什么请求。"),
         followers: u8 = number("followers", 1..=8, 2)
             .named("Replicas", "从库数量")
-            .help("One ACK is always enough, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
+            .help("The primary never needs more than one ACK, as with rpl_semi_sync_source_wait_for_replica_count=1.", "只需一个从库的 ACK，相当于 rpl_semi_sync_source_wait_for_replica_count=1。"),
         apply: Span = time("apply", Span::micros(10)..=MINUTE, Span::millis(1))
             .named("Apply time", "回放耗时")
             .help(
@@ -34,14 +34,14 @@ settings! {
         read_wait: Span = time("read-wait", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
             .named("Read wait timeout", "等待位点超时")
             .help(
-                "A read that waits this long for its log position is forwarded to the primary.", "读请求等待位点超过这个时长，就转发给主库。",
+                "If the replica has not reached a read's log position within this time, the read is forwarded to the primary.", "读请求等待位点超过这个时长，就转发给主库。",
             )
             .cited("MaxScale: causal_reads_timeout"),
         degrades: bool = unless("unconfirmed", const { &[
             word("go-on", "fall back to async", "退化为异步"),
             word("wait", "wait forever", "一直等待"),
         ] })
-            .named("If no replica ACKs", "收不到 ACK 时")
+            .named("When no ACK arrives", "收不到 ACK 时")
             .help("What the primary does when no replica acknowledges a write.", "没有从库确认写入时，主库如何处理。")
             .source(
                 "MySQL replication falls back to async; PostgreSQL replication waits", "MySQL 复制会退化为异步；PostgreSQL 复制会一直等待",
@@ -58,22 +58,22 @@ settings! {
         patience: Span = time("failover-after", Span::millis(30)..=Span::seconds(600), Span::seconds(3))
             .named("Failure-detection timeout", "故障检测超时")
             .help(
-                "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this, and the lease 90%.", "监控节点多久收不到心跳就发起切换。心跳间隔是它的 1/3，租约是它的 90%。",
+                "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this timeout, and the lease is 90% of it.", "监控节点超过该时长未收到心跳，就发起主从切换。心跳间隔是该时长的 1/3，租约是该时长的 90%。",
             ),
         rewinds: bool = on("rewind")
             .named("Truncate a divergent log", "截断分叉的日志")
             .help(
-                "Whether a server discards the writes that the new primary doesn't have.", "是否丢弃本库有、新主库没有的写入。",
+                "Whether a server discards the writes that the new primary doesn't have.", "是否丢弃本库上存在、但新主库上没有的写入。",
             )
             .cited("pg_rewind"),
         service: Span = time("service", Span::ZERO..=Span::seconds(1), Span::ZERO)
             .named("Service time", "单个请求的处理耗时")
             .help(
-                "Time per read, write or apply. Each server processes them serially.", "每次读、写或回放占用的时间；每个库串行处理。",
+                "The time taken to serve a read or a write, or to apply a log entry. Each server processes them serially.", "每次读、写或回放占用的时间；每个库串行处理。",
             ),
         requests: u32 = number("requests", 1..=400, 40)
             .named("Load duration", "负载时长")
-            .help("How long the random load lasts, in intervals of 15 ms.", "随机负载的持续时间，以 15 ms 为单位。"),
+            .help("How long the random load lasts, in units of 15 ms.", "随机负载的持续时间，以 15 ms 为单位。"),
         writes: u8 = number("writes", 0..=100, 50)
             .named("Write ratio (%)", "写请求占比（%）")
             .help("The percentage of writes in the random load.", "随机负载中写请求的百分比。"),

@@ -39,16 +39,16 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new("Tables and transactions: the database holds a single value.", "表和事务：数据库里只有一个值。"),
     Text::new(
-        "A proxy: servers forward requests themselves. A sticky client stays with its replica even when it is down.",
-        "读写分离代理：请求由各库自己转发。固定从库的客户端，在从库宕机后也不切换。",
+        "A proxy: servers forward requests themselves. A sticky client stays pinned to its replica even when that replica is down.",
+        "读写分离代理：请求由各库自行转发。固定读某个从库的客户端，即使该从库宕机也不会切换。",
     ),
     Text::new(
         "Waiting for several ACKs; parallel apply that preserves commit order; crash recovery time.",
         "等待多个从库的 ACK；保证提交顺序的并行回放；崩溃恢复的耗时。",
     ),
     Text::new(
-        "Indefinite monitoring: heartbeats stop soon after the last request, and reconnects are limited.",
-        "无限期的监控：最后一个请求之后不久心跳就停止，重连次数也有限。",
+        "Continuous monitoring: heartbeats stop soon after the last request, and reconnection attempts are limited.",
+        "持续监控：本模型中，心跳会在最后一个请求之后不久停止，重连次数也有上限。",
     ),
 ];
 

@@ -68,7 +68,7 @@ fn card(node: NodeId, replica: Option<&Replica>, disk: &Disk, group: Group, sett
     let band = match replica {
         Some(Replica { has_refused: true, .. }) => Some(Band::new(
             BandKind::Waiting,
-            Text::new("sale refused: no quota", "没有配额，拒绝售出"),
+            Text::new("sale refused: no quota", "没有配额，拒绝出售"),
             Text::new("refused", "拒绝"),
         )),
         // A year of updates is too many for a band each.

@@ -18,7 +18,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
         Message::Ack(_) => 0,
     };
     let sent = trace.messages.iter().filter_map(|message| message.payload.get()).map(entries).sum();
-    let name = Text::new("Time to converge after the last update or recovery", "最后一次更新或恢复后的收敛耗时");
+    let name = Text::new("Time to converge after the last update or recovery", "最后一次更新或故障恢复后的收敛耗时");
     vec![
         Measure::of("time-until-equal", name, Unit::Micros, convergence_time(trace, topology), ending),
         count("updates", "Updates", "更新次数", updates),

@@ -25,13 +25,13 @@ impl Snapshot {
 #[about]
 pub enum Message {
     /// A replica's full state, for the receiver to merge.
-    #[request("state", "状态", "一个副本的完整状态，交给对方合并。")]
+    #[request("state", "状态", "副本的完整状态，供接收方合并。")]
     State(Snapshot),
     /// The merged state, returned because the sender lacks some updates.
-    #[word("state-back" = "state reply", "回传状态", "对方还缺一些更新，所以把合并后的状态传回去。")]
+    #[word("state-back" = "state reply", "回传状态", "发送方缺少部分更新，因此把合并后的状态回传给它。")]
     StateBack(Snapshot),
     /// The state is merged and persisted; the receiver has no other updates.
-    #[word("ack", "确认", "状态已合并并落盘，接收方没有别的更新要补充。")]
+    #[word("ack", "确认", "状态已合并并落盘，接收方没有需要回传的更新。")]
     Ack(VersionVector),
     /// One update, sent once, for the receiver to apply.
     #[word("operation", "操作", "一次更新，只发一遍，由对方执行。")]
@@ -54,8 +54,8 @@ pub struct Record {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Cause {
-    /// The state after an update by the replica's own user.
-    #[word("update", "本地更新", "本副本的用户更新之后的状态。")]
+    /// The replica's state after a local update.
+    #[word("update", "本地更新", "本地更新之后的副本状态。")]
     Update(Update),
     /// The state after merging another replica's message.
     #[word("merge", "合并结果", "合并其他副本的消息之后的状态。")]
@@ -69,9 +69,9 @@ pub enum Cause {
 #[about]
 pub enum Timer {
     /// The replica's user makes the next update.
-    #[word("user" = "user update", "用户操作", "本副本的用户进行下一次更新。")]
+    #[word("user" = "user update", "用户操作", "用户在本地副本上执行下一次更新。")]
     User(Update),
     /// Sends the state to peers that have not acknowledged it.
-    #[word("round" = "sync round", "同步", "该把状态发给还没确认的副本了。")]
+    #[word("round" = "sync round", "同步", "把状态发送给尚未确认的副本。")]
     Round,
 }

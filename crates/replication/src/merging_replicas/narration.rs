@@ -31,11 +31,14 @@ pub(super) fn narrate(moment: &Moment) -> Option<Text> {
             Message::State(theirs) | Message::StateBack(theirs) => merged(here, from, before, theirs, after),
             Message::Operation(made) => applied(here, from, *made, before, after),
             Message::Ack(seen) if seen.includes(after.history.seen()) => {
-                say!("{here} learns that {from} has all its updates", "{here:#}得知{from:#}已有它的全部更新")
+                say!(
+                    "{here} learns that {from} has received all of its updates",
+                    "{here:#}得知{from:#}已收到自己的全部更新"
+                )
             }
             Message::Ack(_) => say!(
-                "{from} acknowledges an older state: {here} has changed since",
-                "{from:#}确认的是旧状态，{here:#}之后又有了变化"
+                "{from} acknowledges an older state: {here} has been updated since sending it",
+                "{from:#}确认的是旧状态，{here:#}的状态此后又有更新"
             ),
         });
     }
@@ -68,7 +71,7 @@ fn durable(here: &Text, cause: Cause) -> Text {
             say!("{here} persists {en} and reports “saved”", "{zh}已在{here:#}落盘，用户看到“已保存”")
         }
         Cause::Merge => say!("{here} persists the merged state", "{here:#}的合并结果落盘"),
-        Cause::Blank => say!("{here}'s disk is also wiped", "{here:#}的磁盘也清空了"),
+        Cause::Blank => say!("{here}'s disk is also wiped", "{here:#}磁盘上的数据也已清空"),
     }
 }
 
@@ -134,11 +137,11 @@ fn refused(here: &Text, update: Update, value: &Value) -> Text {
         }
         _ if value.allows(update) => {
             say!(
-                "{here} refuses the sale: there is stock, but it has no quota",
+                "{here} refuses the sale: stock remains, but it has no quota",
                 "{here:#}显示仍有库存，但本地没有配额，拒绝出售"
             )
         }
-        _ => say!("{here} refuses the sale: it is out of stock", "{here:#}显示库存不足，拒绝出售"),
+        _ => say!("{here} refuses the sale: the item is out of stock", "{here:#}显示库存不足，拒绝出售"),
     }
 }
 
@@ -197,7 +200,10 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
             State::LastWrite(_) => say!("The later timestamp wins, and {en} is lost", "时间戳大的胜出，{zh}被丢弃"),
             State::TwoPhase { .. } => say!("The tombstone is permanent, so {en} is lost", "墓碑永久有效，{zh}被丢弃"),
             // With dots, an update is lost only if its dot is reused.
-            _ => say!("The tag of {en} is reused, so the update is lost", "{zh}的标签与旧标签重复，更新被丢弃"),
+            _ => say!(
+                "The tag for {en} has been used before, so the update is lost",
+                "{zh}的标签与旧标签重复，更新被丢弃"
+            ),
         });
     }
     if let Some(item) = history.revived(&value) {
@@ -223,12 +229,12 @@ fn remark(before: &Snapshot, theirs: &Snapshot, after: &Snapshot) -> Option<Text
     match (&after.state, &value) {
         (State::AddWins(_), _) => history.contested().find(is_new).map(Item::text).map(|Text { en, zh }| {
             say!(
-                "The remove did not observe this add of {en}, so the add wins",
+                "The remove operation did not observe this add of {en}, so the add wins",
                 "删除{zh}时未观察到这次添加，因此添加优先"
             )
         }),
         (State::Names(_), Value::Names(names)) if names.len() > 1 => {
-            Some(Text::new("The writes are concurrent, so all names are kept", "这些名字是并发写入的，所以都保留"))
+            Some(Text::new("The writes are concurrent, so all names are kept", "这些备注名是并发写入的，所以全部保留"))
         }
         (State::LastWrite(_), _) if !is_tie && !before.history.updates().is_empty() => {
             Some(Text::new("Only the value with the later timestamp is kept", "只保留时间戳较大的值"))

@@ -9,7 +9,7 @@ const WEEKS: u8 = 52;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Plan {
     /// two add milk, one removes it
-    #[word("milk", "两人都加牛奶，一人又删掉")]
+    #[word("milk", "两人都添加牛奶，其中一人又删除")]
     Milk,
     /// one adds milk, another removes it
     #[word("bought", "一人加牛奶，另一人删掉")]
@@ -27,7 +27,7 @@ pub enum Plan {
     #[word("likes", "每人点一个赞")]
     Likes,
     /// two sell the last item
-    #[word("sell", "两人都卖最后一件")]
+    #[word("sell", "两人同时卖出最后一件库存")]
     Sell,
     /// two rename a contact
     #[word("rename", "两人修改同一个备注")]

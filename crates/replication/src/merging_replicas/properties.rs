@@ -21,7 +21,7 @@ pub mod claim {
     pub const ARRIVES: Claim =
         eventually("arrives", "Every saved update eventually reaches every replica", "已保存的更新最终同步到所有副本")
             .so_far("An update has not reached every replica", "有更新尚未同步到所有副本")
-            .broken("An update has not reached every replica", "有更新未能同步到所有副本")
+            .broken("An update did not reach every replica", "有更新未能同步到所有副本")
             .held("Every replica has every update", "每个副本都收到了全部更新")
             .source("Shapiro 2011: convergence assumes that every update reaches every replica");
 
@@ -40,9 +40,9 @@ pub mod claim {
 
     pub const ADD_WINS: Claim =
         always("add-wins", "An add wins over a concurrent remove", "添加与删除并发时，添加优先")
-            .so_far("No add was lost to a concurrent remove", "目前没有添加被并发删除覆盖")
-            .broken("A concurrent remove overrode an add", "添加被并发删除覆盖")
-            .held("No concurrent remove overrode an add", "没有添加被并发删除覆盖")
+            .so_far("No add was lost to a concurrent remove", "目前没有添加操作被并发删除覆盖")
+            .broken("A concurrent remove overrode an add", "添加操作被并发删除覆盖")
+            .held("No concurrent remove overrode an add", "没有添加操作被并发删除覆盖")
             .source("Bieniusa 2012: a remove affects only the adds that it has observed; riak_dt");
 
     pub const STAYS_REMOVED: Claim =
@@ -126,7 +126,7 @@ fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
 fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.contested().find(|item| !value.has(*item))?.text();
     Some(say!(
-        "An add and a remove of {en} were concurrent, and {here} has no {en}",
+        "An add and a remove of {en} were concurrent, but {here} no longer has {en}",
         "{zh}的添加和删除是并发的，而{here:#}的清单上没有{zh}"
     ))
 }
@@ -134,8 +134,8 @@ fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
 fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
-        "{here} still has {en}, although it has received a remove for every add",
-        "{zh}的每次添加都已被删除，{here:#}也收到了这些删除，清单上却还有{zh}"
+        "{here} still has {en}, although it has received a matching remove for every add",
+        "{zh}的所有添加都已被删除操作撤销，{here:#}也收到了这些删除操作，清单上却还有{zh}"
     ))
 }
 
@@ -198,7 +198,7 @@ fn converges(outstanding: &mut Outstanding<(NodeId, bool)>, view: &View) -> Judg
         if same_value {
             say!(
                 "{one} and {other} show the same value, but their states differ",
-                "{one:#}和{other:#}显示相同，内部状态却不同"
+                "{one:#}和{other:#}显示的值相同，内部状态却不同"
             )
         } else {
             say!("{one} and {other} have different states", "{one:#}和{other:#}的状态不同")

@@ -27,7 +27,7 @@ settings! {
             .named("Replicas", "副本数量")
             .help("One user per replica.", "每个副本各有一个用户。"),
         spread: Spread = choice("send")
-            .named("Replication", "同步方式")
+            .named("Replication mode", "同步方式")
             .help(
                 "States are resent until acknowledged. An operation is sent once.",
                 "状态会持续重发，直到对方确认。操作只发送一次。",
@@ -110,16 +110,19 @@ impl Settings {
             ("merge=shares requires users=sell", "merge=shares 需要 users=sell")
         } else if self.spread == Spread::Operations && !counts {
             (
-                "send=operations requires likes or stock, and excludes merge=last-write",
+                "send=operations requires a likes or stock workload, and cannot be used with merge=last-write",
                 "send=operations 只适用于点赞或库存，且不能用 merge=last-write",
             )
         } else if self.mistake == Mistake::SumOnMerge && (!counts || self.spread == Spread::Operations) {
             (
-                "mistake=sum-on-merge requires state-based likes or stock, and excludes merge=last-write",
+                "mistake=sum-on-merge requires a state-based likes or stock workload, and cannot be used with merge=last-write",
                 "mistake=sum-on-merge 只适用于按状态同步的点赞或库存，且不能用 merge=last-write",
             )
         } else if self.mistake == Mistake::Union && (object, self.merge) != (Object::List, Merge::KeepAll) {
-            ("mistake=union requires a list and merge=keep-all", "mistake=union 只适用于清单，且需要 merge=keep-all")
+            (
+                "mistake=union requires a list workload and merge=keep-all",
+                "mistake=union 只适用于清单，且需要 merge=keep-all",
+            )
         } else {
             return None;
         };

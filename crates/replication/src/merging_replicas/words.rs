@@ -34,7 +34,7 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Continuous gossip. A replica stops sending once every peer has acknowledged its causal history.",
-        "持续的 gossip：所有副本都确认了它的因果历史后，副本就停止发送。",
+        "持续的 Gossip：一个副本的因果历史被其他所有副本确认后，它就停止发送。",
     ),
     Text::new("Delta CRDTs: the full state is always sent.", "增量同步（delta）：状态总是完整发送。"),
     Text::new(
@@ -77,7 +77,7 @@ interventions! {
     "rename" at Object::Name: ("Rename", "修改备注"),
         ("The user renames the contact, overwriting every name this replica shows.", "用户修改备注，覆盖本副本显示的所有名字。");
     "reinstall" at Object::List, Object::Likes, Object::Stock, Object::Name: ("Reinstall the app", "重装应用"),
-        ("The replica loses its memory and disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，从空白状态继续运行。");
+        ("The replica loses all its data, in memory and on disk, and continues with an empty state.", "副本丢失内存和磁盘上的全部数据，从空白状态继续运行。");
 }
 
 pub static TERMS: &[Term] = terms![Message::TERMS, Cause::TERMS, Timer::TERMS, INTERVENTION_TERMS];

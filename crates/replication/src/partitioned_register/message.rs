@@ -25,7 +25,7 @@ pub enum Message {
     #[word("have" = "query response", "返回版本", "这个副本已落盘的版本。")]
     Have { request: Request, version: Option<Version> },
     /// Asks a replica to store a version, unless it has a newer one.
-    #[request("store", "保存", "请副本保存这个版本，已有更新的版本则忽略。")]
+    #[request("store", "保存", "请求副本保存该版本；如果副本已有较新的版本，则忽略。")]
     Store { request: Request, version: Version },
     /// The replica has stored this version or a newer one.
     #[word("stored" = "store ACK", "保存确认", "副本已保存该版本或更新的版本。")]
@@ -33,7 +33,7 @@ pub enum Message {
 
     /// A server's full state, replicated asynchronously.
     #[about]
-    #[word("update" = "async replicate", "异步复制", "把本地的完整状态发给其他副本，不等确认。")]
+    #[word("update" = "async replicate", "异步复制", "把本地的完整状态异步复制给其他副本。")]
     Update { content: Content },
     /// After a restart or reconnect, a server sends its state and requests the peer's.
     #[about]
@@ -72,7 +72,7 @@ pub enum Timer {
     #[word("reconnect", "重连", "连接断开后尝试重连。")]
     Reconnect(u32),
     /// The server stops waiting for a quorum.
-    #[word("patience" = "quorum timeout", "多数派超时", "服务器不再等待多数派的响应。")]
+    #[word("patience" = "quorum timeout", "多数派超时", "服务器等待多数派响应超时。")]
     Patience,
     /// The leader is unresponsive and its lease has expired.
     #[word("suspect" = "leader timeout", "Leader 超时", "Leader 没有响应，它的租约也已到期。")]

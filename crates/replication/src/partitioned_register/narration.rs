@@ -94,13 +94,13 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
     if moment.fired::<Timer>().is_some() {
         return match (after.settings.mistake, read_result(moment)) {
             (Mistake::Reachable, _) => Some(say!(
-                "{here} has no quorum, but incorrectly proceeds with the reachable replicas",
-                "{here:#}未达到法定人数，却仅凭可达的副本继续执行"
+                "{here} has no quorum, but incorrectly proceeds with only the reachable replicas",
+                "{here:#}收到的响应未达到 Quorum，却仅凭可达的副本继续执行"
             )),
             (_, value) => value.map(|value| {
                 say!(
                     "{here} has no quorum, and falls back to its cached value, {value}",
-                    "{here:#}未达到法定人数，降级返回缓存值 {value}"
+                    "{here:#}收到的响应未达到 Quorum，降级返回缓存值 {value}"
                 )
             }),
         };
@@ -111,7 +111,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
         (Message::Client(_), ..) if moment.sends("ask") => {
             let (needed, all) = (after.settings.read_quorum(), after.settings.replicas);
             say!(
-                "{here} queries the other replicas. It needs {needed} of {all}, including itself",
+                "{here} queries the other replicas. It needs {needed} of {all} to respond, including itself",
                 "{here:#}查询其他副本的版本：需要 {all} 个中的 {needed} 个响应（含自身）"
             )
         }
@@ -131,7 +131,7 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
                 (true, false) => say!("{here} writes x = {value} to disk", "{here:#}把 x = {value} 写入磁盘"),
                 (false, _) => say!(
                     "{here}'s version is at least as new, so it keeps its value and acknowledges",
-                    "{here:#}的本地版本不比收到的旧，保持不变，直接返回 ACK"
+                    "{here:#}已有相同或更新的版本，因此保留本地值，直接返回 ACK"
                 ),
             }
         }
@@ -140,13 +140,13 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
                 (Some((_, Phase::Asking { .. })), ..) => {
                     say!(
                         "{here} receives {sender}'s version, but has no quorum yet",
-                        "{here:#}收到{sender:#}的版本，尚未达到法定人数"
+                        "{here:#}收到{sender:#}的版本，响应数尚未达到 Quorum"
                     )
                 }
                 (_, Some(value), _) => {
                     say!(
                         "{here} has a quorum, and assigns x = {value} a higher version",
-                        "{here:#}达到法定人数，为 x = {value} 分配更大的版本号"
+                        "{here:#}收到的响应已达到 Quorum，为 x = {value} 分配更大的版本号"
                     )
                 }
                 (Some((_, Phase::Storing { version: Version { value, .. }, .. })), ..) => {
@@ -158,8 +158,8 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
                 (None, _, value) => {
                     let value = value?;
                     say!(
-                        "{here} has a quorum, and returns its latest value, {value}",
-                        "{here:#}达到法定人数，返回其中的最新值 {value}"
+                        "{here} has a quorum of responses, and returns the latest value, {value}",
+                        "{here:#}收到的响应已达到 Quorum，返回其中的最新值 {value}"
                     )
                 }
             }
@@ -169,12 +169,12 @@ fn quorum_event(moment: &Moment, here: &Text) -> Option<Text> {
             match now {
                 Some(_) => say!(
                     "{sender} acknowledges x = {value}, but {here} has no quorum yet",
-                    "{sender:#}已确认 x = {value}，{here:#}尚未达到法定人数"
+                    "{sender:#}已确认 x = {value}，但{here:#}收到的确认尚未达到 Quorum"
                 ),
                 None => {
                     say!(
                         "A quorum has acknowledged x = {value}, so {here} responds",
-                        "确认 x = {value} 的副本已达法定人数，{here:#}响应客户端"
+                        "x = {value} 的确认数已达到 Quorum，{here:#}响应客户端"
                     )
                 }
             }
@@ -194,7 +194,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
     let votes = || {
         say!(
             "The lease that {here} granted has expired, so it votes in epoch {epoch}",
-            "{here:#}授予的租约已到期，在任期 {epoch} 投票"
+            "{here:#}授予的租约已到期，于是它在任期 {epoch} 中投票"
         )
     };
     match moment.fired() {
@@ -216,7 +216,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
         _ if moment.sends("superseded") => {
             say!(
                 "{here} is in epoch {epoch}, and rejects {sender}'s stale request",
-                "{here:#}已在任期 {epoch}，拒绝{sender:#}的过期请求"
+                "{here:#}已进入任期 {epoch}，拒绝{sender:#}的过期请求"
             )
         }
         _ if leads(before) && !leads(after) => {
@@ -224,7 +224,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
         }
         Message::Replicate { .. } => {
             say!(
-                "{here} accepts, and promises not to vote during {sender}'s lease",
+                "{here} accepts the request, and promises not to vote during {sender}'s lease",
                 "{here:#}接受请求，并承诺在{sender:#}的租约期内不投票"
             )
         }
@@ -236,7 +236,7 @@ fn lease_event(moment: &Moment, here: &Text) -> Option<Text> {
             )
         }
         Message::Elect { .. } if after.deferred_vote.is_some() => {
-            say!("{here} defers its vote until the lease expires", "{here:#}推迟到租约到期再投票")
+            say!("{here} defers its vote until the lease expires", "{here:#}暂不投票，等待租约到期")
         }
         Message::Elect { .. } => votes(),
         Message::Vote { .. } if !leads(before) && leads(after) => {

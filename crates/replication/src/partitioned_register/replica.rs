@@ -82,8 +82,8 @@ pub enum Record {
     /// A value and its version, written to the local replica.
     #[word("copy" = "data", "数据", "写入本地副本的值和版本。")]
     Copy { content: Content, made_for: Option<Request> },
-    /// The server rejects all earlier epochs.
-    #[word("epoch", "任期", "服务器拒绝比它更早的任期。")]
+    /// The server's current epoch. Earlier epochs are rejected.
+    #[word("epoch", "任期", "服务器的当前任期，更早任期的请求都会被拒绝。")]
     Epoch(u32),
 }
 

@@ -16,18 +16,18 @@ settings! {
         quorums: Quorums = choice("quorums")
             .named("Quorums", "读写 Quorum")
             .help(
-                "For the quorum strategies: how many replicas a write (W) and a read (R) wait for. R + W > N in each case.", "多数派策略中，写（W）和读（R）各要等几个副本。都满足 R + W > N。",
+                "For the quorum strategies: how many replicas must respond to a write (W) and to a read (R). R + W > N for every option.", "多数派策略中，写（W）和读（R）各需等待几个副本响应。所有选项都满足 R + W > N。",
             ),
         lease: Span = time("lease", Span::millis(1)..=Span::seconds(60), Span::seconds(1))
             .named("Lease duration", "租约时长")
             .help(
-                "How long a follower withholds its vote. The leader uses only 90% of it, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
+                "How long a follower promises not to vote for another server. The leader uses only 90% of this time, to allow for clock drift.", "租约期内 Follower 不给其他节点投票。Leader 只用其中的 90%，为时钟漂移留余量。",
             ),
         clients: Clients = choice("clients")
             .named("Workload", "客户端负载")
             .help("The requests that the two clients send, and when.", "两个客户端在什么时候发什么请求。"),
         requests: u32 = number("requests", 1..=400, 40)
-            .named("Requests", "请求数")
+            .named("Request count", "请求数")
             .help(
                 "For the random load: requests per client, 15 ms apart. A request is skipped if the previous one is pending.", "随机读写时每个客户端的请求数，间隔 15 ms；上一个请求未返回则跳过。",
             ),
@@ -75,10 +75,10 @@ pub enum Quorums {
     #[word("majority", "读写都需多数派")]
     Majority,
     /// write all, read one
-    #[word("write-all", "写全部，读一个")]
+    #[word("write-all", "写全部副本，读一个副本")]
     WriteAll,
     /// write one, read all
-    #[word("read-all", "写一个，读全部")]
+    #[word("read-all", "写一个副本，读全部副本")]
     ReadAll,
 }
 
@@ -122,7 +122,7 @@ pub enum Mistake {
     #[mistake("cache", "达不到多数派时读缓存", LINEARIZABLE)]
     Cache,
     /// the leader reads without a lease
-    #[mistake("no-lease", "Leader 读时不检查租约", LINEARIZABLE)]
+    #[mistake("no-lease", "Leader 处理读请求时不检查租约", LINEARIZABLE)]
     NoLease,
 }
 
@@ -185,7 +185,7 @@ impl Settings {
             }
             _ => (self.quorums != Quorums::Majority && !has_quorums).then_some(Text::new(
                 "other quorum sizes require way=write-back or way=majority",
-                "改法定人数需要 way=write-back 或 way=majority",
+                "修改 Quorum 大小需要 way=write-back 或 way=majority",
             )),
         }
     }

@@ -25,8 +25,8 @@ pub const MODELLED: &[Text] = &[
         "基于物理时钟的最后写入者胜（LWW）；用版本向量识别并发版本。",
     ),
     Text::new(
-        "Availability is bounded by the client timeout. The theorem itself puts no bound on response time.",
-        "可用性以客户端超时为限；定理本身不限制响应时间。",
+        "A request counts as available only if it completes within the client timeout. The theorem itself puts no bound on response time.",
+        "可用性按请求能否在客户端超时前完成来判定；定理本身不限制响应时间。",
     ),
 ];
 

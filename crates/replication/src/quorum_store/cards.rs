@@ -76,7 +76,7 @@ fn content(versions: &Versions) -> Text {
 fn band(disk: &Disk, is_resurrected: bool, why_empty: Option<Text>, moment: &Moment) -> Option<Band> {
     let value = content(&disk.versions);
     if is_resurrected {
-        return Some(Band::new(BandKind::Wrong, say!("deleted {value} is back", "已删除的 {} 复活", value.zh), value));
+        return Some(Band::new(BandKind::Wrong, say!("{value} resurrected", "已删除的 {} 复活", value.zh), value));
     }
     if disk.versions != Versions::Nothing {
         return Some(Band::new(BandKind::Value, value.clone(), value));

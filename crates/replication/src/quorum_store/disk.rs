@@ -36,13 +36,13 @@ pub enum Change {
     #[word("stored", "保存", "把收到的版本合并进本地数据。")]
     Stored,
     /// A hint for an unresponsive replica.
-    #[word("hinted", "暂存", "替没有响应的副本暂存一次写入（hint）。")]
+    #[word("hinted", "暂存", "为无响应的副本暂存的写入（hint）。")]
     Hinted,
     /// A hint is deleted after delivery or expiry.
-    #[word("hint-removed" = "hint removed", "删除 hint", "hint 已经送达或过期，将它删除。")]
+    #[word("hint-removed" = "hint removed", "删除 hint", "hint 送达或过期后被删除。")]
     HintRemoved,
     /// An expired tombstone is purged.
-    #[word("purged", "清除墓碑", "墓碑过了保留期，被清除。")]
+    #[word("purged", "清除墓碑", "清除已过保留期的墓碑。")]
     Purged,
     /// The node continues with an empty disk.
     #[word("emptied", "磁盘清空", "节点换上空磁盘继续运行。")]

@@ -21,7 +21,7 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
     let mut all = register::measures::<Message>(trace, faults, ending, &lost(trace));
     all.extend([
         measure("hints", "Hints replayed", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
-        measure("repairs", "Repairs sent", "发出的修复数", Unit::Count, Some(sent("repair"))),
+        measure("repairs", "Repairs sent", "发出的修复请求数", Unit::Count, Some(sent("repair"))),
         measure("fresh", "Fraction of fresh reads", "读到最新值的比例", Unit::Thousandths, fresh),
     ]);
     all
@@ -30,7 +30,7 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
 /// The share of fresh reads that Bailis et al. give for these settings, if they give one.
 pub(super) fn published(settings: &Settings) -> Option<Measure> {
     let share = delays::published(settings).filter(|_| settings.mistake == Mistake::None)?;
-    let name = Text::new("As reported in Bailis 2012", "Bailis 2012 给出的比例");
+    let name = Text::new("Fraction reported in Bailis 2012", "Bailis 2012 给出的比例");
     Some(Measure::of("fresh-published", name, Unit::Thousandths, Total::of(share), Ending::Quiescent))
 }
 

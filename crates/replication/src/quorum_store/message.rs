@@ -72,7 +72,7 @@ pub enum Timer {
     #[word("silence" = "replica timeout", "副本超时", "协调节点不再等没有响应的节点。")]
     Silence { ticket: Ticket },
     /// The next attempt to replay a hint is due.
-    #[word("hand-off" = "handoff", "定时补发", "该尝试补发 hint 了。")]
+    #[word("hand-off" = "handoff", "定时补发", "再次尝试补发 hint。")]
     HandOff { number: u32, replica: NodeId },
     /// A tombstone's grace period ends.
     #[word("purge", "墓碑到期", "墓碑的保留期已满。")]
@@ -80,7 +80,7 @@ pub enum Timer {
     /// The scheduled repair compares all replicas.
     #[word("anti-entropy", "反熵修复", "定期修复：比对所有副本。")]
     AntiEntropy,
-    /// A message's sampled delay ends.
-    #[word("transit", "传输延迟", "消息的采样延迟结束。")]
+    /// A message's sampled network delay has elapsed.
+    #[word("transit", "传输延迟", "为这条消息采样的网络延迟已结束。")]
     Transit { number: u32, to: NodeId, message: Message },
 }

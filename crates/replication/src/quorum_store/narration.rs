@@ -61,7 +61,7 @@ impl Scene<'_> {
             Message::StandIn { replica, .. } => {
                 let replica = self.moment.display_name(*replica);
                 say!(
-                    "{me} stores the write as a hint, as the fallback for {replica}",
+                    "{me} acts as the fallback for {replica} and stores the write as a hint",
                     "{me:#}代替{replica:#}接收写入，存为 hint"
                 )
             }
@@ -76,7 +76,7 @@ impl Scene<'_> {
                     let contents = versions.told();
                     say!(
                         "{from} has {contents} with the same timestamp, so {me} doesn't detect the mismatch",
-                        "{from:#}上是{contents:#}，值不同但时间戳相同，{me:#}误以为副本一致"
+                        "{from:#}上的数据是{contents:#}，值不同但时间戳相同，{me:#}误以为副本一致"
                     )
                 }
                 Some(Stage::Collecting(_) | Stage::Comparing) => {
@@ -84,7 +84,7 @@ impl Scene<'_> {
                     say!("{me} reads {contents} from {from}", "{me:#}从{from:#}读到{contents:#}")
                 }
                 _ => {
-                    say!("The response from {from} arrives too late and is ignored", "{from:#}的响应到达过晚，不再计入")
+                    say!("The response from {from} arrives too late and is ignored", "{from:#}的响应来得太晚，被忽略")
                 }
             },
             Message::Taken { .. } if self.moment.writes("hint-removed") => {
@@ -115,11 +115,14 @@ impl Scene<'_> {
             let r = settings.r;
             if self.moment.sends("value") {
                 return say!(
-                    "{me} queries all replicas, but with R = {r} its local read is enough",
+                    "{me} queries all replicas, but with R = {r} its local read is sufficient",
                     "{me:#}查询所有副本，但 R = {r}，本地读取即可返回"
                 );
             }
-            return say!("{me} queries all replicas and waits for R = {r}", "{me:#}查询所有副本，等待 R = {r} 个响应");
+            return say!(
+                "{me} queries all replicas and waits for a read quorum (R = {r})",
+                "{me:#}查询所有副本，等待 R = {r} 个响应"
+            );
         };
         let (needed, to) = (write.needed, self.moment.names(write.missing.iter().map(|(replica, _)| replica)));
         let made = match (write.versions.stamp().map(clock_reading), verb) {
@@ -134,18 +137,24 @@ impl Scene<'_> {
                 say!("{me} creates a version with version vector {vector}", "{me:#}生成新版本，版本向量为 {vector}")
             }
         };
-        say!("{made}. It is sent to {to}, and {needed} must acknowledge", "{made:#}，写往{to:#}，需要 {needed} 个确认")
+        say!(
+            "{made}. The write is sent to {to}, and {needed} must acknowledge it",
+            "{made:#}，写往{to:#}，需要 {needed} 个确认"
+        )
     }
 
     fn merges(&self, from: &Text, sent: &Versions) -> Text {
         let (me, had, has) = (self.me, &self.before.state().versions, &self.after.state().versions);
         let (new, old, now) = (sent.told(), had.told(), has.told());
         if has == had && had.values() == sent.values() {
-            say!("{me} receives {new} from {from} and already has it", "{me:#}从{from:#}收到{new:#}，本地已有")
+            say!(
+                "{me} receives {new} from {from}, but already has that version",
+                "{me:#}从{from:#}收到{new:#}，但本地已有该版本"
+            )
         } else if has == had && had.stamp() > sent.stamp() && !self.has_mistake(Mistake::RestampedHint) {
             say!(
                 "{me} receives {new} from {from} but keeps {old}, whose timestamp is later",
-                "{me:#}从{from:#}收到{new:#}，但本地的时间戳更晚，仍保留{old:#}"
+                "{me:#}从{from:#}收到{new:#}，但本地版本的时间戳更大，仍保留{old:#}"
             )
         } else if has == had {
             say!("{me} receives {new} from {from} but keeps {old}", "{me:#}从{from:#}收到{new:#}，仍保留{old:#}")
@@ -163,7 +172,7 @@ impl Scene<'_> {
             Some((_, write)) if write.confirmed <= write.needed => {
                 let (confirmed, needed) = (write.confirmed, write.needed);
                 say!(
-                    "{from} acknowledges: {confirmed} of {needed} required",
+                    "{from} acknowledges the write: {confirmed} of {needed} required ACKs",
                     "收到{from:#}的确认（{confirmed}/{needed}）"
                 )
             }
@@ -210,7 +219,7 @@ impl Scene<'_> {
                         "{me:#}收到的响应不足，转而读取备用节点"
                     )
                 }
-                None => say!("{me} stops waiting for the other replicas", "{me:#}不再等其余的副本"),
+                None => say!("{me} stops waiting for the other replicas", "{me:#}不再等待其余副本"),
             };
         };
         let unresponsive = self.moment.names(write.missing.iter().map(|(replica, _)| replica));
@@ -226,7 +235,7 @@ impl Scene<'_> {
     fn persisted(&self, Record { change, disk }: &Record) -> Text {
         let (me, contents) = (self.me, disk.versions.told());
         match change {
-            Change::Stored => say!("{me} persists {contents}", "{me:#}落盘完成，本地是{contents:#}"),
+            Change::Stored => say!("{me} persists {contents}", "{me:#}落盘完成，本地数据为{contents:#}"),
             Change::Hinted => say!("{me} persists the hint", "hint 已在{me:#}落盘"),
             Change::HintRemoved => say!("{me} deletes the hint from disk", "hint 已从{me:#}的磁盘上删除"),
             Change::Purged => say!("{me} purges the tombstone from disk", "墓碑已从{me:#}的磁盘上清除"),

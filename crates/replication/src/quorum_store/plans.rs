@@ -12,31 +12,31 @@ pub const JOINED: Span = Span::millis(15);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Clients {
-    /// one writes, and reads at the last replica
+    /// write, then read from the last replica
     #[word("write-read", "先写入，再读最后一个副本")]
     WriteRead,
     /// one writes, another reads twice
     #[word("two-reads", "一个客户端写，另一个连读两次")]
     TwoReads,
-    /// one writes twice, and reads
+    /// two writes, then a read
     #[word("two-writes", "连写两次，再读")]
     TwoWrites,
-    /// two write, and read a second later
+    /// two writers, then reads after 1 s
     #[word("two-writers", "两个客户端各写一次，一秒后再读")]
     TwoWriters,
-    /// two read, change and write one value
+    /// two concurrent read-modify-writes
     #[word("cart", "两个客户端并发读、改、写")]
     Cart,
-    /// one writes, deletes, and reads
+    /// write, delete, then read
     #[word("delete", "写入、删除，再读")]
     Delete,
-    /// one writes while a node joins, and reads there
+    /// write during a join, then read the new node
     #[word("join", "新节点加入期间写入，再到新节点读")]
     Join,
-    /// one writes and reads repeatedly
+    /// repeated write-then-read
     #[word("staleness", "反复先写后读")]
     Staleness,
-    /// two read and write at random
+    /// random load: two clients
     #[word("load", "两个客户端随机读写")]
     Load,
 }

@@ -78,7 +78,7 @@ fn fresh(freshness: &mut Freshness, view: &View) -> Judgement {
     let found = listed(&found);
     Judgement::Broken(say!(
         "A read returned {found}, although the write of {missed} was acknowledged before the read began",
-        "写入 {missed} 在读请求发出前就已确认，读到的却是 {}",
+        "值 {missed} 的写入在读请求发出前就已确认，读到的却是 {}",
         found.zh
     ))
 }
@@ -122,7 +122,7 @@ fn converged((known, outstanding): &mut (Known, Outstanding<[Vec<u32>; 2]>), vie
     let differing = values.next().and_then(|first| values.find(|other| *other != first).map(|other| [first, other]));
     outstanding.judge(differing, |[one, other]| {
         let (one, other) = (listed(&one), listed(&other));
-        say!("One replica has {one}, another has {other}", "一个副本上是 {}，另一个上是 {}", one.zh, other.zh)
+        say!("One replica has {one}, another has {other}", "一个副本上的值是 {}，另一个副本上却是 {}", one.zh, other.zh)
     })
 }
 

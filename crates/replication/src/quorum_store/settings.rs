@@ -24,7 +24,7 @@ settings! {
             .source(DYNAMO.0, DYNAMO.1),
         w: u8 = number("w", 1..=6, 2)
             .named("W: write quorum", "W：写确认数")
-            .help("How many nodes must persist a write before it succeeds.", "写入成功所需的落盘节点数。")
+            .help("How many nodes must persist a write before it succeeds.", "写入需要在多少个节点上落盘才算成功。")
             .source(DYNAMO.0, DYNAMO.1),
         r: u8 = number("r", 1..=6, 2)
             .named("R: read quorum", "R：读副本数")
@@ -40,7 +40,7 @@ settings! {
                 "客户端前后两步的间隔，比如写入确认后隔多久再读。",
             ),
         requests: u32 = number("requests", 1..=10_000, 40)
-            .named("Requests", "请求数")
+            .named("Request count", "请求数")
             .help(
                 "For repeating workloads: the number of write-read pairs or 15 ms intervals.",
                 "用于循环负载：先写后读的轮数，或随机读写的时间片数（每片 15 ms）。",
@@ -51,15 +51,15 @@ settings! {
         ] })
             .named("Quorum", "Quorum 类型")
             .help(
-                "Sloppy: fallback nodes replace unresponsive replicas and count toward R and W.",
-                "宽松：副本无响应时由备用节点代替，并计入 R 和 W。",
+                "With a sloppy quorum, fallback nodes replace unresponsive replicas and count towards R and W.",
+                "宽松 Quorum：副本无响应时由备用节点代替，并计入 R 和 W。",
             )
             .source(
-                "Cassandra is strict; sloppy: DeCandia 2007, §4.6",
-                "Cassandra 是严格的；宽松见 DeCandia 2007, §4.6",
+                "Cassandra uses strict quorums; for sloppy quorums, see DeCandia 2007, §4.6",
+                "Cassandra 使用严格 Quorum；宽松 Quorum 见 DeCandia 2007, §4.6",
             ),
         others: u8 = number("others", 0..=3, 0)
-            .named("Other nodes", "其他节点数")
+            .named("Non-replica nodes", "其他节点数")
             .help(
                 "Nodes that do not replicate this key. They can be coordinators or fallbacks.",
                 "不保存这个键的节点，可作为协调节点或备用节点。",
@@ -71,7 +71,7 @@ settings! {
             .named("Conflict resolution", "冲突处理")
             .help(
                 "Timestamps keep one version. Version vectors keep all concurrent versions.",
-                "按时间戳只留一个，或按版本向量保留所有并发版本。",
+                "按时间戳只保留一个版本，或按版本向量保留所有并发版本。",
             )
             .source(
                 "Cassandra's Cells.java; siblings: DeCandia 2007, §4.4",
@@ -79,7 +79,7 @@ settings! {
             ),
         read_repair: ReadRepair = choice("read-repair")
             .named("Read repair", "读修复")
-            .help("When a read writes back to stale replicas.", "读请求发现副本落后时，什么时候写回。")
+            .help("Whether a read repairs stale replicas, and whether it does so before or after responding.", "读请求发现副本落后时，何时把最新值写回该副本。")
             .source("Cassandra read repair: BLOCKING is the default", "Cassandra read repair：默认为 BLOCKING"),
         hint_window: Span = time("hint-window", Span::ZERO..=Span::days(10), Span::seconds(10))
             .named("Hint window", "hint 窗口")
@@ -93,7 +93,7 @@ settings! {
             ),
         gc_grace: Span = time("gc-grace", Span::ZERO..=Span::days(10), Span::seconds(20))
             .named("Tombstone grace period", "墓碑保留期")
-            .help("Tombstones are purged after this time. Hints expire at the same age.", "期满后清除。hint 的有效期与它相同。")
+            .help("Tombstones are purged after this time. Hints expire at the same age.", "墓碑超过这个时长即被清除。hint 的有效期与之相同。")
             .source(
                 "Cassandra repair: gc_grace_seconds is 10 days, shortened here",
                 "Cassandra repair：gc_grace_seconds 默认 10 天，这里缩短了",
@@ -101,27 +101,27 @@ settings! {
         repair_every: Span = time("repair-every", Span::ZERO..=Span::days(10), Span::ZERO)
             .named("Repair interval", "反熵修复周期")
             .help(
-                "Replica 1 runs three anti-entropy repairs at this interval. 0 means manual only.",
+                "Replica 1 runs an anti-entropy repair at this interval, three times in total. 0 means manual repair only.",
                 "副本 1 定期比对所有副本，共三轮。设为 0 则只能手动触发。",
             )
             .source("Cassandra repair: started by an operator", "Cassandra repair：需要运维人员发起"),
         not_found_counts: bool = unless("not-found", const { &[
-            word("counts", "counts toward R", "计入 R"),
-            word("waits", "waits for the others", "继续等其他副本"),
+            word("counts", "counts towards R", "计入 R"),
+            word("waits", "waits for other replicas", "继续等其他副本"),
         ] })
-            .named("“Not found”", "副本查不到时")
-            .help("Whether an empty response counts toward R.", "空响应是否计入 R。")
+            .named("“Not found” response", "副本查不到时")
+            .help("Whether an empty response counts towards R.", "空响应是否计入 R。")
             .source("Riak KV: notfound_ok is true by default", "Riak KV：notfound_ok 默认为 true"),
         timeout: Span = time("timeout", Span::millis(1)..=Span::seconds(60), Span::millis(100))
             .named("Request timeout", "请求超时")
             .help(
-                "The client's timeout. A coordinator waits 40% of it for replicas, then another 40% for fallbacks.",
+                "The client's timeout. A coordinator waits 40% of this time for replicas, then another 40% for fallback nodes.",
                 "客户端的超时时间。协调节点用其中 40% 等待副本，再用同样长的时间等待备用节点。",
             ),
         delays: Delays = choice("delays")
-            .named("Measured delays", "实测延迟")
+            .named("Measured latencies", "实测延迟")
             .help(
-                "Distributions fitted to production data replace network and disk latency.",
+                "Replaces network and disk latency with distributions fitted to production data.",
                 "用生产环境拟合出的延迟分布，取代网络延迟和刷盘时间。",
             )
             .cited("Bailis 2012"),

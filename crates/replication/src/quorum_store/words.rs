@@ -16,15 +16,15 @@ pub const MODELLED: &[Text] = &[
     Text::new("One key on N replicas, with strict or sloppy quorums.", "一个键，N 个副本，严格或宽松的 Quorum。"),
     Text::new(
         "Cassandra's last write wins, by the coordinator's clock; or dotted version vectors with siblings.",
-        "Cassandra 的时间戳规则，时间取自协调节点；或带 dot 的版本向量，保留并发版本。",
+        "Cassandra 的最后写入者胜（LWW），时间戳取自协调节点的时钟；或用 Dotted Version Vector 保留并发版本。",
     ),
     Text::new(
         "Hints, read repair, anti-entropy and tombstones. Hours and days are shortened to seconds.",
-        "hint、读修复、反熵修复和墓碑。小时和天都缩短成了秒。",
+        "hint、读修复、反熵修复和墓碑。以小时和天计的时长都缩短到了秒级。",
     ),
     Text::new(
-        "A write is lost if neither it nor a causally later write is on any disk. A higher timestamp alone does not justify overwriting it.",
-        "一次写入及其因果后继都不在任何磁盘上，才算丢失。仅凭时间戳更大而覆盖，也算丢失。",
+        "A write counts as lost if no disk has that write or a causally later one. Overwriting it just because another write has a higher timestamp still counts as losing it.",
+        "如果一次写入以及基于它的后续写入都不在任何磁盘上，就判定为丢失。仅因时间戳较小而被覆盖，也算丢失。",
     ),
 ];
 
@@ -32,7 +32,7 @@ pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Digests and Merkle trees: replicas send full data. A read queries all N, as in Dynamo; Cassandra \
          starts with R.",
-        "摘要和 Merkle 树：副本直接返回完整数据。读请求像 Dynamo 那样询问全部 N 个副本，Cassandra 起初只问 R 个。",
+        "摘要和 Merkle 树：这里副本直接返回完整数据。读请求像 Dynamo 那样查询全部 N 个副本，而 Cassandra 起初只查询 R 个。",
     ),
     Text::new(
         "Failure detection: every request waits for unresponsive replicas.",
@@ -40,7 +40,7 @@ pub const NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "The hash ring and streaming: a joining node takes over atomically.",
-        "哈希环和数据迁移：新节点在同一时刻对所有节点生效。",
+        "哈希环和数据迁移：这里新节点的接管是原子完成的。",
     ),
     Text::new(
         "Compaction: a tombstone is purged as soon as it expires, except with siblings. Fallback nodes' \
@@ -75,8 +75,8 @@ pub static INTERVENTIONS: &[Intervention] = &[
         key: LOSE_DISK,
         name: Text::new("Wipe the disk", "磁盘损坏，换上空盘"),
         help: Text::new(
-            "The node loses its data and hints. With siblings, this applies only to a node that has not coordinated any write.",
-            "本地数据和 hint 全部丢失。保留并发版本时，只对没协调过写入的节点生效。",
+            "The node loses its data and hints. If siblings are kept, this works only on a node that has not coordinated any write.",
+            "本地数据和 hint 全部丢失。保留并发版本时，此故障只对从未协调过写请求的节点生效。",
         ),
         applies: is_server,
         arguments: &[],

@@ -28,7 +28,7 @@ pub struct Instance {
     waiting: SortedMap<u32, (NodeId, Handler)>,
     /// The number of handlers created so far.
     handlers: u32,
-    /// The map of [`Way::Memory`](super::way::Way::Memory).
+    /// The map of [`Strategy::Memory`](super::way::Strategy::Memory).
     memory: SortedMap<Key, Payment>,
     redis_master: NodeId,
     throws: bool,

@@ -14,8 +14,8 @@ pub enum Message {
     /// To the provider.
     #[named_by(call)]
     Collect { call: Call, key: u32, receipt: Receipt },
-    /// The provider has charged, in this call or an earlier one.
-    #[word("collected" = "charged", "渠道已扣款", "支付渠道已扣款：可能是这一次，也可能是之前那次。")]
+    /// The provider has made the charge, in this call or an earlier one.
+    #[word("collected" = "charged", "渠道已扣款", "支付渠道已扣款，可能发生在本次调用，也可能发生在之前的调用。")]
     Collected { call: Call, receipt: Receipt },
     #[inner]
     Store(store::Message<Row>),
@@ -48,13 +48,13 @@ impl About for Request {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Verb {
     /// Pays for the order, with an idempotency key.
-    #[request("pay", "支付", "带着幂等键，请求支付这笔订单。")]
+    #[request("pay", "支付", "携带幂等键，请求支付这笔订单。")]
     Pay,
     /// Queries the status of the payment with this key.
     #[request("query", "查单", "查询这个幂等键对应的支付结果。")]
     Query,
     /// Closes the payment unless it is already paid; later requests with this key are rejected.
-    #[request("close", "关单", "如果还没支付，以后也不许再用这个键支付。")]
+    #[request("close", "关单", "如果尚未支付则关单，之后使用该幂等键的请求都会被拒绝。")]
     Close,
 }
 
@@ -65,13 +65,13 @@ pub enum Reply {
     #[commit("paid", "支付成功", "支付成功，附回执。")]
     Paid(Receipt),
     /// A duplicate request; the original result is not returned.
-    #[word("duplicate", "重复提交", "这个请求提交过了，但不告知结果。")]
+    #[word("duplicate", "重复提交", "重复请求，不返回首次请求的结果。")]
     Duplicate,
     /// A request with this key is in progress; retry later.
-    #[word("in-progress" = "409 in progress", "409 处理中", "同一个键的请求还没处理完，请稍后重试。")]
+    #[word("in-progress" = "409 in progress", "409 处理中", "相同幂等键的请求正在处理中，请稍后重试。")]
     InProgress,
-    /// The key was used with another payload.
-    #[word("mismatch" = "422 mismatch", "422 参数不符", "这个键已经用于另一组参数。")]
+    /// The key was already used with a different payload.
+    #[word("mismatch" = "422 mismatch", "422 参数不符", "该幂等键已被参数不同的请求使用过。")]
     Mismatch,
     /// The key or the amount is missing; nothing is stored.
     #[word("invalid" = "400 invalid", "400 参数缺失", "缺少幂等键或金额，不保存任何记录。")]
@@ -79,11 +79,11 @@ pub enum Reply {
     /// An error, either before or after the charge.
     #[word("failed" = "500 error", "500 出错", "处理出错，可能在扣款前，也可能在扣款后。")]
     Failed,
-    /// Nothing is committed under this key so far.
-    #[word("not-found" = "not found", "查无此单", "到目前为止，这个键下没有已提交的记录。")]
+    /// No record has been committed for this key yet.
+    #[word("not-found" = "not found", "查无此单", "该幂等键目前没有已提交的记录。")]
     NotFound,
-    /// The key is closed to payments.
-    #[abort("closed", "已关单", "这个键已关闭，不再接受支付。")]
+    /// The payment is closed; this key can no longer be used to pay.
+    #[abort("closed", "已关单", "已关单，该幂等键不能再用于支付。")]
     Closed,
 }
 
@@ -114,9 +114,9 @@ impl About for Call {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
     /// The client stops waiting for a response.
-    #[word("timeout", "请求超时", "客户端不再等这次请求的响应。")]
+    #[word("timeout", "请求超时", "客户端等待响应超时。")]
     Timeout,
     /// The backoff ends and the client retries.
-    #[word("back-off" = "backoff", "退避", "客户端退避结束，再试一次。")]
+    #[word("back-off" = "backoff", "退避", "退避结束，客户端发起重试。")]
     BackOff,
 }

@@ -26,7 +26,7 @@ fn lost(moment: &Moment, message: &trace::Message) -> Option<Text> {
     let to = moment.display_name(message.name.to);
     Some(match moment.view().node::<Client>(message.name.to).and_then(|(client, _)| client).map(Client::belief) {
         Some(Belief::Waiting | Belief::Unknown) => say!(
-            "The “paid” response is lost, so {to} can't tell whether it was charged",
+            "The “paid” response is lost, so {to} can't tell whether the payment succeeded",
             "“支付成功”的响应丢失，{to:#}不知道是否已扣款"
         ),
         _ => say!("This “paid” response doesn't reach {to}", "这条“支付成功”的响应没有送达{to:#}"),
@@ -53,7 +53,7 @@ fn at_node(moment: &Moment) -> Option<Text> {
             Some(Text::new("The database finds no matching row", "数据库没查到对应的记录"))
         }
         Some(Message::Collect { .. }) if writes => Some(Text::new(
-            "The provider charges, outside the service's transaction",
+            "The provider makes the charge outside the service's transaction",
             "支付渠道扣款，这一步不在本地事务里",
         )),
         Some(Message::Collect { .. }) => Some(Text::new(
@@ -78,7 +78,7 @@ fn charged(moment: &Moment) -> Option<Text> {
         1 => say!("The charge of {amount} is now durable", "扣款 {amount} 已落盘"),
         times => {
             say!(
-                "Another {amount} is charged, making {times} charges for one order",
+                "Another {amount} is charged: this order has now been charged {times} times",
                 "再次扣款 {amount}：同一笔订单共扣款 {times} 次"
             )
         }
@@ -117,7 +117,9 @@ fn transaction(step: Step, commits: bool) -> Option<Text> {
         (Step::Finish, true) => {
             ("The version matches, so the response is stored for retries", "版本号匹配，保存响应供重试使用")
         }
-        (Step::Release, true) => ("The claim is released, so a retry can take over", "占位已释放，重试可以接管"),
+        (Step::Release, true) => {
+            ("The claim is released, so a retry can claim the key", "占位已释放，重试请求可以接管")
+        }
         (_, false) => {
             ("The record has changed since it was read, so the write is rejected", "记录在读取后已被修改，写入被拒绝")
         }
@@ -143,10 +145,13 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
     Some(match (received, step) {
         (Message::Request(Request { verb: Verb::Close, .. }), _) => say!(
             "{here} tries to insert a “closed” record under the payment's key",
-            "{here:#}用这笔支付的键插入一条“已关单”记录"
+            "{here:#}尝试用这笔支付的幂等键插入一条“已关单”记录"
         ),
         (Message::Request(_), Step::Charge) => {
-            say!("{here} doesn't find the key in memory, so it charges", "{here:#}的内存里没有这个键，于是扣款")
+            say!(
+                "{here} doesn't find the key in memory, so it charges the customer",
+                "{here:#}的内存里没有这个键，于是扣款"
+            )
         }
         (Message::Store(store::Message::Answer { answer: Answer::Missing, .. }), _) => {
             say!("{here} finds no record, so it charges", "{here:#}没查到记录，于是扣款")
@@ -160,28 +165,31 @@ fn at_instance(moment: &Moment, instance: &Instance, here: &Text) -> Option<Text
             "SET NX 成功，{here:#}带着幂等键调用支付渠道"
         ),
         (Message::Redis(Redis::Answer { reply: redis::Reply::Ok, .. }), _) => {
-            say!("SET NX succeeds, so {here} charges", "SET NX 成功，{here:#}于是扣款")
+            say!("SET NX succeeds, so {here} charges the customer", "SET NX 成功，于是{here:#}发起扣款")
         }
         (_, Step::InsertAndCharge) => {
             say!("{here} sends the insert and the charge as one transaction", "{here:#}在同一个事务里插入记录并扣款")
         }
-        (_, Step::Charge) => say!("{here} charges without checking again", "{here:#}接着扣款，不再做检查"),
+        (_, Step::Charge) => say!("{here} charges the customer without checking again", "{here:#}接着扣款，不再做检查"),
         (_, Step::Insert | Step::Record | Step::Finish) => {
             say!("{here} stores the response under the idempotency key", "{here:#}把响应保存到这个幂等键下")
         }
         (_, Step::Look) => say!("{here} looks up the idempotency key", "{here:#}按幂等键查记录"),
-        (_, Step::Claim) => say!("{here} first tries to claim the key", "{here:#}先尝试用这个键占位"),
+        (_, Step::Claim) => say!("{here} first tries to claim the key", "{here:#}先尝试用这个幂等键占位"),
         (_, Step::TakeOver) => {
             say!("The claim is no longer held, so {here} tries to take it over", "占位已失效，{here:#}尝试接管")
         }
         (_, Step::CallProvider) => {
             say!(
                 "{here} calls the provider with a key derived from the record",
-                "{here:#}调用支付渠道，带上由记录生成的键"
+                "{here:#}调用支付渠道，并传入根据幂等记录生成的键"
             )
         }
         (_, Step::FinishAndCharge) => {
-            say!("{here} charges only if it still owns the claim", "{here:#}发起扣款，条件是占位仍归自己")
+            say!(
+                "{here} charges the customer only if it still owns the claim",
+                "{here:#}发起扣款，前提是自己仍是占位的持有者"
+            )
         }
         _ => return None,
     })
@@ -201,8 +209,8 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
         }
         Reply::Mismatch => {
             say!(
-                "The key was used with a different amount, so {here} rejects the request",
-                "该键已用于其他金额，{here:#}拒绝请求"
+                "The key was already used with a different amount, so {here} rejects the request",
+                "该幂等键已用于另一个金额的支付，{here:#}拒绝请求"
             )
         }
         Reply::InProgress => {
@@ -213,9 +221,11 @@ fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
         }
         Reply::NotFound => say!(
             "{here} returns “not found”: it can't see requests in flight",
-            "{here:#}返回“查无此单”：在途的请求它查不到"
+            "{here:#}查不到在途的请求，返回“查无此单”"
         ),
-        _ if is_replay => say!("{here} returns the stored response for this key", "{here:#}返回这个键下保存的响应"),
+        _ if is_replay => {
+            say!("{here} returns the stored response for this key", "{here:#}返回之前为该幂等键保存的响应")
+        }
         Reply::Paid(_) => say!("{here} finishes and returns “paid”", "{here:#}处理完毕，返回“支付成功”"),
         _ => return None,
     })
@@ -234,8 +244,8 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
                 "{here:#}请求超时，向{to:#}查询键 {key} 的状态"
             ),
             Verb::Close => say!(
-                "The payment may still arrive, so {here} asks to close it",
-                "支付请求可能仍在途中，{here:#}于是请求关单"
+                "The payment request may still arrive, so {here} asks the service to close the payment",
+                "支付请求可能仍在途中，于是{here:#}发起关单"
             ),
             Verb::Pay if timed_out => {
                 say!(
@@ -277,15 +287,18 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             say!("The payment is closed, so {here} shows “not paid”", "关单成功，{here:#}显示“未支付”")
         }
         (Reply::InProgress, Belief::Waiting) => {
-            say!("{here} receives “in progress” and waits", "{here:#}得知还在处理，继续等待")
+            say!("{here} receives “in progress” and waits", "{here:#}得知支付仍在处理中，继续等待")
         }
         (_, Belief::TurnedAway) => {
-            say!("{here} is rejected without learning whether it was charged", "{here:#}被拒绝，不知道是否已扣款")
+            say!(
+                "{here}'s request is rejected, and it can't tell whether the payment succeeded",
+                "{here:#}的请求被拒绝，无法判断是否已扣款"
+            )
         }
-        (_, Belief::Rejected) => say!("{here} receives a validation error", "{here:#}得知请求参数有误"),
+        (_, Belief::Rejected) => say!("{here} receives a validation error", "{here:#}收到参数校验错误"),
         (Reply::Failed, _) => {
             say!(
-                "{here} receives an error and can't tell whether it was charged",
+                "{here} receives an error and can't tell whether the payment succeeded",
                 "{here:#}收到错误，无法判断是否已扣款"
             )
         }

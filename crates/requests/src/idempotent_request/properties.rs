@@ -17,7 +17,7 @@ pub mod claim {
         .source("RFC 9110, §9.2.2: several identical requests have the effect of one");
     pub const PAID_IS_TRUE: Claim =
         eventually("paid-means-charged", "Every confirmed payment is charged", "返回成功就一定已扣款")
-            .so_far("Confirmed, not charged yet", "已返回成功，尚未扣款")
+            .so_far("Confirmed, not charged yet", "已返回成功，但尚未扣款")
             .broken("A confirmed payment was not charged", "返回了成功，却没扣款")
             .held("Every confirmed payment was charged", "返回成功的都已扣款")
             .source("goods ship once a payment is confirmed");
@@ -42,7 +42,7 @@ pub mod claim {
         always("own-receipt", "Customers receive only their own receipts", "用户只会收到自己的回执")
             .so_far("No misdirected receipt so far", "目前没有发错回执")
             .broken("A receipt went to the wrong customer", "用户收到了他人的回执")
-            .held("No receipt was misdirected", "没有发错回执")
+            .held("No receipt went to the wrong customer", "没有发错回执")
             .source("IETF Idempotency-Key draft, Security Considerations: no client may get another's entries");
     pub const UNPAID_IS_TRUE: Claim =
         always("unpaid-means-uncharged", "An order shown as unpaid is never charged", "显示未支付就不会扣款")
@@ -104,7 +104,7 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
     outstanding.judge(confirmed.first().copied(), |customer| {
         say!(
             "customer {customer} received “paid” but was not charged",
-            "用户 {customer} 收到“支付成功”，账上却没有扣款"
+            "用户 {customer} 收到“支付成功”，实际却没有扣款"
         )
     })
 }
@@ -113,8 +113,8 @@ fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> Judgement {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
     outstanding.judge(unpaid, |customer| {
         say!(
-            "customer {customer}'s retry is rejected as a duplicate, but the original request was never charged",
-            "用户 {customer} 的重试被拒，而之前的请求并没有扣款"
+            "customer {customer}'s retry is rejected as a duplicate, but the original request never resulted in a charge",
+            "用户 {customer} 的重试被拒绝，而之前的请求并没有扣款"
         )
     })
 }

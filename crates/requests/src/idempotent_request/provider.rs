@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 
 /// A charge in the provider's ledger, with its key.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
-#[word("booking" = "ledger entry", "渠道流水", "支付渠道账上的一笔扣款及其幂等键。")]
+#[word("booking" = "ledger entry", "渠道流水", "支付渠道账本中的一笔扣款及其幂等键。")]
 pub struct Booking {
     key: u32,
     pub receipt: Receipt,

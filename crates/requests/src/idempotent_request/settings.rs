@@ -12,16 +12,16 @@ settings! {
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
             .named("Customer behaviour", "用户行为")
-            .help("The requests sent when there are no faults.", "没有故障时，用户发出哪些请求。"),
+            .help("The requests that the customer sends when there are no faults.", "没有故障时，用户发出哪些请求。"),
         on_timeout: OnTimeout = choice("on-timeout")
             .named("On timeout", "超时之后")
             .help(
-                "Whether the client queries first, and what it does on “not found”.",
-                "客户端是否先查单，查不到又怎么办。",
+                "Whether the client queries the payment status before retrying, and how it handles “not found”.",
+                "客户端是否先查单，以及查不到时如何处理。",
             ),
         instances: u8 = number("instances", 1..=3, 2)
             .named("Instances", "实例数量")
-            .help("After a timeout, the client tries the next instance.", "请求超时后，客户端换下一个实例。"),
+            .help("After a timeout, the client tries the next instance.", "请求超时后，客户端改向下一个实例重试。"),
         attempts: u8 = number("attempts", 1..=10, 3)
             .named("Attempts", "尝试次数")
             .help("The client gives up after this many timeouts or errors.", "超时或出错达到这个次数，客户端就放弃。"),
@@ -29,7 +29,7 @@ settings! {
             .named("Request timeout", "请求超时")
             .help(
                 "How long the client waits for a response. After a 409 or 500, backoff starts at twice this value.",
-                "客户端等待响应的时长。收到 409 或 500 后指数退避，从两倍时长开始。",
+                "客户端等待响应的时长。收到 409 或 500 后按指数退避重试，初始间隔为该时长的两倍。",
             ),
         lease: Span = time("lease", Span::millis(1)..=Span::days(1), Span::seconds(2))
             .named("Claim lease", "占位租约")
@@ -65,7 +65,7 @@ settings! {
             .named("Provider", "支付渠道")
             .help(
                 "Whether the payment provider deduplicates charges by key.",
-                "调用支付渠道时，同一个键是否只扣一次。",
+                "支付渠道是否按幂等键对扣款去重。",
             )
             .cited("Stripe"),
         in_redis: bool = either("keys-in", const { &[
@@ -204,7 +204,7 @@ impl Settings {
         let has_no_rows = self.uses_redis() || self.way == Way::Memory || self.way.has_tokens();
         (has_no_rows && self.on_timeout != OnTimeout::Retry).then_some(Text::new(
             "a status query needs a strategy that stores idempotency records in the database",
-            "查单需要在数据库里保存幂等记录的方案",
+            "查单只适用于把幂等记录保存在数据库中的方案",
         ))
     }
 }

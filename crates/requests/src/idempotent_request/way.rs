@@ -5,7 +5,7 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Way {
     /// insert and charge in one transaction
-    #[word("transaction", "记录和扣款同一事务")]
+    #[word("transaction", "同一事务内写记录并扣款")]
     Transaction,
     /// in-memory map per instance
     #[word("memory", "单机内存 Map")]

@@ -18,7 +18,7 @@ pub const SUMMARY: Text = Text::new(
 pub const MODELLED: &[Text] = &[
     Text::new(
         "Twelve strategies for deduplicating retries. A fault can occur after any statement.",
-        "十二种识别重试的方案，任意两步之间都可能出故障。",
+        "十二种重试去重方案，任意两步之间都可能发生故障。",
     ),
     Text::new(
         "Unique keys, local transactions, claims with leases and versions.",
@@ -84,7 +84,7 @@ fn is_instance(node: NodeId, topology: &Topology) -> bool {
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: THROW,
-        name: Text::new("The next step throws", "下一步将抛出异常"),
+        name: Text::new("The next step throws an exception", "下一步将抛出异常"),
         help: Text::new("The request fails; committed writes are not undone.", "请求失败，已提交的写入不会回滚。"),
         applies: is_instance,
         arguments: &[],

@@ -96,11 +96,11 @@ fn instance_card(view: &View, world: &World, node: NodeId, jobs: &[Job], setting
             Some(Band::new(BandKind::Waiting, label, Text::new("retrying", "重试中")))
         }
         (_, Some(steps)) if is_replaced => {
-            let label = say!("replaced, still runs {steps}", "已被接替，仍在处理{}", steps.zh);
+            let label = say!("replaced, still on {steps}", "已被接替，仍在处理{}", steps.zh);
             Some(Band::new(BandKind::FalseBelief, label, Text::new("replaced", "已被接替")))
         }
         _ if is_hot => {
-            let label = Text::new("one seller's orders queue up", "同一卖家的订单在排队");
+            let label = Text::new("backlog from one seller", "同一卖家的订单在排队");
             Some(Band::new(BandKind::Waiting, label, Text::new("hot key", "热点键")))
         }
         (_, Some(_)) if settings.orders as usize >= NAMED_MAX => Some(Band::new(BandKind::Held, busy.clone(), busy)),
@@ -146,7 +146,7 @@ fn database_card(applied: &[Step], settings: &Settings) -> Card {
     }
     if orders.len() >= NAMED_MAX {
         let done = orders.iter().flatten().filter(|(last, _)| *last == Action::Delete).count();
-        card = card.field(Text::new("orders done", "完成订单"), literal(format_args!("{done} / {}", orders.len())));
+        card = card.field(Text::new("orders done", "已完成"), literal(format_args!("{done} / {}", orders.len())));
         states.clear();
     }
     let cell = |index: u32| {

@@ -12,7 +12,7 @@ pub enum Message {
     #[inner]
     Do(Step),
     /// The router has accepted the step for asynchronous processing.
-    #[word("accepted", "已受理", "接入服务已收下请求，稍后异步处理。")]
+    #[word("accepted", "已受理", "接入服务已受理请求，稍后异步处理。")]
     Accepted(Step),
     /// The instance has finished this step.
     #[word("done", "处理完毕", "实例已处理完这一步。")]
@@ -87,7 +87,7 @@ pub enum Action {
     #[request("update", "修改", "第 2 步：状态设为“已修改”。")]
     Update,
     /// Step 3: sets it to “deleted”; the row remains as a tombstone.
-    #[request("delete", "删除", "第 3 步：状态设为“已删除”，记录保留。")]
+    #[request("delete", "删除", "第 3 步：状态设为“已删除”（逻辑删除）。")]
     Delete,
 }
 
@@ -145,10 +145,10 @@ pub enum ClientTimer {
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
     /// A thread finishes the business logic that precedes the write.
-    #[word("work", "业务处理", "线程做完了写库之前的业务处理。")]
+    #[word("work", "业务处理", "线程执行完写库前的业务逻辑。")]
     Work { job: u32, step: Step },
     /// A blocked or failed step is retried.
-    #[word("retry", "重试", "没能继续的步骤再试一次。")]
+    #[word("retry", "重试", "重试被阻塞或失败的步骤。")]
     Retry { job: u32 },
     /// The instance re-registers, sends a heartbeat or renews its queue locks.
     #[word("report", "定时上报", "实例重新注册、发送心跳或为队列锁续期。")]

@@ -45,15 +45,18 @@ fn at_client(moment: &Moment) -> Option<Text> {
 fn client_receives(message: &Message) -> Option<Text> {
     Some(match message {
         Message::Broker(BrokerMessage::Metadata { partitions }) => {
-            say!("The client learns that there are {partitions} partitions", "客户端得知分区数变成了 {partitions}")
+            say!(
+                "The client discovers that there are now {partitions} partitions",
+                "客户端感知到分区数变为 {partitions}"
+            )
         }
         Message::Broker(BrokerMessage::OutOfSequence { body }) => {
             let step = body.name();
-            say!("The client learns that {step} is out of sequence", "客户端得知{step:#}的序号不连续")
+            say!("The client receives an out-of-sequence error for {step}", "客户端收到错误响应：{step:#}的序号不连续")
         }
         _ => {
             let step = message.accepts()?.name();
-            say!("The client learns that {step} is accepted", "客户端得知{step:#}已受理")
+            say!("The client receives an acknowledgement for {step}", "客户端收到确认：{step:#}已受理")
         }
     })
 }
@@ -82,11 +85,11 @@ fn at_router(moment: &Moment) -> Option<Text> {
         }
         (Message::Register, _) => say!("{from} is registered with the router", "{from:#}已在接入服务注册"),
         (Message::Done(_), None) => {
-            say!("The router records that {from} has finished a step", "接入服务记录{from:#}已完成一个步骤")
+            say!("The router records that {from} has finished a step", "接入服务得知{from:#}已完成一个步骤")
         }
         (Message::Done(_), Some(to)) => {
             say!(
-                "The key has drained, so the buffered steps go to {to}",
+                "The old instance has drained this key, so the buffered steps are forwarded to {to}",
                 "这个键在旧实例上已处理完，暂存的请求转给{to:#}"
             )
         }
@@ -112,16 +115,16 @@ fn at_broker(moment: &Moment) -> Option<Text> {
     let (from, has_response) = (sender(moment)?, moment.sent::<Message>().next().is_some());
     Some(match message {
         BrokerMessage::Join if moment.writes("generation") => {
-            say!("{from} joins, and the group is complete", "{from:#}加入，消费组成员已到齐")
+            say!("{from} joins the consumer group, and all members have now joined", "{from:#}加入，消费组成员已到齐")
         }
         BrokerMessage::Join if !has_response => {
             say!("{from} joins and waits for the other members", "{from:#}已加入，等待其他成员")
         }
         BrokerMessage::Heartbeat { .. } if !has_response => {
-            say!("A heartbeat renews the session of {from}", "{from:#}的会话得到续期")
+            say!("A heartbeat renews the session of {from}", "{from:#}通过心跳为会话续期")
         }
         BrokerMessage::Unlock { .. } => {
-            say!("{from} releases the queue locks that it still holds", "{from:#}释放仍属于自己的队列锁")
+            say!("{from} releases the queue locks that it still holds", "{from:#}释放自己仍持有的队列锁")
         }
         BrokerMessage::Produce { body, partition, .. } => {
             let step = body.name();
@@ -174,7 +177,7 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
     match moment.delivered()? {
         Message::Broker(BrokerMessage::Assigned { partitions, .. }) => Some(assigned(partitions, here)),
         Message::Broker(BrokerMessage::Locked { acquired, renewed }) if acquired.len() + renewed.len() > 0 => {
-            Some(say!("{here} learns which queue locks it holds", "{here:#}得知自己持有哪些队列锁"))
+            Some(say!("{here} receives confirmation of its queue locks", "{here:#}收到队列锁的加锁结果"))
         }
         Message::Do(_) | Message::Broker(BrokerMessage::Deliver { .. }) => {
             let new = after.last().filter(|new| job(before, new.number).is_none())?;
@@ -199,10 +202,13 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
             let step = call.step.name();
             Some(match found {
                 _ if is_early(call.step, *found) => {
-                    say!("The previous step is missing, so {step} must wait", "前一步尚未执行，{step:#}需要等待")
+                    say!(
+                        "The previous step has not been applied yet, so {step} must wait",
+                        "前一步尚未执行，{step:#}需要等待"
+                    )
                 }
                 Some(Row::Fence { .. }) => say!(
-                    "A newer generation has written, so {here} drops {step}",
+                    "A consumer from a newer generation has already written to this order, so {here} drops {step}",
                     "已有更高 generation 的写入，{here:#}丢弃{step:#}"
                 ),
                 _ => say!(
@@ -212,12 +218,13 @@ fn at_instance(moment: &Moment, here: &Text) -> Option<Text> {
             })
         }
         Message::Broker(BrokerMessage::Refused(Refusal::Rebalancing)) => Some(say!(
-            "{here} learns of the rebalance and starts no new steps",
-            "{here:#}得知正在重平衡，不再开始新的步骤"
+            "{here} is notified of the rebalance and starts no new steps",
+            "{here:#}收到重平衡通知，不再处理新的步骤"
         )),
-        Message::Broker(BrokerMessage::Refused(_)) => {
-            Some(say!("{here} learns that it was removed from the consumer group", "{here:#}得知自己已被移出消费组"))
-        }
+        Message::Broker(BrokerMessage::Refused(_)) => Some(say!(
+            "{here} is notified that it was removed from the consumer group",
+            "{here:#}发现自己已被移出消费组"
+        )),
         Message::Store(_) => {
             let was_queued = |new: &&Job| job(before, new.number).is_some_and(|old| old.phase == Phase::Queued);
             let step = after.iter().filter(was_queued).find(|job| job.has_thread())?.step.name();

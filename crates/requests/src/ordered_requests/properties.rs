@@ -18,7 +18,7 @@ pub mod claim {
     pub const ONE_AT_A_TIME: Claim =
         always("one-at-a-time", "No concurrent writes to an order", "同一订单不被并发修改")
             .so_far("No race on an order so far", "目前没有并发修改")
-            .broken("Two threads raced on one order", "两个线程并发修改同一订单")
+            .broken("Two threads raced on the same order", "两个线程并发修改同一订单")
             .held("No two threads raced on an order", "没有出现并发修改")
             .source("a read-modify-write must not interleave with another write");
     pub const ALL_APPLIED: Claim = eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
@@ -28,7 +28,7 @@ pub mod claim {
         .source("a client does not retry an accepted request");
     pub const ENDS_RIGHT: Claim =
         eventually("ends-right", "Each order reaches its final state", "每笔订单都会到达最终状态")
-            .so_far("An order is not final yet", "有订单尚未到达最终状态")
+            .so_far("An order has not reached its final state yet", "有订单尚未到达最终状态")
             .broken("An order was left in a stale state", "有订单停在了旧状态")
             .held("Every order is up to date", "订单都是最新状态")
             .source("each step sets the full state, so the last one decides");

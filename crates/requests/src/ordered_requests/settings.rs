@@ -31,12 +31,12 @@ settings! {
             .named("Write condition", "写库条件")
             .help(
                 "The database's check on each write. An early step is retried; a stale one is dropped.",
-                "数据库对每次写入的校验。提前到达的稍后重试，过期的直接丢弃。",
+                "数据库对每次写入的校验。提前到达的步骤稍后重试，过期的直接丢弃。",
             ),
         orders: u32 = number("orders", 1..=48, 1)
             .named("Orders", "订单数量")
             .help(
-                "All start together; each is inserted, updated and deleted.",
+                "All orders start at the same time; each is inserted, updated and deleted.",
                 "所有订单同时开始，每笔依次插入、修改、删除。",
             ),
         by_seller: bool = either("key", const { &[
@@ -50,18 +50,18 @@ settings! {
             ),
         instances: u8 = number("instances", 1..=4, 2)
             .named("Instances", "实例数量")
-            .help("The number of instances at the start.", "开始时有多少个实例。"),
+            .help("The number of instances at the start.", "初始的实例数量。"),
         standby: u8 = number("standby", 0..=1, 0)
             .named("Standby instances", "备用实例数")
             .help("Instances that can join during the run.", "运行过程中还可以加入多少个实例。"),
         threads: u32 = number("threads", 1..=64, 4)
             .named("Threads", "线程数")
-            .help("How many steps an instance processes concurrently.", "每个实例能同时处理多少步。"),
+            .help("How many steps an instance processes concurrently.", "每个实例能同时处理的步骤数。"),
         work: Span = time("work", Span::millis(1)..=Span::seconds(60), Span::millis(10))
             .named("Processing time", "处理耗时")
             .help(
                 "How long an update takes. An insert takes three times as long, a delete half as long.",
-                "修改的耗时；插入是它的三倍，删除是一半。",
+                "修改操作的耗时。插入的耗时是它的三倍，删除是它的一半。",
             ),
         gap: Span = time("gap", Span::millis(1)..=Span::seconds(60), Span::millis(5))
             .named("Step interval", "步骤间隔")
@@ -78,7 +78,7 @@ settings! {
         ] })
             .named("Key handover", "键的迁移方式")
             .help(
-                "Whether the router buffers a key's steps while another instance still has unfinished ones.",
+                "Whether the router buffers a key's new steps until the previous instance has finished the earlier ones.",
                 "别的实例还没处理完某个键时，接入服务是否先暂存这个键的新请求。",
             ),
         partitions: u32 = number("partitions", 1..=PARTITIONS_MAX, 6)
@@ -94,16 +94,16 @@ settings! {
                 "消费者在每个分区上最多持有多少条未提交的消息。",
             ),
         fans_out: bool = off("fan-out")
-            .named("Threads within a partition", "分区内多线程")
+            .named("Multithreading within a partition", "分区内多线程")
             .help(
-                "Whether a consumer spreads a partition over its threads, by key.",
+                "Whether a consumer distributes a partition's messages across its threads by key.",
                 "消费者是否把一个分区的消息按键分给多个线程。",
             ),
         idempotent_producer: bool = on("idempotence")
             .named("Idempotent producer", "幂等生产者")
             .help(
                 "With Kafka: the broker uses sequence numbers to reject gaps and drop duplicates.",
-                "使用 Kafka 时，Broker 按序号拒绝跳号、去掉重复。",
+                "使用 Kafka 时，Broker 会拒绝序号不连续的消息，并丢弃重复的消息。",
             )
             .source(
                 "Apache Kafka: enable.idempotence, on by default in the Java client; off by default in librdkafka",
@@ -125,10 +125,10 @@ settings! {
             .cited("Apache Kafka: heartbeat.interval.ms"),
         failing: Failing = choice("fails")
             .named("The first order's update fails", "第一笔订单的修改失败")
-            .help("The business logic throws before the write.", "业务处理抛出异常，此时还没写库。"),
+            .help("The business logic throws an exception before the write.", "业务处理抛出异常，此时还没写库。"),
         on_failure: OnFailure = choice("on-failure")
-            .named("On failure", "失败之后")
-            .help("A failed step is retried after 1 s.", "失败的步骤一秒后重试。")
+            .named("On failure", "失败处理策略")
+            .help("A failed step is retried after 1 s.", "失败的步骤会在一秒后重试。")
             .source(
                 "RocketMQ: the classic client retries in place forever; rocketmq-clients (5.x, gRPC) gives up after \
                  16 retries",
@@ -174,7 +174,7 @@ pub enum Guard {
     /// higher version only
     #[word("version", "只接受更高的版本")]
     Version,
-    /// no stale generation (Kafka)
+    /// generation fencing (Kafka)
     #[word("generation", "拒绝旧的 generation（Kafka）")]
     Generation,
 }
@@ -185,7 +185,7 @@ pub enum Failing {
     #[word("never", "不失败")]
     Never,
     /// once per delivery
-    #[word("once", "每次投递失败一次")]
+    #[word("once", "每次投递都先失败一次")]
     Once,
     /// always
     #[word("always", "一直失败")]

@@ -17,8 +17,8 @@ pub const SUMMARY: Text = Text::new(
 
 pub const MODELLED: &[Text] = &[
     Text::new(
-        "A router with a hash ring, threads, in-memory queues, and a polled lock in Redis.",
-        "带哈希环的接入服务、线程、内存队列，以及轮询抢占的 Redis 锁。",
+        "A router with a hash ring, threads, in-memory queues, and a Redis lock acquired by polling.",
+        "基于哈希环路由的接入服务、线程、内存队列，以及通过轮询获取的 Redis 锁。",
     ),
     Text::new(
         "Kafka's partitioners, sequence numbers, generations and eager rebalancing.",
@@ -30,7 +30,7 @@ pub const MODELLED: &[Text] = &[
     ),
     Text::new(
         "Each step writes the order's full state; a delete leaves a versioned tombstone.",
-        "每一步都写入订单的完整状态；删除是软删除，记录和版本号保留。",
+        "每一步都写入订单的完整状态；删除采用软删除，保留记录和版本号。",
     ),
 ];
 
@@ -49,14 +49,14 @@ pub const NOT_MODELLED: &[Text] = &[
     Text::new("Batching: here an offset is committed after each step.", "批量处理：这里每处理一步就提交位移。"),
     Text::new(
         "A fenced handover on the hash ring, where the database checks the ring's epoch. Here only Kafka's generations provide fencing.",
-        "哈希环上带 fencing 的交接，即由数据库校验环的 epoch。这里只有 Kafka 的 generation 能用于 fencing。",
+        "哈希环上带 fencing 的键迁移，即由数据库校验哈希环的 epoch。这里只有 Kafka 的 generation 能用于 fencing。",
     ),
     Text::new(
         "Broker replicas, cooperative rebalancing, max.poll.interval.ms and dead-letter queues.",
         "Broker 副本、增量重平衡、max.poll.interval.ms 和死信队列。",
     ),
     Text::new(
-        "RabbitMQ itself: only the effect of prefetch and requeueing on ordering.",
+        "RabbitMQ itself: only the effect of prefetch and requeueing on ordering is modelled.",
         "RabbitMQ 本身：只模拟预取和重新入队对顺序的影响。",
     ),
     Text::new(

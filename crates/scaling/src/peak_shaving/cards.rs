@@ -178,7 +178,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::PutBack(ticket) => (ticket, "release", "回补"),
         Message::Publish(ticket) => (ticket, "publish", "投递"),
         Message::Queued(ticket) => (ticket, "queued", "已入队"),
-        Message::Rejected(ticket) => (ticket, "rejected", "队列拒绝"),
+        Message::Rejected(ticket) => (ticket, "rejected", "入队被拒"),
         Message::Order { ticket, .. } => (ticket, "order", "下单"),
         Message::Ack { ticket, .. } => (ticket, "ack", "ack"),
         Message::Decided { ticket, decision, .. } => match decision {

@@ -44,18 +44,21 @@ pub static COMPARISON: Comparison = Comparison {
     trials: &[
         Trial {
             title: Text::new("Enough stock", "库存充足"),
-            note: Text::new("With 24 units, Redis filters out no requests.", "库存为 24 件，Redis 不会拦截任何请求。"),
+            note: Text::new(
+                "With 24 units in stock, every request passes the Redis check.",
+                "库存为 24 件，Redis 不会拦截任何请求。",
+            ),
             loads: &[Load::of(Text::NONE, &[BURST, "stock=24"])],
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three units", "只有三件"),
+            title: Text::new("Three units in stock", "库存只有三件"),
             note: Text::new("“Sold out” counts as a result too.", "“已售罄”也算拿到结果。"),
             loads: &[Load::of(Text::NONE, &[BURST, "stock=3"])],
             columns: COLUMNS,
         },
         Trial {
-            title: Text::new("Three units in stock, one order lost", "只有三件，且丢失一单"),
+            title: Text::new("Three units in stock, one order lost", "库存只有三件，且丢失一单"),
             note: Text::new("The first order is dropped as it leaves the gateway.", "第一单从网关发出后丢失。"),
             loads: &[Load { name: Text::NONE, link: &[BURST, "stock=3"], accident: Some(0) }],
             columns: &[Column::Cost("answered"), Column::Cost("unsold")],

@@ -146,7 +146,7 @@ impl Reply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// The next buyer arrives.
-    #[word("arrival", "到达", "下一个买家到来。")]
+    #[word("arrival", "到达", "下一个买家到达。")]
     Arrival(u32),
     /// A request times out, and the buyer retries.
     #[word("retry", "超时重试", "请求超时，买家重试。")]
@@ -164,6 +164,6 @@ pub enum Timer {
     #[word("unlock", "释放行锁", "事务提交，释放库存行的锁。")]
     Unlock(u32, Worker),
     /// The expiry job closes the unpaid orders that it has read.
-    #[word("close", "关单", "任务关闭刚才查到的未支付订单。")]
+    #[word("close", "关单", "关单任务关闭此前查到的未支付订单。")]
     Close,
 }

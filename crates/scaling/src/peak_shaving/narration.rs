@@ -62,7 +62,7 @@ fn at_buyers(moment: &Moment) -> Option<Text> {
         Reply::Bought => say!("Buyer {buyer} gets a confirmation", "买家 {buyer} 看到“抢购成功”"),
         Reply::SoldOut => say!("Buyer {buyer} sees “sold out”", "买家 {buyer} 看到“已售罄”"),
         Reply::Failed => {
-            say!("Buyer {buyer} learns that the queued order has failed", "买家 {buyer} 排队后看到“抢购失败”")
+            say!("Buyer {buyer} is notified that their queued order has failed", "买家 {buyer} 排队后看到“抢购失败”")
         }
         Reply::Busy => say!("Buyer {buyer} sees “busy” and leaves", "买家 {buyer} 看到“系统繁忙”后离开"),
     })
@@ -96,7 +96,7 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
             say!("The gateway first reads the stock for buyer {buyer}", "网关先为买家 {buyer} 查询库存")
         }
         (_, Message::Decrement(_)) => say!(
-            "GET found stock, so the gateway sends DECR for buyer {buyer}",
+            "GET shows that stock is available, so the gateway sends DECR for buyer {buyer}",
             "GET 查到有库存，网关为买家 {buyer} 发送 DECR"
         ),
         (_, Message::Publish(_)) => {
@@ -124,8 +124,8 @@ fn at_gateway(moment: &Moment) -> Option<Text> {
         ),
         (Message::Queued(_), _) => {
             say!(
-                "The gateway returns “accepted” to buyer {buyer}, which doesn't guarantee a unit",
-                "网关向买家 {buyer} 返回“排队中”，不保证有货"
+                "The gateway returns “accepted” to buyer {buyer}, but the purchase is not confirmed yet",
+                "网关向买家 {buyer} 返回“排队中”，此时还不保证抢购成功"
             )
         }
         (Message::Decided { .. }, _) => {
@@ -146,17 +146,17 @@ fn at_redis(moment: &Moment) -> Option<Text> {
     let Subject(buyer) = message.subject();
     Some(match (message, first_sent(moment)) {
         (Message::Replicate(_), _) if !redis.is_master => {
-            say!("The replica applies the write: {left} left", "从库完成同步：剩 {left} 件")
+            say!("The replica applies the write: {left} left", "从库完成同步，剩余库存 {left} 件")
         }
         _ if !redis.is_master => return None,
         (Message::Take(_), Some(Message::Taken(_))) => say!(
             "The Lua script atomically reserves a unit for buyer {buyer}: {left} left",
-            "Lua 脚本为买家 {buyer} 原子地校验并扣减库存：剩 {left} 件"
+            "Lua 脚本为买家 {buyer} 原子地校验并扣减库存，剩余 {left} 件"
         ),
         (Message::Decrement(_), _) => {
             say!(
                 "DECR for buyer {buyer} runs without a stock check: {left} left",
-                "买家 {buyer} 的 DECR 不校验库存：剩 {left} 件"
+                "买家 {buyer} 的 DECR 未校验库存就直接扣减，剩余 {left} 件"
             )
         }
         (_, Some(Message::SomeLeft(_))) => say!(
@@ -181,11 +181,11 @@ fn at_redis(moment: &Moment) -> Option<Text> {
         (Message::PutBack(_), _) => {
             say!(
                 "{here} releases buyer {buyer}'s reservation: {left} left",
-                "{here:#}回补买家 {buyer} 预扣的库存：剩 {left} 件"
+                "{here:#}回补买家 {buyer} 预扣的库存，剩余 {left} 件"
             )
         }
         (Message::Reset { .. }, _) => {
-            say!("{here} is reconciled with the database: {left} left", "{here:#}按数据库校准：剩 {left} 件")
+            say!("{here} is reconciled with the database: {left} left", "{here:#}按数据库校准库存，剩余 {left} 件")
         }
         _ => return None,
     })
@@ -198,7 +198,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         let Subject(buyer) = order.subject();
         return Some(say!(
             "The ack for buyer {buyer}'s order times out, so the queue redelivers it",
-            "买家 {buyer} 的订单等待 ack 超时，队列重新投递"
+            "买家 {buyer} 的订单超时未收到 ack，队列重新投递"
         ));
     }
     if matches!(moment.step().kind, StepKind::Durable(_)) {
@@ -224,7 +224,7 @@ fn at_broker(moment: &Moment) -> Option<Text> {
         (Message::Publish(Ticket { buyer, .. }), None) => {
             say!(
                 "Buyer {buyer}'s order waits in the queue: the backlog is {backlog}",
-                "买家 {buyer} 的订单排队，积压 {backlog} 单"
+                "买家 {buyer} 的订单开始排队，当前积压 {backlog} 单"
             )
         }
         (Message::Subscribe, None) if backlog == 0 => Text::new(
@@ -262,7 +262,7 @@ fn at_database(moment: &Moment) -> Option<Text> {
                     )
                 }
                 Decision::Duplicate => {
-                    say!("The database returns buyer {buyer}'s earlier result", "数据库返回买家 {buyer} 之前的结果")
+                    say!("The database returns buyer {buyer}'s earlier result", "数据库返回买家 {buyer} 已有的处理结果")
                 }
                 Decision::NoStock => {
                     say!("The database returns “no stock” for buyer {buyer}", "数据库返回买家 {buyer} 的结果：库存不足")
@@ -276,7 +276,7 @@ fn at_database(moment: &Moment) -> Option<Text> {
             })
         }
         (StepKind::Durable(_), _) => match moment.durable()? {
-            Transaction::Stocked { .. } => Some(Text::new("The initial stock is durable", "初始库存已落盘")),
+            Transaction::Stocked { .. } => Some(Text::new("The initial stock is persisted", "初始库存已落盘")),
             Transaction::Payment { buyer, .. } => {
                 Some(say!("Buyer {buyer}'s order is paid", "买家 {buyer} 的订单已支付"))
             }
@@ -319,7 +319,7 @@ fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> 
         Timer::Update(_, worker) | Timer::Unlock(_, worker) => worker,
         _ if moment.writes("closure") => {
             return Some(Text::new(
-                "The expiry job closes the orders that it read as unpaid",
+                "The expiry job closes the orders that were unpaid when it read them",
                 "关单任务关闭刚才查到的未支付订单",
             ));
         }
@@ -337,10 +337,13 @@ fn fired_at_database(moment: &Moment, database: &OrderDatabase) -> Option<Text> 
     } else if moment.writes("sale") {
         say!(
             "Buyer {buyer}'s transaction decrements the stock row to {left}",
-            "买家 {buyer} 的事务把这一行库存减到 {left}"
+            "买家 {buyer} 的事务把该行的库存扣减到 {left}"
         )
     } else if moment.writes("refusal") {
-        say!("The row has no stock, so buyer {buyer}'s order is rejected", "这一行库存不足，买家 {buyer} 的订单被拒绝")
+        say!(
+            "The item is out of stock, so buyer {buyer}'s order is rejected",
+            "该行的库存不足，买家 {buyer} 的订单被拒绝"
+        )
     } else {
         say!("Buyer {buyer} already has a result, so nothing is written", "买家 {buyer} 已有处理结果，不再写入")
     })

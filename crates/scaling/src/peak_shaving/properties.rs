@@ -12,7 +12,7 @@ pub mod claim {
 
     pub const NOT_OVERSOLD: Claim = always("not-oversold", "Sales never exceed the stock", "销量不超过库存")
         .so_far("Nothing oversold so far", "目前没有超卖")
-        .broken("The stock was oversold", "超卖了")
+        .broken("The stock was oversold", "库存超卖")
         .held("Nothing was oversold", "没有超卖")
         .source("every order must be fulfilled");
     pub const ONE_EACH: Claim = always("one-each", "At most one order per buyer", "一人最多一单")
@@ -71,9 +71,9 @@ pub mod claim {
         .source("its unit would be sold twice");
     pub const LAST_PIECES_FOUND: Claim =
         always("last-pieces-found", "No order is rejected while any bucket has stock", "任一分桶有库存时不拒单")
-            .so_far("No false sell-out so far", "目前没有误报售罄")
+            .so_far("No false “sold out” so far", "目前没有误报售罄")
             .broken("An order was rejected with stock left", "仍有库存时订单被拒绝")
-            .held("No false sell-out", "没有误报售罄")
+            .held("No false “sold out”", "没有误报售罄")
             .source("the buckets together are one stock");
 }
 
@@ -224,7 +224,10 @@ fn counts_agree(outstanding: &mut Outstanding<(i64, i64)>, view: &View) -> Judge
     let Some((redis, (_, disk))) = primary(view).zip(stocked) else { return Judgement::Unchanged };
     let differing = Some((redis.left, disk.left())).filter(|(cached, left)| cached != left);
     outstanding.judge(differing, |(cached, left)| {
-        say!("Redis has {cached} left, the database {left}", "Redis 里剩 {cached} 件，数据库里剩 {left} 件")
+        say!(
+            "the stock is {cached} in Redis but {left} in the database",
+            "Redis 里剩 {cached} 件，数据库里剩 {left} 件"
+        )
     })
 }
 
@@ -233,7 +236,7 @@ fn put_back_once(_: &mut (), view: &View) -> Judgement {
     let (left, reserved, stock) = (redis.left, redis.marks.len() as i64, redis.settings.stock);
     broken_by((left + reserved > stock.into()).then(|| {
         say!(
-            "Redis has {left} left and {reserved} reserved, out of a stock of {stock}",
+            "Redis shows {left} available and {reserved} reserved, but the total stock is {stock}",
             "总共 {stock} 件，Redis 里却剩 {left} 件，另有 {reserved} 件已预扣"
         )
     }))
@@ -254,7 +257,7 @@ fn last_pieces_found(_: &mut (), view: &View) -> Judgement {
     let left = database(view).and_then(|(running, _)| running).map(|database| database.tables.left());
     broken_by(left.filter(|left| *left > 0).map(|left| {
         say!(
-            "buyer {buyer} is rejected with {left} left in other buckets",
+            "buyer {buyer} is rejected although other buckets still have {left} in stock",
             "别的分桶还剩 {left} 件，买家 {buyer} 却被拒单"
         )
     }))

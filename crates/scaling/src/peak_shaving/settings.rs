@@ -28,12 +28,12 @@ settings! {
         service: Span = time("service", Span::millis(1)..=Span::seconds(10), Span::millis(4))
             .named("Service time", "每单耗时")
             .help(
-                "A worker's time per order. Eight workers at 4 ms process 2,000 orders/s.",
+                "How long a worker takes to process one order. Eight workers at 4 ms process 2,000 orders/s.",
                 "一个线程处理一单的总耗时。8 个线程、每单 4 毫秒，就是每秒 2,000 单。",
             ),
         chance: Chance = choice("random")
             .named("Randomness", "随机因素")
-            .help("Which durations are exponentially distributed.", "哪些时间服从指数分布。"),
+            .help("Which time intervals follow an exponential distribution.", "哪些时长服从指数分布。"),
         timeout: Span = time("timeout", Span::millis(20)..=Span::seconds(3_600), Span::seconds(3))
             .named("Client timeout", "客户端超时")
             .help("How long a buyer waits for the result of one attempt.", "买家等待单次请求结果的最长时间。"),
@@ -51,27 +51,27 @@ settings! {
             )
             .source(
                 "Little 1961: 3 s × 2,000/s = 6,000, less a margin for the network",
-                "Little 1961：每秒 2,000 单，3 秒是 6,000 单，再给网络留些余量",
+                "Little 1961：每秒 2,000 单 × 3 秒 = 6,000 单，再为网络延迟留些余量",
             ),
         policy: Policy = choice("policy")
             .named("Queue policy", "排队策略")
-            .help("Which order is served next, and which is rejected.", "先处理哪一单，拒绝哪一单。")
+            .help("Which order is served next, and which is rejected.", "决定优先处理哪些订单、拒绝哪些订单。")
             .source(
                 "RabbitMQ's queue length limit: overflow=reject-publish or drop-head; Maurer 2015: LIFO",
                 "RabbitMQ 队列长度上限：overflow=reject-publish 或 drop-head；Maurer 2015：后进先出",
             ),
         update: Update = choice("update")
-            .named("Stock check in the database", "数据库扣库存")
+            .named("Stock check in the database", "数据库库存校验")
             .help("How a transaction checks the remaining stock.", "事务如何校验库存。"),
         hold: Span = time("hold", Span::ZERO..=Span::seconds(10), Span::ZERO)
             .named("Row lock hold time", "行锁持有时间")
             .help(
                 "The part of the service time from the stock update to the commit. At 0 there is no lock contention.",
-                "每单耗时中，从更新库存到提交的那一段。设为 0 则没有锁竞争。",
+                "每单耗时中，从更新库存到事务提交所占的时间。设为 0 表示没有锁竞争。",
             ),
         rows: u32 = number("rows", 1..=10, 1)
             .named("Stock buckets", "库存分桶数")
-            .help("The stock is split evenly across rows, and buyers are hashed to a row.", "库存均分到多行，按买家哈希到其中一行。"),
+            .help("The stock is split evenly across rows, and buyers are hashed to a row.", "库存均分到多行记录，每个买家按哈希路由到其中一行。"),
         has_replica: bool = off("replica")
             .named("Redis replica", "Redis 从库")
             .help("The primary responds first, then replicates asynchronously.", "主库先返回，再异步复制给从库。")
@@ -119,7 +119,7 @@ pub enum Policy {
     #[word("drop-oldest", "先进先出，队满丢弃最早的订单")]
     DropOldest,
     /// FIFO; drop orders that would time out
-    #[word("drop-late", "先进先出，丢弃将超时的订单")]
+    #[word("drop-late", "先进先出，丢弃预计会超时的订单")]
     DropLate,
     /// LIFO
     #[word("newest-first", "后进先出")]
@@ -154,7 +154,7 @@ pub enum Mistake {
     #[mistake("bought-at-once", "一入队就显示“抢购成功”", claim::BOUGHT_IS_TRUE)]
     BoughtAtOnce,
     /// releases a reservation without checking its marker
-    #[mistake("put-back-blindly", "回补库存时不检查标记", claim::PUT_BACK_ONCE)]
+    #[mistake("put-back-blindly", "回补库存时不检查去重标记", claim::PUT_BACK_ONCE)]
     PutBackBlindly,
     /// acks before the transaction
     #[mistake("ack-first", "先 ack，再执行事务", claim::NOT_LOST)]

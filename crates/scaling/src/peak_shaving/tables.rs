@@ -17,7 +17,7 @@ pub enum Transaction {
     #[commit("sale", "成交", "插入订单，库存减一。")]
     Sale { ticket: Ticket, row: u32 },
     /// The buyer is rejected, and so is any redelivery of the order.
-    #[abort("refusal" = "rejection", "拒单", "拒绝这个买家，重复投递的结果也一样。")]
+    #[abort("refusal" = "rejection", "拒单", "拒绝该买家的订单，重复投递时同样拒绝。")]
     Refusal(u32),
     /// An order is paid.
     #[word("payment", "支付", "订单已支付。")]

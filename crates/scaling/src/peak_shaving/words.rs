@@ -74,7 +74,7 @@ pub const INTERVENTIONS: &[Intervention] = &[
         key: RECONCILE,
         name: Text::new("Reconcile Redis", "对账，校准 Redis"),
         help: Text::new(
-            "Overwrites Redis with the database's stock and buyers. It is exact only if no order is in flight.",
+            "Overwrites Redis with the stock and the buyer list from the database. The result is accurate only if no order is in flight.",
             "用数据库的库存和订单覆盖 Redis。没有在途订单时才准确。",
         ),
         applies: |node, topology| is_database(node, topology) && topology.named("r").is_some(),

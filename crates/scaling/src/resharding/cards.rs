@@ -180,7 +180,7 @@ fn query_card(analyst: Option<&Analyst>, layout: &Layout) -> Card {
     let mut card = Card::new(Icon::Client).optional(Text::new("shards hit", "访问分片"), asked);
     if settings.work != Work::Count {
         let fetched = analyst.map(|analyst| analyst.rows.len() as u32);
-        card = card.optional(Text::new("rows back", "返回行数"), number(fetched));
+        card = card.optional(Text::new("returned", "返回行数"), number(fetched));
     }
     if settings.work == Work::Page {
         // The cost of a deep page is in the rows, so they come first.

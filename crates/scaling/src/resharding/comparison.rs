@@ -27,7 +27,7 @@ pub static COMPARISON: Comparison = Comparison {
         way(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
         way(Text::new("Dual writes, UPDATE", "双写 UPDATE"), &["way=update"]),
         way(Text::new("Dual writes, upsert", "双写 upsert"), &["way=upsert"]),
-        way(Text::new("Dual writes, versioned", "双写校验版本"), &["way=newer"]),
+        way(Text::new("Dual writes, versioned", "双写 + 版本校验"), &["way=newer"]),
         way(Text::new("Backfill + CDC", "全量 + 增量"), &["way=log"]),
         way(Text::new("Backfill + CDC, hash ring", "全量 + 增量，哈希环"), &["way=log", "placement=ring"]),
         way(Text::new("Redis slots", "Redis 槽迁移"), &["way=slots"]),
@@ -41,9 +41,9 @@ pub static COMPARISON: Comparison = Comparison {
             columns: &[Column::Cost("share-moved"), Column::Cost("writes-stopped"), Column::Cost("move-time")],
         },
         Trial {
-            title: Text::new("Under write load", "边写边迁"),
+            title: Text::new("Under write load", "迁移期间持续写入"),
             note: Text::new(
-                "20 rows. Two instances make 15 requests each; one in twenty is a delete.",
+                "20 rows. Two instances make 15 requests each; one request in twenty is a delete.",
                 "20 行数据。两个实例各发 15 个请求，其中 5% 是删除。",
             ),
             loads: &[Load::of(Text::NONE, &[JITTER, "work=steady", "requests=15"])],

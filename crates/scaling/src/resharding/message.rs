@@ -82,10 +82,10 @@ pub enum Reply {
     #[word("zero-rows" = "0 rows", "0 行", "没有查到，或没有改动任何行。")]
     ZeroRows,
     /// Another shard owns the row: update your routing table.
-    #[word("moved" = "MOVED", "MOVED", "这一行归另一个分片，请更新路由。")]
+    #[word("moved" = "MOVED", "MOVED", "该行属于另一个分片，请更新路由表。")]
     Moved { owner: u8, epoch: Epoch },
     /// The slot is migrating and the key is not here: redirect this one command.
-    #[word("ask" = "ASK", "ASK", "槽正在迁移，键不在本节点；仅本次请求重定向。")]
+    #[word("ask" = "ASK", "ASK", "槽正在迁移，键不在本节点上；只重定向本次请求。")]
     Ask(u8),
 }
 
@@ -114,7 +114,7 @@ pub enum Round {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Order {
-    /// Return the rows of this batch that must migrate.
+    /// Return the rows to be migrated in this batch.
     #[request("copy", "读存量", "读出这一批中要迁移的行。")]
     Copy { keys: RangeInclusive<Key>, position: Option<u32> },
     /// Return the binlog changes to migrating rows.
@@ -136,10 +136,10 @@ pub enum Order {
     #[abort("resume", "恢复写入", "放弃切换，恢复写入。")]
     Resume,
     /// Serve the incoming slots, but only after ASKING.
-    #[request("importing", "标记导入", "即将迁入的槽，收到 ASKING 后可以处理。")]
+    #[request("importing", "标记为导入中", "对于正在迁入的槽，收到 ASKING 后才处理请求。")]
     Importing,
-    /// In the outgoing slots, return ASK for missing keys.
-    #[request("migrating", "标记迁出", "即将迁出的槽，键不在本地就返回 ASK。")]
+    /// Return ASK for missing keys in the outgoing slots.
+    #[request("migrating", "标记为迁出中", "对于正在迁出的槽，键不在本地时返回 ASK。")]
     Migrating,
     /// These keys have reached the target node: delete them.
     #[request("forget", "删除旧键", "这些键已到达新节点，可以删除。")]
@@ -152,7 +152,7 @@ pub enum Report {
     /// A snapshot of rows at a binlog position, and the changes up to it.
     #[word("rows", "数据", "某个 binlog 位点上的数据，以及此前的变更。")]
     Rows { log: Tail, rows: Vec<RowChange>, scanned: Scanned },
-    /// Changes from the log.
+    /// Changes from the binlog.
     #[word("log", "日志", "binlog 中的变更。")]
     Log(Tail),
     /// Writes are now blocked. Includes the final binlog changes, if requested.
@@ -183,21 +183,21 @@ pub struct Scanned {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Timer {
     /// The application's next request is due.
-    #[word("next" = "next request", "下一个请求", "应用该发下一个请求了。")]
+    #[word("next" = "next request", "下一个请求", "到了应用发送下一个请求的时间。")]
     Next,
     /// A write has reached the wait limit.
-    #[word("limit", "等待上限", "一次写入的等待时间到了上限。")]
+    #[word("limit", "等待上限", "写请求的等待时间达到上限。")]
     Limit,
     /// The transfer of a batch of rows or changes is complete.
-    #[word("transfer", "传输", "这批数据或变更的传输耗时已过。")]
+    #[word("transfer", "传输", "这批数据或变更传输完成。")]
     Transfer,
     /// The migrator's pause is over.
-    #[word("rest", "间歇", "迁移程序等待结束，继续下一步。")]
+    #[word("rest", "批次间隔", "迁移程序等待结束，继续下一步。")]
     Rest,
     /// The migrator retries after a broken connection.
     #[word("retry", "重试", "连接断开后，迁移程序重试。")]
     Retry,
-    /// Writes have been blocked for the whole cutover timeout.
+    /// The cutover times out while writes are still blocked.
     #[word("timeout" = "timeout", "切换超时", "停写时间已达到切换允许的上限。")]
     Timeout,
 }

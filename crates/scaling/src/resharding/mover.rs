@@ -39,7 +39,7 @@ pub enum Stage {
 
 /// The migration's progress.
 #[derive(Clone, Debug, Serialize, Named)]
-#[word("checkpoint", "迁移进度", "迁移进行到了哪一步。")]
+#[word("checkpoint", "迁移进度", "当前的迁移进度。")]
 pub struct Checkpoint {
     subject: Subject,
     number: u32,

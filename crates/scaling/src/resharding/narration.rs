@@ -29,7 +29,10 @@ fn counted(count: usize, noun: &str) -> String {
 
 fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     if moment.fired() == Some(&Timer::Limit) {
-        return Some(say!("A write from {here} reaches the wait limit", "{here:#}的写入等待达到上限"));
+        return Some(say!(
+            "A blocked write from {here} reaches the maximum wait time",
+            "{here:#}的写入等待时间达到上限"
+        ));
     }
     if let Some((to, &Message::Request(Request { key, verb, .. }))) = moment.sent().next() {
         let to = moment.display_name(to);
@@ -42,7 +45,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
             }
             (Some(Message::Reply { reply: Reply::Ask(_), .. }), _) => {
                 say!(
-                    "{here} gets ASK and sends ASKING plus this one command to {to}",
+                    "{here} gets an ASK redirect and sends ASKING to {to}, followed by this command only",
                     "{here:#}收到 ASK，带上 ASKING 把这条命令发给{to:#}"
                 )
             }
@@ -66,12 +69,14 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
         Message::Reply { request: Request { key, verb, .. }, reply } if client.pending.is_none() => match (verb, reply)
         {
             (Verb::Read, Reply::Row(Row { version, .. })) => {
-                Some(say!("{here} reads version {version} of row {key}", "{here:#}读到第 {key} 行的版本 {version}"))
+                Some(say!("{here} reads version {version} of row {key}", "{here:#}读到第 {key} 行，版本为 {version}"))
             }
-            (Verb::Read, Reply::ZeroRows) => Some(say!("{here} finds no row {key}", "{here:#}查不到第 {key} 行")),
+            (Verb::Read, Reply::ZeroRows) => {
+                Some(say!("{here} finds that row {key} doesn't exist", "{here:#}查不到第 {key} 行"))
+            }
             (Verb::SecondWrite(_), Reply::ZeroRows) => Some(say!(
                 "The second write affects 0 rows, but {here} continues",
-                "第二次写入影响 0 行，{here:#}继续执行"
+                "第二次写入影响 0 行，但{here:#}仍继续执行"
             )),
             (_, Reply::Written(_)) => Some(say!("{here}'s write is acknowledged", "{here:#}的写入得到确认")),
             _ => None,
@@ -146,20 +151,20 @@ fn on_request(moment: &Moment, request: &Request, before: &Shard, shard: &Shard,
     let (was, is) = (before.row(key), shard.row(key));
     Some(match (request.verb, was, is) {
         (Verb::Read, _, Some(Row { version, .. })) => {
-            say!("{here} has version {version} of row {key}", "{here:#}上第 {key} 行是版本 {version}")
+            say!("{here} has version {version} of row {key}", "{here:#}上第 {key} 行的版本为 {version}")
         }
         (Verb::Read, _, None) => say!("{here} has no row {key}", "{here:#}上没有第 {key} 行"),
         (_, None, None) => say!("{here} has no row {key}: 0 rows are affected", "{here:#}上没有第 {key} 行，影响 0 行"),
         (_, Some(_), None) => say!("{here} deletes row {key}", "{here:#}删除第 {key} 行"),
         (_, _, Some(Row { version, .. })) if was == is => {
-            say!("{here} keeps version {version} of row {key}", "{here:#}保留第 {key} 行的版本 {version}")
+            say!("{here} keeps version {version} of row {key}", "{here:#}上第 {key} 行仍保持版本 {version}")
         }
         (_, Some(Row { version: newer, .. }), Some(Row { version, .. })) if version < newer => say!(
             "{here} overwrites version {newer} of row {key} with the older version {version}",
             "{here:#}用较旧的版本 {version} 覆盖了第 {key} 行的版本 {newer}"
         ),
         (_, _, Some(Row { version, .. })) => {
-            say!("{here} writes version {version} of row {key}", "{here:#}写入第 {key} 行的版本 {version}")
+            say!("{here} writes version {version} of row {key}", "{here:#}写入第 {key} 行，版本为 {version}")
         }
     })
 }
@@ -185,7 +190,7 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
             say!("{here} returns {changes} from its binlog", "{here:#}的 binlog 里有 {count} 条变更要同步")
         }
         (Order::Load { changes, .. }, _) => loaded(moment, changes, before, shard, here),
-        (Order::Stop { .. }, _) => say!("{here} starts blocking writes", "{here:#}开始停写"),
+        (Order::Stop { .. }, _) => say!("{here} starts blocking writes", "{here:#}停止接受写入"),
         (Order::Switch(1), _) => say!("{here} switches to the new routing table", "{here:#}改用新路由"),
         (Order::Switch(_), _) => say!("{here} reverts to the old routing table", "{here:#}改回旧路由"),
         (Order::Compare, Some(Report::Listed(rows))) => {
@@ -201,7 +206,7 @@ fn on_order(moment: &Moment, order: &Order, before: &Shard, shard: &Shard, here:
         }
         (Order::Migrating, _) => say!(
             "{here} marks the slots MIGRATING and serves only keys it still has",
-            "对即将迁出的槽，{here:#}只处理本地还有的键"
+            "对即将迁出的槽，{here:#}只处理仍在本节点上的键"
         ),
         (Order::Forget(_), _) => say!("{here} deletes the migrated keys", "{here:#}删除已迁移的键"),
         _ => return None,
@@ -227,8 +232,8 @@ fn loaded(moment: &Moment, changes: &[RowChange], before: &Shard, shard: &Shard,
             }
             (None, Some(_), None) => {
                 return say!(
-                    "{here} inserts row {key}, which {name} has deleted",
-                    "{here:#}插入第 {key} 行，而{name:#}已经把它删了"
+                    "{here} inserts row {key}, which was already deleted on {name}",
+                    "{here:#}插入第 {key} 行，但该行在{name:#}上已被删除"
                 );
             }
             (None, Some(Row { version, .. }), Some(Row { version: newer, .. })) if version < newer => {
@@ -261,11 +266,11 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
         let (changes, rows) = (counted(count, "change"), counted(count, "row"));
         return match (mover.at.stage, moment.sends("load")) {
             (Stage::Copy, true) => Some(Text::new(
-                "The migrator sends its snapshot of the batch",
+                "The migrator sends the batch with the values that the rows had when they were read",
                 "迁移程序发出这批数据，内容是读取时的快照",
             )),
             (Stage::Compare, true) => Some(say!(
-                "Verification finds {rows} to repair from the old shards",
+                "Verification finds {rows} with mismatches, to be repaired from the old shards",
                 "校验发现 {count} 行不一致，按旧分片修复"
             )),
             (_, true) => {
@@ -273,7 +278,7 @@ fn at_mover(moment: &Moment, mover: &Mover) -> Option<Text> {
             }
             (Stage::Stop, _) if is_new => Some(say!(
                 "Writes stay blocked until the migrator has replayed the last {changes}",
-                "还剩 {count} 条增量，追平之前保持停写"
+                "还剩 {count} 条增量变更，追平之前保持停写"
             )),
             _ => reported(moment, mover),
         };
@@ -292,7 +297,7 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
     if moment.sends("forget") {
         return Some(Text::new(
             "The keys have arrived, so the source nodes can delete them",
-            "键已到达新节点，旧节点可以删除了",
+            "键已迁到新节点，可以从旧节点上删除了",
         ));
     }
     match (before.answers_awaited(), mover.answers_awaited(), moment.delivered()?) {
@@ -305,8 +310,8 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
             ))
         }
         (_, 0, _) if mover.at.stage == Stage::Copy => Some(Text::new(
-            "The batch is migrated, and the rate limit delays the next one",
-            "这一批迁移完毕，迁移程序按限速等待",
+            "The batch is migrated, and throttling delays the next batch",
+            "本批数据迁移完毕，迁移程序因限速暂缓下一批",
         )),
         (_, 0, _) => None,
         (_, count, _) => Some(awaiting(count)),
@@ -315,7 +320,7 @@ fn reported(moment: &Moment, mover: &Mover) -> Option<Text> {
 
 fn awaiting(count: usize) -> Text {
     let shards = counted(count, "more shard");
-    say!("One response arrives; still waiting for {shards}", "收到一个响应，还要等 {count} 个分片")
+    say!("A response arrives, with {shards} still to respond", "收到一个响应，仍在等待其余 {count} 个分片")
 }
 
 fn entered(stage: Stage, epoch: u32) -> Text {
@@ -329,9 +334,10 @@ fn entered(stage: Stage, epoch: u32) -> Text {
         (Stage::Stop, 0) => ("The migrator prepares to block writes", "迁移程序准备停写"),
         (Stage::Stop, _) => ("The migrator blocks writes again to roll back", "为了回滚，迁移程序再次停写"),
         (Stage::Compare, _) => ("The migrator verifies the new shards against the old", "迁移程序开始比对新旧分片"),
-        (Stage::Assign, _) => {
-            ("All keys have migrated, so the slots are assigned to the target nodes", "键已全部迁完，把槽分配给新节点")
-        }
+        (Stage::Assign, _) => (
+            "All keys have migrated, so the slots are assigned to the target nodes",
+            "键已全部迁移完毕，迁移程序把槽分配给新节点",
+        ),
         (Stage::Switch, _) => ("The migrator decides to cut over", "迁移程序决定切换路由"),
         (Stage::Undo, _) => ("The cutover times out and is aborted", "切换超时，放弃切换"),
         (Stage::Rest | Stage::Done, 1) => ("Every shard has the new routing table", "所有分片都已使用新路由"),
@@ -352,12 +358,12 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
                 "卖家不是分片键，查询只能发给全部 {asked} 个分片"
             ),
             Work::List => Text::new(
-                "The seller's orders are on one shard, so the query goes only there",
+                "All of the seller's orders are on one shard, so only that shard is queried",
                 "该卖家的订单都在一个分片上，只需查询该分片",
             ),
             Work::Page => Text::new(
                 "Each shard must return all rows up to the end of the page",
-                "每个分片都要返回截至这一页末尾的全部行",
+                "每个分片都要返回从第一页到这一页的所有行",
             ),
             Work::TwoKeys => {
                 let [one, other] = [1, 2].map(|key| analyst.layout.slot(key));
@@ -374,7 +380,7 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
         (Message::Found(Found::Counts(_)), 0) => {
             return Some(Text::new("All shards have returned their counts", "所有分片均已返回统计结果"));
         }
-        (_, 0) => return Some(Text::new("The app gets an error", "应用收到报错")),
+        (_, 0) => return Some(Text::new("The app gets an error", "应用收到错误响应")),
         (_, count) => return Some(awaiting(count)),
     }
     let (count, rows, kept) = (analyst.rows.len(), counted(analyst.rows.len(), "row"), analyst.page().count());
@@ -383,7 +389,7 @@ fn at_analyst(moment: &Moment, analyst: &Analyst) -> Option<Text> {
             say!("The app sorts {rows} and keeps {kept}", "应用对 {count} 行排序，只保留 {kept} 行")
         }
         Work::TwoKeys => Text::new(
-            "Both keys are in one slot, and so on one node: a single command reads them",
+            "Both keys are in the same slot, and therefore on the same node, so a single command reads them",
             "两个键在同一个槽，也就在同一个节点上，所以一条命令就能读到",
         ),
         _ => say!("The result is complete: {rows} from {shards}", "结果汇总完毕：{asked} 个分片，共 {count} 行"),

@@ -29,7 +29,7 @@ pub mod claim {
     pub const ONE_WRITER: Claim = always(
         "one-writer",
         "Single writer: each row is writable on one shard at a time",
-        "一行数据同一时刻只有一个分片可写",
+        "单写：每行数据同一时刻只在一个分片上可写",
     )
     .so_far("No row has had two owners so far", "目前每行只有一个分片可写")
     .broken("Two shards accepted writes to one row", "两个分片都在写同一行")
@@ -130,7 +130,7 @@ fn rows_intact((commits, outstanding): &mut Wrong, view: &View) -> Judgement {
     }
     let wrong = commits.first_wrong(view, |key, row| !commits.is_deleted(key) && row != commits.last(key));
     outstanding.judge(wrong.or_else(|| commits.first_missed(view)), |(key, _)| {
-        say!("the shard that owns row {key} is missing its last write", "负责第 {key} 行的分片上没有它的最后一次写入")
+        say!("the shard that owns row {key} is missing its last write", "第 {key} 行的最后一次写入不在其所属分片上")
     })
 }
 
@@ -180,7 +180,7 @@ fn no_step_back((commits, seen): &mut (Commits, SortedMap<(NodeId, Key), u32>), 
     }
     Judgement::Broken(say!(
         "the client reads a version of row {key} older than one it has already seen",
-        "客户端读到的第 {key} 行，比之前读到的版本更旧"
+        "客户端读到了第 {key} 行的旧版本，而它之前已见过更新的版本"
     ))
 }
 

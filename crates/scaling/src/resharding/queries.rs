@@ -16,19 +16,19 @@ const ROWS_INSERTED: u32 = 3;
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Query {
-    /// The orders of this seller.
+    /// Lists this seller's orders.
     #[request("list", "查卖家订单", "查询这个卖家的订单。")]
     List { seller: u32 },
     /// The first N orders by ID.
-    #[request("first" = "first rows", "查前 N 行", "按 ID 从小到大取这么多行。")]
+    #[request("first" = "first rows", "查前 N 行", "按 ID 升序取前 N 行。")]
     First(u32),
     /// Counts the rows in each table.
-    #[request("count", "统计行数", "统计每张表有多少行。")]
+    #[request("count", "统计行数", "统计每张表的行数。")]
     Count,
     /// Inserts rows with auto-increment IDs.
-    #[request("insert", "插入", "插入几行，由分片分配 ID。")]
+    #[request("insert", "插入", "插入若干行，由分片分配自增 ID。")]
     Insert,
-    /// Two keys, in one command.
+    /// Reads two keys with one command.
     #[request("mget" = "MGET", "MGET", "用一条命令读两个键。")]
     Both([Key; 2]),
 }

@@ -12,7 +12,7 @@ settings! {
             .cited("Vitess, VReplication"),
         placement: Placement = choice("placement")
             .named("Placement", "分片算法")
-            .help("How a key maps to a shard. Redis always uses hash slots.", "怎样由键算出分片。Redis 方案总是按槽。"),
+            .help("How a key maps to a shard. Redis always uses hash slots.", "键到分片的映射方式。Redis 方案始终使用哈希槽。"),
         shards: u8 = number("shards", 1..=32, 4)
             .named("Shards", "分片数")
             .help("The shard count before resharding.", "扩容前的分片数量。"),
@@ -21,19 +21,19 @@ settings! {
             .help("With 0, nothing is migrated.", "为 0 时不迁移。"),
         rows: u32 = number("rows", 2..=100_000, 20)
             .named("Rows", "数据行数")
-            .help("Orders with IDs from 1. The first half belong to seller 1.", "订单 ID 从 1 开始，前一半属于卖家 1。"),
+            .help("Orders with IDs starting at 1. The first half belong to seller 1.", "订单 ID 从 1 开始，前一半属于卖家 1。"),
         shard_key: ShardKey = choice("shard-key")
             .named("Shard key", "分片键")
-            .help("The column that rows are sharded by; in Redis, the hash tag.", "按什么分片；在 Redis 里就是键的 hash tag。"),
+            .help("The column that rows are sharded by; in Redis, the hash tag.", "用于分片的列；在 Redis 里就是键的 hash tag。"),
         work: Work = choice("work")
             .named("Workload", "业务操作")
-            .help("Single writes target the rows that migrate first.", "单次写入针对的是最先迁移的那几行。"),
+            .help("In workloads with only a few writes, the writes target the rows that are migrated first.", "单次写入针对的是最先迁移的那几行。"),
         begins: Span = time("begins", Span::ZERO..=Span::seconds(60), Span::millis(5))
-            .named("First write at", "首次写入时刻")
-            .help("The migration starts at 0.", "迁移从 0 时刻开始。"),
+            .named("Time of first write", "首次写入时刻")
+            .help("The migration starts at time 0.", "迁移从 0 时刻开始。"),
         requests: u32 = number("requests", 1..=1_000, 40)
             .named("Requests per instance", "每个实例的请求数")
-            .help("In the steady workload: 5% deletes, 25% reads.", "持续读写时：5% 是删除，25% 是读取。"),
+            .help("Applies to the steady workload, in which 5% of requests are deletes and 25% are reads.", "持续读写时：5% 是删除，25% 是读取。"),
         batch: u32 = number("batch", 1..=10_000, 1_000)
             .named("Batch size", "每批行数")
             .help("The number of IDs that one backfill batch covers.", "每轮复制覆盖多少个 ID。"),
@@ -43,8 +43,8 @@ settings! {
         lag: Span = time("lag", Span::ZERO..=Span::seconds(60), Span::millis(5))
             .named("Replication lag at cutover", "切换时的同步延迟")
             .help(
-                "The time to catch up, if changes remain when writes stop.",
-                "停写时如果增量还没追平，追平需要多久。",
+                "How long the new shard takes to catch up if changes are still pending when writes stop.",
+                "停写时如果还有未同步的增量，追平所需的时间。",
             ),
         switch_timeout: Span = time("switch-timeout", Span::millis(1)..=Span::seconds(3_600), Span::seconds(30))
             .named("Cutover timeout", "切换超时")
@@ -52,7 +52,7 @@ settings! {
             .cited("Vitess, SwitchTraffic: --timeout"),
         limit: Span = time("limit", Span::millis(1)..=Span::seconds(3_600), Span::seconds(10))
             .named("Write wait limit", "写入等待上限")
-            .help("A longer wait counts as an outage.", "等待超过该时长即视为不可用。")
+            .help("A write that is blocked for longer than this counts as an outage.", "等待超过该时长即视为不可用。")
             .source(
                 "Vitess, VTGate Buffering: up to 10 s per request with --enable-buffer, which is off by default",
                 "Vitess, VTGate Buffering：开启 --enable-buffer（默认关闭）后，每个请求最多缓冲 10 秒",
@@ -65,12 +65,12 @@ settings! {
             ),
         back: Back = choice("back")
             .named("Rollback", "回滚")
-            .help("Whether routing is rolled back 300 ms after cutover.", "300 毫秒后是否回滚到旧路由。"),
+            .help("Whether routing is rolled back 300 ms after cutover.", "是否在切换 300 毫秒后回滚到旧路由。"),
         remembers_ask: bool = either("on-ask", const { &[
-            word("once", "redirects once", "只跳转这一次"),
+            word("once", "redirects only that request", "只重定向本次请求"),
             word("remember", "updates its slot map", "更新本地槽位表"),
         ] })
-            .named("On ASK the client", "客户端收到 ASK")
+            .named("On an ASK redirect, the client", "客户端收到 ASK 时")
             .help("Only MOVED should update the client's slot map.", "按规范，只有 MOVED 才更新客户端的槽位表。")
             .cited("Redis cluster specification"),
         page: u32 = number("page", 1..=1_000, 10)
@@ -78,7 +78,7 @@ settings! {
             .help("Which page of all orders to query, ten per page.", "查全部订单的第几页，每页十条。"),
         tables: u32 = number("tables", 1..=64, 1)
             .named("Tables per shard", "每库表数")
-            .help("Second-level sharding, visible when rows are counted.", "分库之后再分表；统计行数时可以看到。"),
+            .help("Splits each shard into several tables. The effect is visible only when the workload counts rows.", "分库之后再分表；统计行数时可以看到。"),
         table_by_quotient: bool = unless("table-by", const { &[
             word("quotient", "(ID / shards) mod tables", "(ID / 库数) % 表数"),
             word("id", "ID mod tables", "ID % 表数"),
@@ -86,7 +86,7 @@ settings! {
             .named("Table routing", "分表算法")
             .help("How a row maps to a table within its shard.", "一行数据在库内落到哪张表。"),
         ids_in_steps: bool = unless("ids", const { &[
-            word("steps", "distinct offsets, same increment", "起点不同，步长相同"),
+            word("steps", "distinct offsets, same increment", "起始值不同，步长相同"),
             word("from-one", "each shard starts at 1", "每个分片都从 1 自增"),
         ] })
             .named("Auto-increment IDs", "自增 ID")
@@ -106,7 +106,7 @@ pub enum Way {
     /// stop writes, then copy
     #[word("stop", "停写迁移")]
     Stop,
-    /// dual writes, the second an UPDATE
+    /// dual writes, UPDATE on new shard
     #[word("update", "双写，新库用 UPDATE")]
     Update,
     /// dual writes with upsert; versioned backfill
@@ -141,14 +141,14 @@ pub enum Placement {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum ShardKey {
-    /// the order's ID
+    /// order ID
     #[word("id", "订单 ID")]
     Id,
     /// the seller
     #[word("seller", "卖家")]
     Seller,
     /// the shop: the same for all rows
-    #[word("shop", "商城：所有行都相同")]
+    #[word("shop", "商城（所有行都相同）")]
     Shop,
 }
 
@@ -175,7 +175,7 @@ pub enum Work {
     /// two instances read and write steadily
     #[word("steady", "两个实例持续读写")]
     Steady,
-    /// lists the orders of seller 1
+    /// lists seller 1's orders
     #[word("list", "查卖家 1 的订单")]
     List,
     /// queries a page of all orders
@@ -184,7 +184,7 @@ pub enum Work {
     /// counts the rows of every table
     #[word("count", "统计每张表的行数")]
     Count,
-    /// inserts three rows at each shard
+    /// inserts three rows per shard
     #[word("insert", "向每个分片插入三行")]
     Insert,
     /// reads two keys with one MGET

@@ -55,7 +55,7 @@ impl Manner {
 #[derive(Clone, Debug, Serialize, Named)]
 #[about]
 pub enum Record {
-    /// A write of the application, in the shard's log.
+    /// An application write, recorded in the shard's binlog.
     #[word("commit", "提交", "应用的一次写入，记入分片的 binlog。")]
     Commit(Accepted),
     /// Rows migrated in or out.
@@ -70,11 +70,11 @@ pub enum Record {
     /// The shard's routing table. Writes are accepted again.
     #[word("routing", "路由", "分片采用的路由表；此后可以写入。")]
     Routing(Epoch),
-    /// The slots that move are marked as importing or migrating.
+    /// The slots being moved are marked as importing or migrating.
     #[word("slots-open" = "slots open", "槽迁移中", "要迁移的槽已标记为导入中或迁出中。")]
     SlotsOpen,
     /// Keys up to this one are locked for migration.
-    #[word("locked", "锁定", "到这个键为止的数据正在移交。")]
+    #[word("locked", "锁定", "该键及之前的键已锁定，正在迁移。")]
     Locked(Key),
 }
 

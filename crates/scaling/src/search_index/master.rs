@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 /// The intervention that promotes the replica.
 pub const FAIL_OVER: &str = "fail-over";
 
-/// Term, primary and in-sync replica, as the master has decided them.
+/// The primary term, primary and in-sync replica, as set by the master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[word("cluster-state" = "cluster state", "集群状态记录", "主节点确定的任期、主分片和同步副本。")]
 #[about]

@@ -15,9 +15,9 @@ pub enum Message {
     #[named_by(reply)]
     Reply { number: u32, reply: Reply },
     /// The primary sends a sequenced write to its replica.
-    #[request("replicate", "复制", "主分片把编好序号的写入发给副本分片。")]
+    #[request("replicate", "复制", "主分片把已分配序号的写操作发给副本分片。")]
     Replicate(Operation),
-    /// The replica has this write in its translog, on disk.
+    /// The replica has persisted this write to its translog.
     #[word("replicated", "已复制", "副本分片已把这次写入记入 translog 并落盘。")]
     Replicated(u32),
     /// The write has a stale primary term: there is a newer primary.
@@ -29,7 +29,7 @@ pub enum Message {
     #[about]
     FailReplica { term: u32 },
     /// Asks the master for the current primary.
-    #[request("who-leads" = "find primary", "查询主分片", "现在哪个是主分片？")]
+    #[request("who-leads" = "find primary", "查询主分片", "向主节点查询当前的主分片。")]
     WhoLeads,
     /// The cluster state: primary term, primary and in-sync replica.
     #[word("routing", "集群状态", "主节点发布的任期、主分片和同步副本。")]
@@ -92,9 +92,9 @@ pub enum Reply {
     #[word("written", "写入成功", "这次写入已确认。")]
     Written { id: u8, stamp: Stamp, forced_refresh: bool },
     /// The write's version is stale, so the document is unchanged.
-    #[word("conflict" = "409 conflict", "409 版本冲突", "写入带的版本号不够新，文档保持不变。")]
+    #[word("conflict" = "409 conflict", "409 版本冲突", "写请求携带的版本号已过期，文档保持不变。")]
     Conflict,
-    /// The documents that a search has found.
+    /// The documents that match the search.
     #[word("hits", "搜索结果", "搜到的文档。")]
     Hits(Vec<Document>),
     /// The document with this ID, if there is one.
@@ -122,35 +122,35 @@ pub enum Statement {
     /// One local transaction.
     #[request("commit", "提交事务", "执行并提交一个本地事务。")]
     Commit,
-    /// One product's row, for its page.
+    /// Reads one product's row for its detail page.
     #[request("read-row" = "read row", "查详情", "读一件商品的记录，用于详情页。")]
     Page,
-    /// The rows of the products that a search has found.
-    #[request("read-rows" = "read rows", "回表查询", "读取搜到的那些商品的记录。")]
+    /// Reads the rows of the products in the search results.
+    #[request("read-rows" = "read rows", "回表查询", "读取搜索结果中各商品的记录。")]
     List,
     /// Reads all rows, to reconcile or rebuild the index.
-    #[request("scan", "全表扫描", "读出全部记录，让索引与之一致。")]
+    #[request("scan", "全表扫描", "读取全部记录，用于对账或重建索引。")]
     Scan,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 pub enum Timer {
-    /// It is time for the application's next action.
-    #[word("next", "下一步操作", "应用该做下一步操作了。")]
+    /// The application's next action is due.
+    #[word("next", "下一步操作", "到了应用执行下一步操作的时间。")]
     Next,
     /// The index has not responded to a write in time.
-    #[word("timeout" = "timeout", "写入超时", "写入方不再等索引的响应。")]
+    #[word("timeout" = "timeout", "写入超时", "写入方等待索引响应超时。")]
     Timeout(u32),
     /// The indexer reconnects to the database.
     #[word("reconnect", "重连", "同步程序重新连接数据库。")]
     Reconnect,
     /// Recent writes become a new searchable segment.
-    #[word("refresh", "刷新", "已写入的内容生成一个新的段，从此可以搜到。")]
+    #[word("refresh", "刷新", "最近的写入生成新的段（segment），此后可被搜索到。")]
     Refresh,
     /// The periodic fsync of the translog.
     #[word("sync-translog" = "sync translog", "translog 落盘", "定时把 translog 落盘。")]
     SyncTranslog,
     /// The replica has not responded to the primary in time.
-    #[word("replica-timeout" = "replica timeout", "副本超时", "主分片不再等副本分片的响应。")]
+    #[word("replica-timeout" = "replica timeout", "副本超时", "主分片等待副本分片响应超时。")]
     Replica,
 }

@@ -32,7 +32,7 @@ pub enum Plan {
     #[word("script", "用 SQL 脚本直接改价格")]
     Script,
     /// changes every price within a second
-    #[word("burst", "一秒内改完所有价格")]
+    #[word("burst", "一秒内修改所有商品的价格")]
     Burst,
     /// renames the category
     #[word("rename", "修改分类名称")]

@@ -28,15 +28,15 @@ pub mod claim {
     pub const FRESH: Claim = always(
         "bounded-lag",
         "Bounded staleness: searchable within replication lag plus one refresh",
-        "有界陈旧：提交后，在同步延迟加一个刷新间隔内可搜到",
+        "有界陈旧：变更提交后，在“同步延迟 + 刷新间隔”内可搜到",
     )
     .so_far("Staleness is within bounds so far", "目前同步延迟未超限")
-    .broken("Searches were stale for too long", "搜索结果长时间是旧值")
+    .broken("Searches were stale for too long", "搜索长时间返回旧值")
     .held("Staleness stayed within bounds", "同步延迟始终未超限")
     .source("without faults, a change waits only for the indexer and one refresh");
     pub const FINDS: Claim =
         always("saver-finds", "Read-your-writes: searches reflect saved changes", "读己之写：保存后能搜到")
-            .so_far("No saved change missed so far", "目前已保存的都能搜到")
+            .so_far("No saved change missed so far", "目前已保存的内容都能搜到")
             .broken("A search missed a saved change", "保存成功，却搜不到")
             .held("No search missed a saved change", "搜索没有漏掉已保存的内容")
             .source("Elasticsearch refresh parameter: guaranteed only with wait_for or true");
@@ -190,7 +190,7 @@ fn finds(_: &mut (), view: &View) -> Judgement {
     match view.node::<Application>(APPLICATION).and_then(|(application, _)| application?.misses()) {
         Some(Product { id, version, .. }) => Judgement::Broken(say!(
             "version {version} of product {id} was saved, but a later search misses it",
-            "商品 {id} 的版本 {version} 已保存，之后的搜索里却没有它"
+            "商品 {id} 的版本 {version} 已保存，之后的搜索却没有返回该版本"
         )),
         None => Judgement::Unchanged,
     }

@@ -35,11 +35,11 @@ settings! {
             word("documents", "the index's documents", "索引里的文档"),
             word("rows", "database rows, looked up by ID", "按搜到的 ID 回表查询"),
         ] })
-            .named("Result source", "列表数据来自")
+            .named("Result source", "列表数据来源")
             .help("Where the application reads the displayed results from.", "应用展示的搜索结果从哪里读取。"),
         lag: Span = time("lag", Span::millis(1)..=Span::seconds(10), Span::millis(50))
             .named("Replication lag", "同步延迟")
-            .help("How long a commit takes to reach the indexer.", "事务提交后多久到达同步程序。"),
+            .help("How long a commit takes to reach the indexer.", "事务提交后，变更多久才到达同步程序。"),
         workers: u8 = number("workers", 1..=4, 1)
             .named("Workers", "同步线程数")
             .help(
@@ -100,10 +100,10 @@ impl Way {
 /// The `version_type` of index writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Versions {
-    /// external: only a greater version
+    /// external: higher version only
     #[word("external", "external：版本号必须更大")]
     External,
-    /// external_gte: a greater or equal version
+    /// external_gte: higher or equal version
     #[word("external-gte", "external_gte：版本号相等也可以")]
     ExternalGte,
     /// none: last write wins
@@ -115,7 +115,7 @@ pub enum Versions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Refresh {
     /// periodic; the response doesn't wait
-    #[word("interval", "定时刷新，响应不等刷新")]
+    #[word("interval", "定时刷新，写入不等待刷新")]
     Interval,
     /// wait_for: respond after the next refresh
     #[word("wait-for", "wait_for：等下一次刷新后再返回")]

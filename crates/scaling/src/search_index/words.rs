@@ -36,11 +36,11 @@ pub const MODELLED: &[Text] = &[
 pub const NOT_MODELLED: &[Text] = &[
     Text::new(
         "Queries, ranking and merges: a search finds all products, and segments are only counted.",
-        "查询条件、打分和段合并：搜索总是返回全部商品，段只计数。",
+        "查询条件、打分和段合并：搜索总是返回全部商品，段只统计数量。",
     ),
     Text::new(
         "Search-idle shards, which defer refresh until the next search, and the limit of 1,000 refresh listeners.",
-        "搜索空闲的分片将刷新推迟到下次搜索的机制，以及 1000 个刷新监听器的上限。",
+        "分片处于搜索空闲（search idle）状态时推迟到下次搜索才刷新的机制，以及刷新监听器最多 1000 个的限制。",
     ),
     Text::new(
         "Multiple shards, searches on replicas, recovery of a removed replica, and master election. You trigger \
@@ -52,8 +52,8 @@ pub const NOT_MODELLED: &[Text] = &[
         "落盘与复制并行：这里的主分片先落盘，再复制。应用总是把请求发给第一个节点。",
     ),
     Text::new(
-        "Conflicts caused by a write that is later lost: here a 409 waits until the conflicting write is durable.",
-        "版本冲突所依据的写入后来丢失的情形：这里的 409 会等那次写入持久化之后才返回。",
+        "Conflicts caused by a write that is later lost: here a 409 is returned only after the conflicting write is durable.",
+        "引发版本冲突的写入随后丢失的情况：这里会等那次写入持久化之后才返回 409。",
     ),
     Text::new(
         "Aliases: a rebuild shows only the new index, and a failed bulk load is not resumed. Reconciliation compares \
@@ -84,7 +84,7 @@ pub const TERMS: &[Term] = terms![
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {
         key: RECONCILE,
-        name: Text::new("Reconcile index and database", "执行对账"),
+        name: Text::new("Reconcile the index with the database", "执行对账"),
         help: Text::new(
             "Compares every document with its row and reindexes mismatches.",
             "把全部文档和数据库记录逐一比较，不一致的重新写入。",

@@ -120,8 +120,8 @@ impl Charting for Tally {
                 "work",
                 Text::new("Database calls executed per second", "数据库每秒处理的调用"),
                 Text::new(
-                    "Goodput counts a call only if every caller up to the user is still waiting when it finishes.",
-                    "调用完成时，从直接调用方到用户都仍在等待，才计入有效吞吐。",
+                    "A call counts as goodput only if all upstream callers, including the user, are still waiting when it finishes.",
+                    "调用完成时，上游各层（包括用户）都还在等待结果，这次调用才计入有效吞吐。",
                 ),
                 Shape::Slopes,
                 vec![
@@ -152,7 +152,7 @@ impl Charting for Tally {
                 Unit::Thousandths,
                 per_request,
             ),
-            figure("wasted-share", "Wasted share of database work", "数据库无效调用占比", Unit::Percent, wasted),
+            figure("wasted-share", "Share of database work wasted", "数据库无效调用占比", Unit::Percent, wasted),
         ]);
         figures.extend(self.closed_form.clone());
         figures
@@ -195,7 +195,7 @@ impl Tally {
             figure(
                 "outage",
                 "Outage (first to last failed request)",
-                "故障时长（首个到末个失败请求）",
+                "故障时长（从首次失败到最后一次失败）",
                 Unit::Micros,
                 outage,
             ),

@@ -31,8 +31,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         ),
         figure(
             "work-in-flight",
-            "Peak in-flight database work (a retry storm persists only above the timeout)",
-            "数据库在途工作量峰值（超过超时时间，重试风暴才会持续）",
+            "Peak in-flight database work (a retry storm persists only if this work takes longer than the timeout)",
+            "数据库在途工作量峰值（大于超时时间时，重试风暴才会持续）",
             Unit::Micros,
             work_of(tally.in_flight_max, trace).map(Span::as_micros),
         ),

@@ -132,8 +132,8 @@ pub enum Timer {
     /// The database has executed a call.
     #[word("done", "执行完成", "数据库执行完一次调用。")]
     Done(Origin),
-    /// The database's fault ends.
-    #[word("well-again" = "recovery", "恢复", "数据库的故障结束。")]
+    /// The database recovers from the fault.
+    #[word("well-again" = "recovery", "恢复", "数据库从故障中恢复。")]
     WellAgain,
 }
 

@@ -66,8 +66,8 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         let (request, waiting) = (ticket.click, after.waiting());
         if waiting > before.waiting() {
             return Some(say!(
-                "{here} has no free worker for request {request}: {waiting} queued",
-                "{here:#}没有空闲线程处理请求 {request}，已有 {waiting} 个在排队"
+                "{here} has no free worker for request {request}; the queue length is {waiting}",
+                "{here:#}没有空闲线程处理请求 {request}，已有 {waiting} 个调用在排队"
             ));
         }
         return match moment.sent().next()?.1 {
@@ -114,13 +114,13 @@ fn at_service(moment: &Moment, before: &Service, after: &Service, here: &Text) -
         _ if answer == Answer::Reply => return Some(outcome),
         _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
         _ if !settings.is_retried(answer) => {
-            Text::new("The rejection is returned without a retry", "被拒绝的调用不重试，直接返回上游")
+            Text::new("The rejection is passed upstream without a retry", "调用被拒绝后不重试，直接把错误返回给上游")
         }
         _ if settings.tries_at(me) == 1 => {
             say!("{here} returns the error without retrying", "{here:#}不重试，直接返回错误")
         }
         _ if attempt >= settings.tries_at(me) => {
-            say!("{here} exhausts its attempts and returns the error", "{here:#}重试次数用完，向上游返回错误")
+            say!("{here} exhausts its attempts and returns the error", "{here:#}的重试次数已用完，向上游返回错误")
         }
         Some(Message::Call(_)) => say!("{here} retries", "{here:#}发起重试"),
         Some(Message::BreakerOpen(_)) => Text::new("The breaker blocks the retry", "重试被熔断器拦截"),
@@ -185,11 +185,11 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
             Some(_) => deadline_exceeded(here, request),
             None if after.trouble == Some(Trouble::Stalled) => say!(
                 "{here} receives call {number} while stalled: {waiting} queued",
-                "{here:#}在卡顿中收到第 {number} 次调用，{waiting} 个在排队"
+                "{here:#}在卡顿期间收到第 {number} 次调用，有 {waiting} 个调用在排队"
             ),
             None if waiting > 0 => say!(
                 "{here} receives call {number}: {waiting} queued",
-                "{here:#}收到第 {number} 次调用，{waiting} 个在排队"
+                "{here:#}收到第 {number} 次调用，有 {waiting} 个调用在排队"
             ),
             None => {
                 say!(
@@ -208,22 +208,26 @@ fn at_database(moment: &Moment, after: &Store, here: &Text) -> Option<Text> {
                     say!("{here} finishes a call for request {request}", "{here:#}执行完请求 {request} 的一次调用")
                 }
                 None => say!(
-                    "{here} finishes a call for request {request}, but {name} is no longer waiting for it",
+                    "{here} finishes a call for request {request}, but {name} is no longer waiting for the result",
                     "{here:#}执行完请求 {request} 的一次调用，但{name:#}已不再等待"
                 ),
             }
         }
         Timer::WellAgain if waiting == 0 => say!("{here} recovers", "{here:#}恢复正常"),
         Timer::WellAgain => {
-            say!("{here} recovers with a backlog of {waiting}", "{here:#}恢复正常，还有 {waiting} 个在排队")
+            say!("{here} recovers with a backlog of {waiting}", "{here:#}恢复正常，还积压着 {waiting} 个调用")
         }
         _ => return None,
     };
     Some(match moment.sent().filter(|(_, message)| matches!(message, Message::Late(_))).count() {
         0 => outcome,
-        late => {
-            both(&outcome, &say!("It skips {late} that can't meet the deadline", "跳过 {late} 个剩余时间不足的调用"))
-        }
+        late => both(
+            &outcome,
+            &say!(
+                "It skips queued calls that can't meet their deadline ({late} in total)",
+                "跳过 {late} 个剩余时间不足的调用"
+            ),
+        ),
     })
 }
 

@@ -14,7 +14,7 @@ pub mod claim {
 
     pub const FEW_CALLS: Claim = always(
         "few-calls",
-        "Database calls never exceed one layer's attempts or the retry budgets",
+        "Database calls stay within the limit for single-layer retries or retry budgets",
         "数据库调用量不超过单层重试或预算的上限",
     )
     .so_far("Calls are within bounds so far", "目前调用量没有超限")
@@ -31,7 +31,7 @@ pub mod claim {
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
-            .held("Most of the latest requests succeeded", "最近的请求多数成功")
+            .held("Most requests succeeded by the end", "最近的请求多数成功")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
     pub const GOODPUT: Claim = always(
         "goodput",
@@ -39,7 +39,7 @@ pub mod claim {
         "过载时，有效吞吐不低于总吞吐的一半",
     )
     .so_far("Goodput is holding up so far", "目前有效吞吐正常")
-    .broken("Goodput collapsed", "有效吞吐崩溃")
+    .broken("Goodput collapsed", "有效吞吐骤降")
     .held("Goodput held up", "有效吞吐保持正常")
     .source("Google SRE, Handling Overload: serve up to capacity, and reject the rest");
     pub const ANSWERED: Claim = always("answered", "Every request succeeds", "所有请求都成功")
@@ -64,7 +64,7 @@ pub mod claim {
     pub const BREAKER_PROBES: Claim =
         always("breaker-probes", "An open circuit breaker goes half-open after 5 s", "熔断 5 秒后进入半开状态")
             .so_far("No breaker is stuck so far", "目前熔断器没有卡死")
-            .broken("A circuit breaker is stuck open", "熔断器到期仍未进入半开")
+            .broken("A circuit breaker is stuck open", "熔断到期后未进入半开状态")
             .held("No breaker got stuck", "熔断器没有卡死")
             .source("Resilience4j: an open breaker goes half-open after waitDurationInOpenState");
 }
@@ -204,7 +204,7 @@ fn breaker_probes(_: &mut (), view: &View) -> Judgement {
     match service.breakers.iter().find_map(Breaker::overdue) {
         Some(span) => Judgement::Broken(say!(
             "The breaker opened {span} ago and still allows no probe",
-            "熔断已过去 {span}，仍未放行探测调用"
+            "熔断器已打开 {span}，仍未放行探测调用"
         )),
         None => Judgement::Unchanged,
     }

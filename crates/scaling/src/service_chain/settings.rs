@@ -21,10 +21,10 @@ settings! {
         depth: u8 = number("depth", 1..=5, 2)
             .named("Services in the chain", "调用链层数")
             .help(
-                "A successful request costs 4 events plus 2 per service: 8 with two, 14 with five.",
+                "A successful request takes 4 events plus 2 per service: 8 with two services, 14 with five.",
                 "一次正常请求产生 4 个事件，每层再加 2 个：两层 8 个，五层 14 个。",
             )
-            .source("Brooker, Timeouts: the example has five", "Brooker, Timeouts 的例子是五层"),
+            .source("Brooker, Timeouts: the example has five layers", "Brooker, Timeouts 一文中的例子有五层"),
         retries: Retries = choice("retries")
             .named("Retry policy", "重试策略")
             .help("Which services retry after an error or a timeout.", "出错或超时后，哪些服务会重试。"),
@@ -38,8 +38,8 @@ settings! {
         budget: u32 = number("budget", 1..=100, 10)
             .named("Retry budget (%)", "重试预算（%）")
             .help(
-                "Retries earned per 100 first attempts. The budget starts empty and holds at most ten.",
-                "每 100 次首次调用可换取的重试次数。预算从零开始，最多累积 10 次。",
+                "The number of retries allowed per 100 first attempts. The budget starts at zero and accumulates up to ten retries.",
+                "每 100 次首次调用允许的重试次数。预算从零开始，最多累积 10 次。",
             )
             .cited("Google SRE, Handling Overload"),
         timeout: Span = time("timeout", Span::millis(10)..=Span::seconds(600), Span::seconds(1))
@@ -50,14 +50,14 @@ settings! {
             word("equal", "equal", "每层相同"),
             word("falling", "decreasing", "逐层递减"),
         ] })
-            .named("Timeouts by layer", "各层超时")
+            .named("Timeouts by layer", "各层超时时间")
             .help(
                 "Decreasing: the last service uses the call timeout, and each caller's timeout covers all of its callee's attempts.",
-                "逐层递减：最后一层使用调用超时，其余每层的超时都覆盖下一层的全部重试。",
+                "逐层递减：最后一层使用“调用超时”的值，其余每层的超时时间都足够下一层完成全部重试。",
             ),
         back_off: Span = time("back-off", Span::ZERO..=Span::seconds(60), Span::ZERO)
             .named("Backoff", "退避时间")
-            .help("The delay before the first retry. It doubles with each retry, up to five times.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
+            .help("The delay before the first retry. It doubles with each retry, and stops growing after five doublings.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
             .source("Dubbo retries immediately", "Dubbo 会立即重试"),
         jitter: bool = off("jitter")
             .named("Jitter", "随机抖动")
@@ -70,7 +70,7 @@ settings! {
         breakers: Breakers = choice("breaker")
             .named("Circuit breaker", "熔断器")
             .help(
-                "It opens once five of the last ten calls have failed. After 5 s it goes half-open and allows one probe.",
+                "The breaker opens once five of the last ten calls have failed. After 5 s it goes half-open and allows one probe.",
                 "最近十次调用有五次失败就熔断，5 秒后进入半开状态，放行一次探测调用。",
             )
             .source("Resilience4j: failureRateThreshold=50, slidingWindowSize=100, waitDurationInOpenState=60s", "Resilience4j：failureRateThreshold=50，slidingWindowSize=100，waitDurationInOpenState=60s"),
@@ -91,7 +91,7 @@ settings! {
             word("per-callee", "one per dependency", "按下游隔离"),
         ] })
             .named("Worker pools (bulkheads)", "线程池隔离")
-            .help("A service with two dependencies can reserve half of its workers for each.", "有两个下游的服务，可以给它们各留一半线程。"),
+            .help("A service with two dependencies can reserve half of its workers for each.", "服务有两个下游时，可以为每个下游各分配一半线程。"),
         queue: u32 = number("queue", 0..=100_000, 10_000)
             .named("Queue limit", "队列长度上限")
             .help("Applies to each service and database. A full queue rejects new calls.", "每个服务和数据库都有队列，满了立即拒绝。"),
@@ -113,7 +113,7 @@ settings! {
             word("even", "even", "均匀"),
             word("random", "random", "随机"),
         ] })
-            .named("Timing", "到达与耗时")
+            .named("Timing distribution", "请求间隔与耗时分布")
             .help(
                 "Random: arrival intervals and the database's service times are exponential, as in M/M/1.",
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
@@ -140,7 +140,7 @@ pub enum Retries {
     #[word("everywhere", "每层都重试")]
     Everywhere,
     /// only the first layer
-    #[word("first", "只有第一层")]
+    #[word("first", "只在第一层重试")]
     First,
     /// every layer, within its budget
     #[word("budget", "每层在预算内重试")]
@@ -191,7 +191,7 @@ pub enum Mistake {
     #[mistake("wall-clock", "截止时间用墙上时钟", claim::ANSWERED)]
     WallClock,
     /// the circuit breaker counts its own rejections as failures
-    #[mistake("count-refusals", "熔断器把自己的拒绝也算作失败", claim::BREAKER_PROBES)]
+    #[mistake("count-refusals", "熔断器把自己拒绝的调用也算作失败", claim::BREAKER_PROBES)]
     CountRefusals,
 }
 

@@ -15,7 +15,7 @@ pub const SUMMARY: Text = Text::new(
 pub const MODELLED: &[Text] = &[
     Text::new(
         "Up to five services in front of a database, with workers, queues and timeouts. Every message takes 1 ms.",
-        "数据库之前最多五层服务，各有线程、队列和超时。每条消息耗时 1 毫秒。",
+        "数据库前面最多有五层服务，各有线程池、队列和超时。每条消息耗时 1 毫秒。",
     ),
     Text::new(
         "Retries at every layer, at the first only, or within a budget; exponential backoff with full jitter.",
@@ -49,7 +49,7 @@ pub const NOT_MODELLED: &[Text] = &[
 
 pub const TERMS: &[Term] = terms![Message::TERMS, Timer::TERMS];
 
-const DURATION: &[Argument] = &[Argument::number("milliseconds", "milliseconds", "持续毫秒数", 1..=600_000)];
+const DURATION: &[Argument] = &[Argument::number("milliseconds", "milliseconds", "持续时长（毫秒）", 1..=600_000)];
 
 pub static INTERVENTIONS: &[Intervention] = &[
     Intervention {

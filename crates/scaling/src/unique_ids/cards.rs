@@ -182,7 +182,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
             let long = match reason {
                 Reason::ClockBehind(_) => Text::new("refused: clock behind", "拒绝：时钟落后"),
                 Reason::StartFailed => Text::new("refused: not started", "拒绝：启动失败"),
-                Reason::NoSegment => Text::new("refused: no segment", "拒绝：没有号段"),
+                Reason::NoSegment => Text::new("refused: no segment", "拒绝：暂无号段"),
             };
             MessageLabel::new(long, Text::new("refused", "拒绝"))
         }

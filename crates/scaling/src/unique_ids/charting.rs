@@ -83,7 +83,7 @@ impl Fold {
         let shards = self.spread.counts.len() as u64;
         let mut series = vec![
             Series { name: Text::new("measured", "实测"), node: None, points: measured.clone() },
-            level(Text::new("uniform", "均匀时"), (100 + shards / 2) / shards),
+            level(Text::new("uniform", "均匀分布时"), (100 + shards / 2) / shards),
         ];
         series.extend(self.expected.map(|share| level(Text::new("expected", "理论值"), share)));
         Chart {

@@ -20,10 +20,10 @@ const REPORT_EVERY: Span = Span::seconds(3);
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[about]
 pub enum Record {
-    /// No ID has a later millisecond than this.
-    #[word("limit", "时间上限", "已发出的 ID 都不晚于这一毫秒。")]
+    /// An upper bound on the timestamps of all issued IDs.
+    #[word("limit", "时间上限", "已生成 ID 的时间戳上限。")]
     Limit(Millisecond),
-    /// The worker ID, in a local file.
+    /// The worker ID, cached in a local file.
     #[word("worker-file" = "worker file", "机器号文件", "缓存在本地文件里的机器号。")]
     Worker(u32),
 }

@@ -30,7 +30,10 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
         let to = moment.display_name(to);
         return Some(match moment.sent::<Message>().count() {
             1 => {
-                say!("{here} requests an ID from {to} for order {request}", "{here:#} 向 {to:#} 为订单 {request} 取号")
+                say!(
+                    "{here} requests an ID from {to} for order {request}",
+                    "{here:#} 向 {to:#} 申请订单 {request} 的 ID"
+                )
             }
             count => say!("{here} requests IDs for {count} orders at once", "{here:#} 同时为 {count} 笔订单取号"),
         });
@@ -51,7 +54,7 @@ fn at_client(moment: &Moment, client: &Client, here: &Text) -> Option<Text> {
     Some(match (client.reads(*id), competitors_guess(client)) {
         (shown, _) if shown != *id => say!("JavaScript shows {id} as {shown}", "JavaScript 把 {id} 显示成了 {shown}"),
         (_, Some((difference, orders))) => say!(
-            "The competitor's two IDs differ by {difference}; {orders} orders came after the first",
+            "The competitor's two IDs differ by {difference}, and {orders} orders were placed after the competitor's first order",
             "竞争对手的两个 ID 相差 {difference}，其间实际有 {orders} 笔订单"
         ),
         _ => say!("Order {request} gets ID {id}", "订单 {request} 拿到 ID {id}"),
@@ -97,9 +100,12 @@ fn responded(moment: &Moment, here: &Text) -> Option<Text> {
             say!("{here} issues {id} and prefetches the next segment", "{here:#} 发出 {id}，同时预取下一个号段")
         }
         (_, Some(before)) if id.value() > before.value() + 1 => {
-            say!("{here} switches segments: {before} is followed by {id}", "{here:#} 切换号段：{before} 之后是 {id}")
+            say!(
+                "{here} switches to the next segment: ID {before} is followed by {id}",
+                "{here:#} 切换号段：{before} 之后是 {id}"
+            )
         }
-        _ => say!("{here} issues {id} from its in-memory segment", "{here:#} 从内存里的号段发出 {id}"),
+        _ => say!("{here} issues {id} from its in-memory segment", "{here:#} 从内存中的号段取出 {id} 并返回"),
     })
 }
 
@@ -107,16 +113,16 @@ fn snowflake(parts: Parts, before: Option<Parts>, here: &Text) -> Text {
     let Parts { time, sequence, .. } = parts;
     match before.map(|before| before.time) {
         Some(last) if last == time => say!(
-            "{here} reads {time} ms again and increments the sequence to {sequence}",
-            "{here:#} 读到 {time} ms，和上一个 ID 同一毫秒：序列号 {sequence}"
+            "{here}'s clock still reads {time} ms, so it increments the sequence to {sequence}",
+            "{here:#} 的时钟读数仍是 {time} ms，序列号递增到 {sequence}"
         ),
         Some(last) if last > time => say!(
-            "{here} reads {time} ms and issues {parts}: it has lost its last timestamp, {last} ms",
-            "{here:#} 读到 {time} ms，发出 {parts}：上次的时间戳 {last} ms 已丢失"
+            "{here} reads {time} ms from its clock and issues {parts}: its last timestamp, {last} ms, was lost",
+            "{here:#} 的时钟读数为 {time} ms，发出 {parts}：上次的时间戳 {last} ms 已丢失"
         ),
         _ => say!(
-            "{here} reads {time} ms and starts at sequence {sequence}: {parts}",
-            "{here:#} 读到 {time} ms，序列号从 {sequence} 开始：{parts}"
+            "{here} reads {time} ms from its clock and starts at sequence {sequence}: {parts}",
+            "{here:#} 的时钟读数为 {time} ms，序列号从 {sequence} 开始：{parts}"
         ),
     }
 }
@@ -128,21 +134,21 @@ fn refused(moment: &Moment, reason: Reason, here: &Text) -> Text {
             let by = by.short();
             say!(
                 "{here} rejects the request: its clock is {by} behind its last timestamp",
-                "{here:#} 拒绝发号：时钟比上一个 ID 的时间早 {by}"
+                "{here:#} 拒绝发号：时钟比上次的时间戳落后 {by}"
             )
         }
         Reason::ClockBehind(by) => {
             let by = by.short();
             say!(
-                "{here} rejects the request: its clock is {by} behind the limit on disk",
-                "{here:#} 拒绝发号：时钟比已落盘的时间上限早 {by}"
+                "{here} rejects the request: its clock is {by} behind the persisted timestamp limit",
+                "{here:#} 拒绝发号：时钟比已落盘的时间上限落后 {by}"
             )
         }
         Reason::StartFailed => say!("{here} failed to start and issues no IDs", "{here:#} 启动失败，不发号"),
         Reason::NoSegment => {
             say!(
                 "{here} rejects the request: its segments are exhausted",
-                "{here:#} 拒绝发号：没有可用 ID，新号段也没取到"
+                "{here:#} 拒绝发号：没有可用 ID，也未能获取新号段"
             )
         }
     }
@@ -170,7 +176,7 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
             }
             _ => say!(
                 "{here} starts as worker {worker}, with no last timestamp",
-                "{here:#} 以机器号 {worker} 启动，没有上次的时间戳"
+                "{here:#} 以机器号 {worker} 启动，没有上次时间戳的记录"
             ),
         });
     }
@@ -180,14 +186,14 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
             _ if moment.ran::<Generator>()?.0.is_running() => None,
             (None, true, _) => Some(say!(
                 "{here} caches worker ID {worker} in a local file",
-                "{here:#} 的机器号是 {worker}，记入本地文件"
+                "{here:#} 把机器号 {worker} 缓存到本地文件"
             )),
             (Some(time), true, _) => Some(say!(
-                "{here} passes the check: its clock has reached its last report, {time} ms",
+                "{here} passes the clock check: its clock is not behind its last reported time, {time} ms",
                 "{here:#} 通过检查：时钟不早于最后上报的 {time} ms"
             )),
             (Some(time), false, true) => Some(say!(
-                "{here}'s clock is behind its last report, {time} ms, but it catches the exception and starts anyway",
+                "{here}'s clock is behind its last reported time, {time} ms, but it catches the exception and starts anyway",
                 "{here:#} 的时钟早于上报的 {time} ms，但异常被捕获，照常启动"
             )),
             _ => None,
@@ -211,8 +217,8 @@ fn at_generator(moment: &Moment, here: &Text) -> Option<Text> {
         (None, Wait::Sleep(span)) => {
             let span = span.short();
             say!(
-                "{here} detects a small clock rollback and waits twice the offset: {span}",
-                "{here:#} 发现时钟小幅回拨，等待两倍的时间：{span}"
+                "{here} detects a small clock rollback and waits for twice its length: {span}",
+                "{here:#} 发现时钟小幅回拨，等待回拨时长的两倍：{span}"
             )
         }
         (None, Wait::Millisecond) => {
@@ -232,7 +238,7 @@ fn at_segments(moment: &Moment, here: &Text) -> Option<Text> {
     match (moment.step().kind, moment.delivered()) {
         (StepKind::Start, _) => Some(say!("{here} starts without a segment", "{here:#} 启动，尚无号段")),
         (StepKind::Disconnected(_), _) => Some(say!(
-            "{here} loses its database connection, with {left} left in memory",
+            "{here} loses its database connection; IDs left in memory: {left}",
             "{here:#} 与数据库的连接断开，内存中还剩 {left} 个 ID"
         )),
         (_, Some(Message::Next { request })) => Some(say!(
@@ -263,8 +269,8 @@ fn at_store(moment: &Moment, here: &Text) -> Option<Text> {
                 Some(say!("{here} assigns worker ID {worker} to {to}", "{here:#} 给 {to:#} 分配机器号 {worker}"))
             }
             Message::Worker { reported: Some(time), .. } => Some(say!(
-                "{here} finds {to} already registered, with a last report of {time} ms",
-                "{here:#} 查到 {to:#} 已注册，最后上报的是 {time} ms"
+                "{here} finds that {to} is already registered, with a last reported time of {time} ms",
+                "{here:#} 查到 {to:#} 已注册，最后上报的时间是 {time} ms"
             )),
             _ => None,
         };

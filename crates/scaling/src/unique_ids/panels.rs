@@ -66,7 +66,7 @@ fn shards(all: &[IssuedId], settings: &Settings) -> Mailbox {
         mood: if count * shards > 2 * spread.total { Mood::Holding } else { Mood::Idle },
     };
     let name = match shards as usize > SHARDS_SHOWN {
-        true => say!("The first shards (ID mod {shards})", "前几个分片（ID 对 {shards} 取模）"),
+        true => say!("First few shards (ID mod {shards})", "前几个分片（ID 对 {shards} 取模）"),
         false => say!("Shards (ID mod {shards})", "分片（ID 对 {shards} 取模）"),
     };
     Mailbox {

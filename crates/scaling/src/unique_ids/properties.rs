@@ -106,7 +106,7 @@ fn ordered(last: &mut Option<Id>, view: &View) -> Judgement {
         let (id, before) = (id.short(), before.short());
         Judgement::Broken(say!(
             "order {request} gets {id} after a larger ID, {before}, was issued",
-            "更大的 {before} 已经发出，订单 {request} 才拿到 {id}"
+            "订单 {request} 拿到 {id}，而更大的 {before} 此前已经发出"
         ))
     })
 }
@@ -171,7 +171,7 @@ fn even(spread: &mut Option<Spread>, view: &View) -> Judgement {
     let (most, total, shards) = (spread.most, spread.total, spread.counts.len());
     Judgement::Broken(say!(
         "{most} of {total} IDs map to just one of {shards} shards",
-        "{total} 个 ID 中，有 {most} 个落在 {shards} 个分片中的同一个上"
+        "{total} 个 ID 中有 {most} 个落在同一个分片上（共 {shards} 个分片）"
     ))
 }
 

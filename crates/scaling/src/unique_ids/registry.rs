@@ -5,7 +5,7 @@ use super::snowflake::Millisecond;
 use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
-/// An address and the time that it reported.
+/// An address and its reported timestamp.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
 #[word("registration", "注册信息", "一个地址，以及它上报的时间。")]
 #[about]

@@ -17,7 +17,7 @@ settings! {
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)
             .named("Generators", "发号器数量")
-            .help("A database sequence always has one.", "数据库自增方案固定只有一个。"),
+            .help("A database sequence always uses a single generator.", "数据库自增方案固定只有一个。"),
         requests: u32 = number("requests", 1..=5_000, 6)
             .named("Orders", "订单数")
             .help("Each order requests one ID.", "每笔订单申请一个 ID。"),
@@ -26,7 +26,7 @@ settings! {
             .help("10 ms is 100 orders a second. At 0, all arrive at once.", "10 ms 即每秒 100 笔；0 表示同时到达。"),
         is_poisson: bool = either("arrivals", const { &[
             word("even", "regular, round robin", "匀速到达，轮询发号器"),
-            word("random", "Poisson, random generator", "随机到达，随机选发号器"),
+            word("random", "Poisson, routed at random", "随机到达，随机选发号器"),
         ] })
             .named("Arrivals", "到达方式")
             .help("With random arrivals, you can load-test at any scale.", "随机到达时，可以按任意请求量压测。"),
@@ -34,10 +34,10 @@ settings! {
             .named("Timeout", "请求超时")
             .help("How long the client waits for an ID.", "客户端等待 ID 的最长时间。"),
         remembers: bool = either("last-time", const { &[
-            word("memory", "in memory", "内存里"),
-            word("disk", "on disk, a second ahead", "磁盘上，预留一秒"),
+            word("memory", "in memory", "内存"),
+            word("disk", "on disk, a second ahead", "磁盘（预留一秒）"),
         ] })
-            .named("Last timestamp", "上次时间戳的存储")
+            .named("Last timestamp", "上次时间戳的存储位置")
             .help(
                 "Snowflake: with disk storage, a generator persists a timestamp limit, issues IDs up to it, and resumes above it after a restart.",
                 "雪花算法：存储在磁盘时，先将时间上限落盘再发号，重启后从上限之后开始。",
@@ -47,7 +47,7 @@ settings! {
             word("caught", "starts with its cached worker ID", "用本地文件里的机器号照常启动"),
             word("enforced", "does not start", "启动失败"),
         ] })
-            .named("If Leaf's clock check fails", "时钟早于上报时间时，Leaf")
+            .named("If Leaf's clock check fails", "Leaf 时钟校验失败时")
             .help(
                 "At startup Leaf compares its clock with its last reported time.",
                 "Leaf 启动时，会拿本机时钟和最后上报的时间比较。",
@@ -64,13 +64,13 @@ settings! {
             .named("Segment size", "号段长度")
             .help(
                 "From the third segment on, the size doubles if the last fetch was under 15 minutes ago.",
-                "从第三个号段起，距上次取号段不到 15 分钟，长度就翻倍。",
+                "从第三个号段起，如果距上次申请号段不到 15 分钟，号段长度就翻倍。",
             )
             .source("Leaf, SegmentIDGenImpl", "规则来自 Leaf 的 SegmentIDGenImpl"),
         increment: u8 = number("increment", 1..=16, 3)
             .named("Step", "自增步长")
             .help(
-                "Offsets run from 1 up to the step; an extra database wraps around to 1.",
+                "Each database starts at a different offset, from 1 up to the step. An extra database starts at 1 again.",
                 "各库的起始值依次为 1、2……直到步长；超出的库重新从 1 开始。",
             )
             .cited("auto_increment_increment"),
@@ -83,8 +83,8 @@ settings! {
         has_competitor: bool = off("competitor")
             .named("Competitor", "竞争对手")
             .help(
-                "Places the first and last orders, and subtracts their IDs.",
-                "下第一单和最后一单，再把两个 ID 相减。",
+                "Places the first and last orders, and calculates the difference between their IDs.",
+                "竞争对手会下第一单和最后一单，再把两个 ID 相减。",
             ),
         mistake: Mistake = mistakes(),
     }
@@ -104,7 +104,7 @@ pub enum Way {
     /// a database sequence
     #[word("sequence", "数据库自增")]
     Sequence,
-    /// several databases, in steps
+    /// multi-database, fixed step
     #[word("steps", "多库按步长自增")]
     Steps,
     /// random (UUID version 4)
@@ -140,7 +140,7 @@ pub enum Mistake {
     #[mistake("reset-sequence", "拒绝时把序列号清零", claim::UNIQUE)]
     ResetSequence,
     /// a full sequence wraps around without waiting
-    #[mistake("wrap-around", "序列号用完不等下一毫秒", claim::UNIQUE)]
+    #[mistake("wrap-around", "序列号耗尽时不等待下一毫秒", claim::UNIQUE)]
     WrapAround,
     /// the worker ID is copied with the container
     #[mistake("copied-worker", "机器号随容器一起复制", claim::UNIQUE)]

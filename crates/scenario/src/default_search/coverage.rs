@@ -144,7 +144,7 @@ impl Coverage {
             (
                 Text::new("Not covered", "未覆盖"),
                 Text::new(
-                    "other pairs, three or more faults, other seeds, settings and workloads",
+                    "other fault pairs, three or more faults, and other seeds, settings and workloads",
                     "其他两两组合、三个及以上的故障、其他种子、配置和负载",
                 ),
             ),

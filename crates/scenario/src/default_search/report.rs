@@ -145,8 +145,8 @@ impl Search {
             .map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
         let negative = what.map_or(Text::NONE, |what| match self.status {
             Status::Complete if matches!(self.findings.0[0], Finding::Pending) => say!(
-                "Incomplete: no {what} in {runs}{after}, but it was still pending at the end of some. ",
-                "搜索未完成：{}运行 {runs_zh} 次，没有发现{}，但部分运行结束时它仍未达成。",
+                "Incomplete: no {what} in {runs}{after}, but the property was still pending at the end of some runs. ",
+                "搜索未完成：{}运行 {runs_zh} 次，没有发现{}，但部分运行结束时该性质仍未达成。",
                 after.zh,
                 what.zh
             ),

@@ -96,7 +96,10 @@ impl Request {
             _ => entries().filter(|listed| listed.entry.about == property.id).count(),
         };
         let headline = (0..properties.len()).rev().max_by_key(|index| weight(properties[*index])).ok_or_else(|| {
-            let what = Text::new("it has no property that a run can violate", "它没有可被单次运行违反的性质");
+            let what = Text::new(
+                "this protocol has no property that a single run can violate",
+                "没有可通过单次运行判定是否违反的性质",
+            );
             Piece::of(scenario.protocol.id()).bad(what, Text::new("Use model checking instead", "请改用模型检查"))
         })?;
         properties[..=headline].rotate_right(1);

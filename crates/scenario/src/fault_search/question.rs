@@ -73,7 +73,9 @@ impl Question {
 pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
     let link = Link::read(link, catalogue)?;
     if link.scenario.schedule.is_some() {
-        return Err(Piece::of("order").bad(BY_ORDER, Text::new("Remove “order” from the link", "请去掉 order")));
+        return Err(
+            Piece::of("order").bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数"))
+        );
     }
     Ok(link)
 }

@@ -129,14 +129,17 @@ impl Break {
     /// The counterexample's size, in a sentence.
     pub fn sentence(&self) -> Text {
         if let Some(events) = self.order {
-            return say!("An interleaving of {events} events triggers it", "只需 {events} 个事件的交错即可触发");
+            return say!(
+                "An interleaving of {events} events triggers the violation",
+                "只需 {events} 个事件的交错即可触发"
+            );
         }
         match self.added.len() {
-            0 => Text::new("This run already violates it", "这次运行本身已违反该性质"),
+            0 => Text::new("This run already violates the property", "这次运行本身已违反该性质"),
             1 => Text::new("One fault is enough", "一个故障即可触发"),
             count => say!(
-                "{count} faults are enough; no violation was found with fewer of these kinds",
-                "{count} 个故障即可触发；同类故障更少时未发现违反"
+                "{count} faults are enough; no violation was found with fewer faults of these kinds",
+                "{count} 个故障即可触发；注入更少的同类故障时未发现违反"
             ),
         }
     }

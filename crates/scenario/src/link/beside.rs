@@ -27,7 +27,7 @@ pub fn read(value: Piece, catalogue: Catalogue) -> Read<Scenario> {
     let text = format!("{VERSION}/{id}?{}", rest.replace(SEPARATOR, "&"));
     if text.contains("beside=") {
         let what = Text::new("“beside” cannot be nested", "beside 不能嵌套");
-        return Err(value.bad(what, Text::new("Remove the inner one", "请删除内层的 beside")));
+        return Err(value.bad(what, Text::new("Remove the inner “beside”", "请删除内层的 beside")));
     }
     Link::read(&text, catalogue).map(|link| link.scenario).map_err(|bad| value.bad(bad.what, bad.mend))
 }

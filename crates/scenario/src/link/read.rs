@@ -22,7 +22,7 @@ impl Link {
             let limit = BYTES_MAX / 1024;
             let mut bad = Piece::of(text).bad(
                 say!("longer than {limit} KB", "长度超过 {limit} KB"),
-                Text::new("Remove some faults", "请减少故障"),
+                Text::new("Remove some faults", "请减少故障数量"),
             );
             bad.nearest = catalogue.entries().next().map(|listed| listed.entry.id);
             return Err(bad);

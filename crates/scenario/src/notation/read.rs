@@ -279,13 +279,14 @@ impl Notation<'_> {
                 let name = argument.key;
                 return Err(what.bad(
                     say!("missing argument “{name}”", "缺少参数“{name}”"),
-                    Text::new("Add it after a dot", "请加在点号之后"),
+                    Text::new("Append the argument after a dot", "请在点号后加上该参数"),
                 ));
             };
             arguments.push(piece.number(u64::from(argument.minimum), u64::from(argument.maximum))? as u32);
         }
         if let Some(piece) = parts.next() {
-            return Err(piece.bad(Text::new("too many arguments", "参数过多"), Text::new("Remove it", "请删除")));
+            return Err(piece
+                .bad(Text::new("too many arguments", "参数过多"), Text::new("Remove the extra argument", "请删除")));
         }
         Ok(Fault::Intervention { node, place, key: intervention.key, arguments })
     }
@@ -321,5 +322,5 @@ fn example(key: &str) -> &'static str {
 
 pub(super) fn incomplete(key: &str, value: Piece) -> Box<ParseError> {
     let example = example(key);
-    value.bad(Text::new("incomplete fault", "故障不完整"), say!("Example: {example}", "示例：{example}"))
+    value.bad(Text::new("incomplete fault", "故障描述不完整"), say!("Example: {example}", "示例：{example}"))
 }

@@ -1,6 +1,6 @@
 //! A capacity model of an online shop, with seven scaling techniques (docs/shop.md).
 //!
-//! A [`Design`] is a set of techniques and a load. Its [`Layout`] gives the tiers ([`Part`]) and each request's route through
+//! A [`Design`] is a set of techniques and a load. Its [`Layout`] gives the tiers ([`TierKind`]) and each request's route through
 //! them. A [`Simulation`] runs it as a queueing network, in which every tier is a worker pool behind a queue. A [`Study`] is all
 //! the runs that one page needs, and [`Findings`] holds their results.
 

@@ -46,7 +46,7 @@ fn scale_out(current: &Design, bottleneck: Part) -> Option<Remedy> {
         name: Text::new("Scale out with more machines", "水平扩容，增加机器"),
         changes: say!(
             "Machines for at most {UTILISATION_TARGET_PERCENT}% utilisation: {changes}.",
-            "利用率不超过 {UTILISATION_TARGET_PERCENT}% 所需的机器数：{changes:#}。"
+            "把利用率控制在 {UTILISATION_TARGET_PERCENT}% 以内所需的机器数：{changes:#}。"
         ),
     })
 }

@@ -67,7 +67,7 @@ static ABOUT: [About; 7] = [
         key: "index",
         name: Text::new("Search index", "搜索索引"),
         known_as: Text::same("Elasticsearch"),
-        does: Text::new("Offloads searches from the database", "搜索不查数据库，改查索引"),
+        does: Text::new("Offloads searches from the database", "搜索请求改查索引，不再查数据库"),
         price: Text::new("1 s lag", "延迟 1 秒"),
         buys: Text::new("No more full table scans", "搜索不再全表扫描"),
         costs: price(
@@ -108,22 +108,22 @@ static ABOUT: [About; 7] = [
         key: "split",
         name: Text::new("Microservices", "系统拆分"),
         known_as: Text::new("service split", "微服务"),
-        does: Text::new("Separate product and order services and databases", "商品、订单各有服务器和数据库"),
+        does: Text::new("Separate product and order services and databases", "商品、订单各有独立的服务和数据库"),
         price: Text::new("dual writes", "订单跨两个库"),
         buys: Text::new("Each service scales independently", "各服务可独立扩容"),
         costs: price(
             "outbox-mistake-send-after-commit",
-            "An order spans two databases, and may commit in only one",
+            "An order spans two databases, and may commit in only one of them",
             "一笔订单跨两个库，可能只有一个库提交",
         ),
         breaks: price(
             "service-chain-243-calls",
             "Retry amplification: three attempts at five layers turn one request into 243 calls",
-            "重试放大：五层各试三次，一个请求变成 243 次调用",
+            "重试放大：五层各尝试三次，一个请求变成 243 次调用",
         ),
         advice: Text::new(
             "Split into services, so that each has its own database and scales independently",
-            "按业务拆成微服务，各用各的库，分别扩容",
+            "按业务拆成微服务，各自使用独立的数据库，分别扩容",
         ),
     },
     About {
@@ -132,7 +132,7 @@ static ABOUT: [About; 7] = [
         known_as: Text::new("replication", "主从复制"),
         does: Text::new("The primary takes writes, and replicas serve reads", "主库负责写，从库负责读"),
         price: Text::new("replication lag", "从库有延迟"),
-        buys: Text::new("Reads are spread across replicas", "读分摊到从库，读多就加从库"),
+        buys: Text::new("Reads are spread across replicas", "读请求分摊到多个从库"),
         costs: price(
             "leader-follower-old-text",
             "Replication lag (0.2 s here) can break read-your-writes",
@@ -141,7 +141,7 @@ static ABOUT: [About; 7] = [
         breaks: price(
             "leader-follower-leader-dies",
             "A primary failover can lose an acknowledged write",
-            "主库宕机，刚确认的写入可能丢失",
+            "主从切换时，已确认的写入可能丢失",
         ),
         advice: Text::new("Send reads to read replicas", "读写分离，读请求走从库"),
     },
@@ -151,7 +151,7 @@ static ABOUT: [About; 7] = [
         known_as: Text::new("by customer", "按用户分片"),
         does: Text::new("Shards orders by customer", "订单按用户分到多个库"),
         price: Text::new("scatter-gather", "跨库查询"),
-        buys: Text::new("Writes are spread across shards", "写也分摊到多个库"),
+        buys: Text::new("Writes are spread across shards", "写请求分摊到多个库"),
         costs: price(
             "resharding-ask-all-shards",
             "Listing a seller’s orders queries every shard",
@@ -162,7 +162,10 @@ static ABOUT: [About; 7] = [
             "With ID mod N, going from four shards to five moves 80% of the rows",
             "按 ID 取模，4 个库扩到 5 个，80% 的数据要迁移",
         ),
-        advice: Text::new("If writes are still the bottleneck, shard by customer", "写入仍是瓶颈，再按用户分库分表"),
+        advice: Text::new(
+            "If writes are still the bottleneck, shard by customer",
+            "如果写入仍是瓶颈，再按用户分库分表",
+        ),
     },
     About {
         key: "queue",
@@ -173,7 +176,7 @@ static ABOUT: [About; 7] = [
         buys: Text::new("The queue absorbs bursts", "突发流量由队列削峰"),
         costs: price(
             "peak-shaving-accepted-then-failed",
-            "Queued is not committed: two buyers are told they got the same unit",
+            "A queued order is not yet committed: two buyers get confirmations for the same unit",
             "入队不等于下单成功：两人看到“抢购成功”，库存却只有一件",
         ),
         breaks: price(
@@ -188,12 +191,12 @@ static ABOUT: [About; 7] = [
         name: Text::new("Load balancer", "负载均衡"),
         known_as: Text::same("nginx"),
         does: Text::new("Spreads requests over identical servers", "把请求分给多台相同的服务器"),
-        price: Text::new("shared sessions", "会话要共享"),
-        buys: Text::new("Scales out without splitting the application", "不拆分应用也能加服务器"),
+        price: Text::new("shared sessions", "需共享会话"),
+        buys: Text::new("Scales out without splitting the application", "无需拆分应用即可增加服务器"),
         costs: price(
             "session-round-robin",
             "An in-memory session is not visible to other servers",
-            "会话只存在一台服务器的内存里，换一台就要重新登录",
+            "如果会话只保存在单台服务器的内存里，请求转到其他服务器时就要重新登录",
         ),
         breaks: price(
             "load-balancer-silent-death",

@@ -34,7 +34,7 @@ pub const EXPLANATION: [Text; 4] = [
     Text::new(
         "The flash sale adds 10,000 buyers for 100 units in the third second, on top of 1,000 requests/s. Each buyer tries to decrement \
          the stock. With a queue, the consumer returns “sold out” after the first 100 without querying the database.",
-        "秒杀：平时 1,000 QPS，第 3 秒另有 1 万人抢 100 件，每人都要尝试扣减库存。有了队列，第 100 人之后由消费者直接返回“已售罄”，不再查库。",
+        "秒杀：平时流量为 1,000 QPS，第 3 秒另有 1 万人抢购 100 件商品，每人都要尝试扣减库存。使用消息队列时，第 100 人之后的请求由消费者直接返回“已售罄”，不再查库。",
     ),
     Text::new(
         "The model is simplified. Network latency is zero, and the machines in a tier share one queue, as if behind an ideal load balancer, which is not counted as a machine. A replica replays each write at half the cost. Index updates are free. Only orders are sharded, so one primary handles every stock update. Machine counts include no spares for failover. Capacities are rough estimates: measure and enter your own.",
@@ -174,7 +174,7 @@ impl Findings {
                 let longest = latency_text(outcome.longest);
                 say!(
                     "The first {STOCK} succeed, and the rest get “sold out”. Maximum latency is {longest}.",
-                    "前 {STOCK} 人抢到，其余返回“已售罄”。最大延迟{longest:#}。"
+                    "前 {STOCK} 人抢购成功，其余请求返回“已售罄”。最大延迟{longest:#}。"
                 )
             }
             Some(usage @ Usage { part: Part::Database(Data::All | Data::Goods), .. })
@@ -232,10 +232,10 @@ impl Findings {
         let assumptions = &self.design.assumptions;
         let why = match kind {
             Kind::Page if self.design.has(Technique::Cache) => {
-                Text::new("product pages that miss the cache", "缓存未命中的商品页")
+                Text::new("product pages that miss the cache", "未命中缓存的商品页查询")
             }
             Kind::Page if assumptions.hits > 50 => {
-                Text::new("product pages, mostly a few hot ones", "商品页查询，多是热点商品")
+                Text::new("product pages, mostly for a few hot products", "商品页查询，多是热点商品")
             }
             Kind::Page => Text::new("product pages", "商品页查询"),
             Kind::Search if assumptions.search_queries > 1 => {
@@ -247,7 +247,7 @@ impl Findings {
                 Text::new("new orders: every replica replays the writes", "下单，每个从库都要重放写入")
             }
             Kind::Order if self.design.has(Technique::Copies) => {
-                Text::new("new orders, and replicas serve only reads", "下单，写只能走主库")
+                Text::new("new orders, which must go to the primary", "下单，写只能走主库")
             }
             Kind::Order => Text::new("new orders", "下单"),
         };
@@ -299,7 +299,7 @@ impl Findings {
             Some((with, without)) => {
                 // An empty cache is still queried, and may itself be the bottleneck.
                 let rate = rounded_down(with.rate.min(without.rate));
-                say!("{words}: the limit is then {rate} requests/s", "{words:#}：此时上限为 {rate} QPS")
+                say!("{words}: throughput is then limited to {rate} requests/s", "{words:#}：此时吞吐上限为 {rate} QPS")
             }
             None => words.clone(),
         }

@@ -65,12 +65,12 @@ impl Sweep {
             [columns, rows] => (columns.read(&link.scenario)?, Some(rows.read(&link.scenario)?)),
             _ => {
                 let what = Text::new("a sweep varies one or two parameters", "参数扫描只能改变一到两个参数");
-                return Err(Piece::of(&request.link).bad(what, Text::new("Specify one or two", "请指定一到两个")));
+                return Err(Piece::of(&request.link).bad(what, Text::new("Specify one or two", "请指定一到两个参数")));
             }
         };
         if let Some((second, _)) = rows.as_ref().filter(|(second, _)| second.excludes(columns.0)) {
             let (first, key) = (columns.0.key(), second.key());
-            let what = say!("this cannot be varied together with {first}", "它不能与 {first} 同时扫描");
+            let what = say!("this cannot be varied together with {first}", "该参数不能与 {first} 同时扫描");
             return Err(Piece::of(key).bad(what, Text::new("Choose another parameter", "请换一个参数")));
         }
 

@@ -65,7 +65,7 @@ impl Words<'_> {
 
     pub(super) fn first(&self, action: &Scheduled, at: Instant) -> Text {
         let (what, at) = (self.action(action), exactly(at));
-        say!("Schedule first at {at}: {what}", "{at} 时优先调度：{what:#}")
+        say!("At {at}, schedule this event first: {what}", "{at} 时优先调度：{what:#}")
     }
 
     fn node_event(&self, node: NodeId, predicate: Text) -> Text {

@@ -24,7 +24,7 @@ pub(super) fn cards(moment: &Moment, settings: &Settings) -> Vec<Card> {
             match settings.keeping {
                 Storage::Token => signer(server.map_or(*disk, Server::keys)),
                 Storage::Container | Storage::Above if !settings.local_copy => {
-                    Card::new(Icon::Server).field(SESSIONS, Text::new("in Redis", "存在 Redis"))
+                    Card::new(Icon::Server).field(SESSIONS, Text::new("in Redis", "存于 Redis"))
                 }
                 _ => memory(view, server, settings),
             }

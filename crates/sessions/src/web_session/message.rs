@@ -11,11 +11,11 @@ pub enum Action {
     /// Logs in with a username and password, which creates a session.
     #[request("log-in" = "log in", "登录（log in）", "凭用户名和密码登录，创建会话。")]
     LogIn { user: u8 },
-    /// Adds one item to the session, such as to the cart.
-    #[request("add", "加购（add）", "往会话里加一件商品，比如加入购物车。")]
+    /// Adds one item to a session attribute, such as the cart.
+    #[request("add", "加购", "往会话里加一件商品，比如加入购物车。")]
     Add { attribute: u8, item: u8 },
     /// Reads the page. An attacker with a stolen cookie sends this too.
-    #[request("view", "查看（view）", "只查看页面；盗用 Cookie 的人发出的也是这种请求。")]
+    #[request("view", "查看", "查看页面；盗用 Cookie 的攻击者也会发送这种请求。")]
     View,
     /// Ends the session.
     #[request("log-out" = "log out", "登出（log out）", "结束会话。")]
@@ -38,7 +38,7 @@ pub struct Ask {
 #[about]
 pub enum Page {
     /// The user's page, with the session's contents.
-    #[word("page", "页面（page）", "用户自己的页面，显示会话里的内容。")]
+    #[word("page", "页面", "用户自己的页面，显示会话里的内容。")]
     Shows { id: SessionId, session: Session },
     /// The login form: the server treats the user as logged out.
     #[word("please-log-in" = "login form", "请登录", "登录页：服务器认为请求者没有登录。")]
@@ -83,7 +83,7 @@ pub enum Peer {
     /// Replicates a changed attribute to every other server.
     ///
     /// Without an attribute, it only updates the last access time.
-    #[word("delta", "增量（delta）", "把修改过的属性复制给其他所有服务器。")]
+    #[word("delta", "增量", "把修改过的属性复制给其他所有服务器。")]
     Delta { number: u32, id: SessionId, user: u8, attribute: Option<(u8, u64)> },
     /// Replicates the whole session to its backup.
     #[word("copy" = "backup", "备份（backup）", "把整个会话复制给备份服务器。")]
@@ -92,22 +92,22 @@ pub enum Peer {
     #[word("stored" = "ACK", "确认（ACK）", "对方服务器确认收到修改或失效通知。")]
     Stored { number: u32 },
     /// Tells servers without a replica where the session is.
-    #[word("whereabouts" = "location", "会话位置（location）", "告诉没有副本的服务器会话在哪里。")]
+    #[word("whereabouts" = "location", "会话位置（location）", "把会话的位置通知给没有副本的服务器。")]
     Whereabouts { id: SessionId, located: Located },
     /// The user has logged out: delete any replica of the session.
     #[word("gone" = "invalidate", "失效（invalidate）", "会话已登出：有副本的服务器将其删除。")]
     Gone { number: u32, id: SessionId },
     /// A server without a replica requests the session.
-    #[request("fetch", "拉取（fetch）", "没有副本的服务器拉取会话。")]
+    #[request("fetch", "拉取", "没有副本的服务器拉取会话。")]
     Fetch { number: u32, id: SessionId },
     /// Returns the session, if it exists.
-    #[word("fetched", "拉取结果（fetched）", "返回会话，或告知不存在。")]
+    #[word("fetched", "拉取结果", "返回会话，或告知不存在。")]
     Fetched { number: u32, session: Option<Session> },
     /// A starting server requests a state transfer.
     #[request("transfer" = "get all", "拉取全部（get all）", "刚启动的服务器向其他服务器拉取会话。")]
     Transfer,
     /// The state transfer: all sessions, or their locations.
-    #[word("everything" = "all sessions", "全部会话（all sessions）", "全部会话，或它们的位置。")]
+    #[word("everything" = "all sessions", "全部会话（all sessions）", "全量同步：所有会话或其位置。")]
     #[about]
     Everything { sessions: Vec<(SessionId, Session)>, located: Vec<(SessionId, Located)>, is_member: bool },
 }
@@ -119,10 +119,10 @@ pub enum Message {
     #[inner]
     Answer(Answer),
     /// The server is ready for requests.
-    #[request("join", "加入（join）", "服务器此后可以接收请求。")]
+    #[request("join", "加入", "服务器已就绪，可以接收请求。")]
     Join,
     /// The server drains: it finishes its requests and takes no new ones.
-    #[request("leave", "下线（leave）", "服务器处理完已有的请求，不再接收新请求。")]
+    #[request("leave", "下线", "服务器处理完已有的请求，不再接收新请求。")]
     Leave,
     #[inner]
     Peer(Peer),

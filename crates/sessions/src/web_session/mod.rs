@@ -137,7 +137,7 @@ static INTERVENTIONS: &[Intervention] = &[
         name: Text::new("Key eviction", "键被淘汰"),
         help: Text::new(
             "Redis is out of memory and evicts a key, selected by its index in sorted order.",
-            "内存已满，Redis 淘汰一个键；参数为该键按键名排序的序号。",
+            "内存已满，Redis 淘汰一个键；参数是该键按键名排序后的序号。",
         ),
         applies: |node, topology| topology.name(node) == STORE,
         arguments: &[Argument::number("place", "rank", "序号", 1..=20)],

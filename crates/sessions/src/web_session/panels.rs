@@ -16,7 +16,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
         _ => settings.places().map(|index| memory(world, settings, index)).collect(),
     };
     boxes.extend(settings.store().and_then(|node| store(world, node)));
-    let title = Text::new("Where sessions are stored", "会话存放在哪里");
+    let title = Text::new("Where sessions are stored", "会话存储位置");
     vec![Panel::Mailboxes(Mailboxes { title, boxes }), Panel::Loads(loads(world, settings))]
 }
 

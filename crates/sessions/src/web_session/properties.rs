@@ -15,17 +15,17 @@ pub mod claim {
 
     pub const STAYS: Claim =
         always("stays-logged-in", "An active user is never asked to log in again", "活跃用户不会被要求重新登录")
-            .so_far("No unexpected logout so far", "还没有用户被意外登出")
+            .so_far("No unexpected logout so far", "目前没有用户被意外登出")
             .broken("A user was unexpectedly logged out", "有用户被意外登出")
             .held("No user was unexpectedly logged out", "没有用户被意外登出")
             .source("Tomcat, Clustering/Session Replication How-To");
     pub const SEES: Claim = always(
         "sees-own-writes",
         "Read your writes: a page shows every confirmed item",
-        "读己之写：已确认加入的商品，页面上都能看到",
+        "读己之写：已确认加购的商品都会显示在页面上",
     )
     .so_far("No items missing so far", "目前页面没有缺少商品")
-    .broken("A page was missing confirmed items", "页面少了已加入的商品")
+    .broken("A page was missing confirmed items", "页面缺少已加购的商品")
     .held("No page was missing items", "页面没有缺少商品")
     .source("Terry and others, Session Guarantees, 1994: read your writes");
     pub const OUT_IS_OUT: Claim = always("out-is-out", "Logout invalidates the session", "登出后会话立即失效")
@@ -44,7 +44,7 @@ pub mod claim {
         "No lost updates: every replica eventually has all confirmed items",
         "不丢失更新：会话的每个副本最终都包含已确认的商品",
     )
-    .so_far("Some session data is missing so far", "有会话暂时缺少数据")
+    .so_far("Some session data is currently missing", "有会话暂时缺少数据")
     .broken("Session data was lost", "会话数据丢失")
     .held("No session data was lost", "会话数据没有丢失")
     .source("Tomcat, Clustering/Session Replication How-To");
@@ -119,7 +119,7 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         let (user, time_out) = (user_of(number), browser.settings().time_out.short());
         Judgement::Broken(say!(
             "User {user} is asked to log in again, without having logged out or been idle for {time_out}",
-            "用户 {user} 被要求重新登录，但既没有登出，也没有闲置达到 {time_out}"
+            "用户 {user} 既没有登出，闲置时间也未达到 {time_out}，却被要求重新登录"
         ))
     })
 }
@@ -146,7 +146,7 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
                 let (user, all) = (user_of(*number), confirmed.count());
                 Judgement::Broken(say!(
                     "User {user}'s page is missing confirmed items: {missing} of {all}",
-                    "用户 {user} 已确认加入 {all} 件商品，看到的页面却少了 {missing} 件"
+                    "用户 {user} 已成功加购 {all} 件商品，页面上却少了 {missing} 件"
                 ))
             }
         }
@@ -192,7 +192,7 @@ fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
         ),
         Some(node) => say!(
             "User {user}'s session on {node} is missing {lacks} of the confirmed items",
-            "{node:#}上用户 {user} 的会话少了 {lacks} 件已确认的商品"
+            "{node:#}上，用户 {user} 的会话丢失了 {lacks} 件已确认加入的商品"
         ),
     })
 }

@@ -74,7 +74,7 @@ settings! {
             .named("Token revocation", "令牌吊销")
             .help(
                 "Whether servers check a denylist in Redis on every request.",
-                "每个请求是否都到 Redis 的黑名单里查令牌是否已登出。",
+                "服务器是否在每次请求时都查询 Redis 黑名单，判断令牌是否已被吊销。",
             )
             .source("RFC 7519: a token is valid until it expires", "RFC 7519：令牌到期前一直有效"),
         servers: u8 = number("servers", 1..=SERVERS_MAX, 3)
@@ -89,12 +89,12 @@ settings! {
         /// Whether all users are behind one NAT.
         one_network: bool = either("addresses", const { &[
             word("apart", "separate networks", "不同网段"),
-            word("one-network", "all behind one NAT", "同一个 NAT 之后"),
+            word("one-network", "all behind one NAT", "共用同一个 NAT 出口"),
         ] })
             .named("Client IPs", "客户端 IP")
             .help(
                 "Whether users are on separate networks or all behind one NAT.",
-                "每个用户在不同网段，或全部在同一个 NAT 之后。",
+                "各个用户位于不同网段，还是共用同一个 NAT 出口。",
             ),
         clicks: u32 = number("clicks", 0..=CLICKS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
@@ -104,34 +104,34 @@ settings! {
             .help("The time between a response and the user's next request.", "从收到响应到发出下一个请求的时间。")
             .source("TPC-W: mean think time of 7 s", "TPC-W：平均思考时间 7 s"),
         tabs: u8 = number("tabs", 1..=TABS_MAX, 1)
-            .named("Tabs", "标签页")
+            .named("Browser tabs", "标签页数量")
             .help("Concurrent requests per user action.", "每次操作并发发出几个请求。"),
         /// Whether each tab writes a different attribute.
         own_attributes: bool = either("tabs-write", const { &[
             word("the-same", "the same attribute", "同一个属性"),
             word("their-own", "different attributes", "各自的属性"),
         ] })
-            .named("Tabs write", "标签页修改")
+            .named("Concurrent writes", "并发修改的属性")
             .help(
                 "Whether concurrent requests write the same session attribute or different ones.",
                 "并发请求修改会话的同一个属性，还是不同的属性。",
             ),
         log_out: LogOut = choice("log-out")
-            .named("Logout", "登出")
+            .named("Logout", "登出时机")
             .help(
-                "Whether users log out: never, after their last request, or while it is in flight.",
+                "When users log out: never, after their last request, or while that request is in flight.",
                 "用户何时登出：从不、最后一个请求之后，或该请求处理期间。",
             ),
         work: Span = time("work", Span::ZERO..=Span::seconds(10), Span::millis(20))
             .named("Processing time", "业务耗时")
             .help(
-                "The time between a request's read of the session and its write.",
-                "从读出会话到写回会话，服务器处理一个请求要多久。",
+                "The time a request takes between reading the session and writing it back.",
+                "服务器处理一个请求时，从读出会话到写回会话的耗时。",
             ),
         item_bytes: u32 = number("item-bytes", 1..=4_000, 100)
-            .named("Item size (bytes)", "每件商品字节数")
+            .named("Item size (bytes)", "每件商品的字节数")
             .help(
-                "The size of each item in the session, before a token encodes it.",
+                "The size of each item in the session, before it is encoded in a token.",
                 "放进会话的每件商品占多少字节（编码成令牌之前）。",
             ),
         time_out: Span = time("time-out", Span::seconds(1)..=Span::days(10), Span::seconds(1_800))
@@ -156,7 +156,7 @@ settings! {
             .named("AOF persistence", "AOF 持久化")
             .help(
                 "Whether Redis logs every write to its append-only file, and when it calls fsync.",
-                "Redis 是否把每次修改写入文件，以及何时落盘。",
+                "Redis 是否把每次写操作追加到 AOF 文件，以及何时刷盘。",
             )
             .source(
                 "redis.conf: appendonly no; appendfsync everysec",
@@ -166,8 +166,8 @@ settings! {
             .named("Latency", "网络延迟")
             .help("One-way network latency.", "一条消息的单程耗时。"),
         fsync: Span = time("fsync", Span::ZERO..=Span::seconds(60), Span::millis(2))
-            .named("fsync", "落盘时间")
-            .help("The duration of an fsync in Redis.", "Redis 一次落盘要多久。"),
+            .named("fsync", "刷盘耗时")
+            .help("The duration of an fsync in Redis.", "Redis 执行一次 fsync 的耗时。"),
         mistake: Mistake = choice("mistake")
             .named("Mistake", "故意引入的错误")
             .help(

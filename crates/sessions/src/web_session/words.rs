@@ -50,7 +50,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Spring Session's absolute expiry (EXPIREAT), computed from the server's clock: here Redis gets a \
          relative TTL.",
-        "Spring Session 用服务器时钟算出绝对过期时间（EXPIREAT）；这里给 Redis 的是相对的过期时间。",
+        "Spring Session 用服务器时钟算出绝对过期时间（EXPIREAT）；这里传给 Redis 的是相对过期时间（TTL）。",
     ),
     Text::new(
         "Session fixation, CSRF, and how cookies are stolen. For Redis replication and failover, see the \
@@ -62,7 +62,7 @@ pub(super) static NOT_MODELLED: &[Text] = &[
         "超时的会话在下次访问时才从内存中移除；真实的容器还会定期清理。",
     ),
     Text::new(
-        "TCP connections to Redis: here its messages are datagrams, which can be dropped or duplicated.",
+        "TCP connections to Redis: here Redis messages are datagrams, which can be dropped or duplicated.",
         "访问 Redis 的消息按数据报处理，可能丢失或重复；真实的 TCP 连接不会重复。",
     ),
     Text::new(

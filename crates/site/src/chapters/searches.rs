@@ -28,7 +28,7 @@ impl Page<'_> {
 
     pub(super) fn table(&self, table: &Table) -> Markup {
         let (broken, held) = (self.say("can happen", "会发生"), self.say("none found", "未发现"));
-        let press = self.say("Select a cell to see its search result.", "点任意一格，看它的搜索结果。");
+        let press = self.say("Select a cell to see the search result for that case.", "点任意一格，看它的搜索结果。");
         let rows = html! {
             @for row in table.rows.iter() {
                 tr {

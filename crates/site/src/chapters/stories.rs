@@ -63,11 +63,11 @@ impl Page<'_> {
             }
             div.decided {
                 p.guessed.small.scripted {
-                    span.muted { (self.say("Your guess", "你猜")) }
+                    span.muted { (self.say("Your guess", "你的猜测")) }
                     " "
                     span data-guess {}
                     " "
-                    button.quiet data-again { (self.say("Guess again", "重猜")) }
+                    button.quiet data-again { (self.say("Guess again", "重新猜")) }
                 }
                 (self.steps(&guess.story, &because, &onward))
             }

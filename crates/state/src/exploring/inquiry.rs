@@ -202,7 +202,7 @@ impl Inquiry {
     }
 }
 
-const MISTAKE_ALONE: Text = Text::new("The mistake alone is enough", "仅这一处错误就够了，无需任何故障");
+const MISTAKE_ALONE: Text = Text::new("The mistake alone is enough", "无需注入故障，仅这处错误就会违反性质");
 
 const LOST: Text = Text::new(
     "The search ended without a result, probably because it ran out of memory. Try fewer faults or fault types.",
@@ -217,7 +217,7 @@ fn stopped(answer: &Answer) -> Text {
             let (states, depth) = (grouped(account.states), account.depth);
             say!(
                 "Incomplete: stopped after {states} states at depth {depth}; no violation so far",
-                "搜索未完成：已停止，共 {states} 个状态，深度 {depth}；暂未发现反例"
+                "搜索未完成：停止时已搜索 {states} 个状态，深度为 {depth}；暂未发现反例"
             )
         }
         Answer::Searched(report) => report.cancelled(),

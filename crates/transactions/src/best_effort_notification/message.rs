@@ -21,7 +21,7 @@ pub enum Message {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Notice {
     /// One notification attempt, signed by the sender.
-    #[request("notify", "通知（notify）", "向接收方发送一次通知，带发送方的签名。")]
+    #[request("notify", "通知", "向接收方发送一次通知，带发送方的签名。")]
     Notify { event: Event, is_signed: bool },
     /// The response that counts as success: status 200 or 204 (WeChat Pay API v3), XML with SUCCESS (API v2), or the
     /// body “success” (Alipay).
@@ -31,10 +31,10 @@ pub enum Notice {
     #[word("failure" = "not confirmed", "未确认（failure）", "其他任何响应。发送方会再次通知。")]
     Failure { transaction: Transaction },
     /// The receiver queries the sender for committed orders.
-    #[request("query", "查询（query）", "接收方主动查询：发送方提交了哪些订单。")]
+    #[request("query", "查询", "接收方主动查询发送方已提交的订单。")]
     Query,
     /// All orders that the sender has committed.
-    #[word("statement", "账单（statement）", "发送方已提交的全部订单。")]
+    #[word("statement", "账单", "发送方已提交的全部订单。")]
     #[about]
     Statement { events: Vec<Event> },
 }
@@ -70,6 +70,6 @@ pub enum ReceiverTimer {
     #[word("work" = "processing", "处理", "接收方处理完毕，返回响应。")]
     Work(Transaction),
     /// The receiver's periodic query for missed orders.
-    #[word("reconcile", "对账（reconcile）", "接收方定时查询有没有漏掉的订单。")]
+    #[word("reconcile", "对账", "接收方定时对账，查询遗漏的订单。")]
     Reconcile,
 }

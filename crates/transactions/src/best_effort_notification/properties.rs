@@ -23,11 +23,11 @@ pub const SCHEDULE: Claim = always(
 pub const TOLD_OR_GIVEN_UP: Claim = eventually(
     "told-or-given-up",
     "Eventually every notification is confirmed or recorded as abandoned",
-    "每个订单最终要么得到接收方确认，要么留下放弃的记录",
+    "每个订单的通知最终要么得到接收方确认，要么被记为已放弃",
 )
-.so_far("An order awaits confirmation", "有订单在等确认")
+.so_far("An order awaits confirmation", "有订单在等待确认")
 .broken("An order is still unconfirmed", "还有订单没得到确认")
-.held("Every order is confirmed or abandoned", "订单都已确认或放弃")
+.held("Every order is confirmed or abandoned", "通知都已确认或放弃")
 .source("WeChat Pay, Payment notification 支付通知: no notification is certain to succeed");
 
 /// All properties.
@@ -79,7 +79,7 @@ impl Keeps {
                 let early = early.short();
                 Judgement::Broken(say!(
                     "the retry after attempt {attempts} for order {transaction:#} is sent {early} too early",
-                    "订单 {transaction:#} 的第 {attempts} 次通知之后，下一次提前了 {early}"
+                    "订单 {transaction:#} 的第 {attempts} 次通知之后，重试比规定时间提前了 {early}"
                 ))
             }
         }
@@ -96,7 +96,7 @@ fn confirmed_or_abandoned() -> Box<dyn Monitor> {
         outstanding.judge(super::first_unsettled(view), |transaction| {
             say!(
                 "the notification for order {transaction:#} is neither confirmed nor abandoned",
-                "订单 {transaction:#} 既没有得到接收方确认，也没有放弃的记录"
+                "订单 {transaction:#} 的通知既没有得到接收方确认，也没有被记为已放弃"
             )
         })
     })

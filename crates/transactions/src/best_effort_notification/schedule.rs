@@ -10,7 +10,7 @@ pub enum Schedule {
     /// WeChat Pay's result notification: 15 retries in 24 h 4 min.
     #[word("wechat", "微信支付（API v3）")]
     WeChatPay,
-    /// WeChat Pay (API v2, its old schedule)
+    /// WeChat Pay (API v2, legacy schedule)
     ///
     /// The same in API v2: 9 retries in 3 h 4 min.
     #[word("wechat-v2", "微信支付（API v2 旧版间隔）")]

@@ -15,11 +15,11 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// An update of the sender's order table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
-    /// A committed row of the sender's order table.
-    #[word("order-committed" = "order committed", "订单：已提交", "发送方订单表中的一行，已提交。")]
+    /// A committed row in the sender's order table.
+    #[word("order-committed" = "order committed", "订单：已提交", "发送方订单表中已提交的一行记录。")]
     Committed { event: Event },
     /// The broker has stored this order's message.
-    #[word("handed-over" = "handed over", "移交记录", "这个订单的消息已经存入消息队列。")]
+    #[word("handed-over" = "handed over", "消息已入队", "这个订单的消息已经存入消息队列。")]
     HandedOver { transaction: Transaction },
     /// The sender refused this order, and a retry gets the same response.
     #[word("order-rejected" = "order rejected", "订单：已拒绝", "发送方拒绝了这个订单，重复请求也得到同样的响应。")]

@@ -76,16 +76,16 @@ settings! {
                 "The delay between the receiver's local transaction and its response.",
                 "接收方的本地事务完成之后，隔多久才返回响应。",
             )
-            .source("0: it responds at once", "0：立即响应"),
+            .source("0: the receiver responds immediately", "0：立即响应"),
         /// The reconciliation interval; zero for never.
         reconcile: Span = time("reconcile", Span::ZERO..=Span::seconds(500_000), Span::ZERO)
             .named("Reconciliation interval", "对账间隔")
             .help(
-                "How often the receiver queries the sender for committed orders; 0s for never.",
+                "How often the receiver queries the sender for committed orders; 0s disables reconciliation.",
                 "接收方每隔多久向发送方查询已提交的订单；0s 表示不对账。",
             )
             .source(
-                "off, to show why it is needed; WeChat Pay issues a daily statement",
+                "off, to show why reconciliation is needed; WeChat Pay issues a daily statement",
                 "默认不对账，以便看出对账的作用；微信支付的账单每天一份",
             ),
         answer_timeout: Span = shared::ANSWER_TIMEOUT,

@@ -18,7 +18,7 @@ pub static MODELLED: &[Text] = &[
         "微信支付与支付宝公布的通知间隔（精确到秒）、各自认可的响应，以及最后一次通知之后的处理。",
     ),
     Text::new(
-        "A notifier behind a broker, with a durable table or, as a deliberate mistake, an in-memory queue.",
+        "A notifier that consumes from a broker and stores its tasks in a durable table or, as a deliberate mistake, an in-memory queue.",
         "消息队列下游的通知服务：通知表持久化到磁盘，也可以故意改用内存队列。",
     ),
     Text::new(
@@ -65,7 +65,7 @@ pub static TERMS: &[Term] = terms![
 const OWN: &[Term] = &[
     term(
         "notice",
-        Text::new("notice", "待通知（notice）"),
+        Text::new("notice", "待通知"),
         Text::new(
             "A row of the notification table: the next retry time for this order.",
             "通知表中的一行：这个订单下次何时通知。",
@@ -84,6 +84,6 @@ const OWN: &[Term] = &[
     term(
         "forge",
         Text::new("forge", "伪造"),
-        Text::new("An attacker sends a notification that impersonates the sender.", "攻击者冒充发送方发出通知。"),
+        Text::new("An attacker impersonates the sender and sends a forged notification.", "攻击者冒充发送方发出通知。"),
     ),
 ];

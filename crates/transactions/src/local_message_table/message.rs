@@ -24,20 +24,20 @@ pub enum Message {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Table {
     /// A relay polls the outbox for pending rows.
-    #[request("poll", "轮询（poll）", "中继查询消息表：有哪些行待发送。")]
+    #[request("poll", "轮询", "中继轮询消息表中待发送的记录。")]
     Poll,
     /// A relay tails the binlog and receives each row as it commits.
-    #[request("capture", "捕获（capture）", "中继读取数据库日志：每一行提交时都能得知。")]
+    #[request("capture", "变更捕获", "中继订阅 binlog，每行记录一提交就能收到。")]
     Capture,
     /// Pending outbox rows.
-    #[word("rows", "待发送的行（rows）", "消息表中待发送的行。")]
+    #[word("rows", "待发送的行", "消息表中待发送的行。")]
     Rows { rows: Vec<(RowId, Event)> },
     /// The broker has stored this row's message.
     #[request("mark-sent" = "mark sent", "标记已发送（mark sent）", "这一行的消息已存入消息队列。")]
     #[about(transaction)]
     MarkSent { row: RowId, transaction: Transaction },
     /// The outbox row is now marked as sent.
-    #[word("marked", "已标记（marked）", "消息表里已把这一行记为已发送。")]
+    #[word("marked", "已标记", "消息表中的这一行已标记为已发送。")]
     #[about(transaction)]
     Marked { row: RowId, transaction: Transaction },
 }
@@ -54,10 +54,10 @@ carries! {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum SenderTimer {
     /// The local transaction finishes and commits.
-    #[word("work" = "local work", "执行", "本地事务执行完毕，准备提交。")]
+    #[word("work" = "local transaction", "执行本地事务", "本地事务执行完毕，准备提交。")]
     Work(Transaction),
     /// The callback for a sent message has timed out.
-    #[word("rescan", "重扫", "消息已发出，到时仍没有回执。")]
+    #[word("rescan", "重新扫表", "消息已发出，但等待回执超时。")]
     Rescan(Transaction),
     /// The broker has not acknowledged a message.
     #[word("republish", "重新发布", "消息队列没有确认收到消息。")]

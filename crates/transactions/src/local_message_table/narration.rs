@@ -71,15 +71,15 @@ impl Narrator<'_> {
                     say!("{here} restarts with an empty outbox", "{here:#}重启，消息表里没有未完成的消息",)
                 }
                 _ => say!(
-                    "{here} restarts; its outbox still has {rows} outstanding",
+                    "{here} restarts with messages still outstanding in its outbox ({rows} in total)",
                     "{here:#}重启，消息表里还有 {rows} 条未完成的消息",
                 ),
             });
         }
         if self.moment.runs::<Relay>().is_some() {
             return Some(say!(
-                "{here} restarts and resumes from the outbox: unmarked rows are still pending",
-                "{here:#}重启，以消息表为准：未标记的行仍待发送",
+                "{here} restarts and resumes from the outbox: rows not marked as sent are still pending",
+                "{here:#}重启，从消息表恢复：未标记为已发送的消息仍需发送",
             ));
         }
         if self.moment.runs::<Payments>().is_some() {
@@ -135,7 +135,7 @@ impl Narrator<'_> {
                     (true, false) => say!(
                         "{here} has already committed order {transaction:#}, but doesn't deduplicate and runs it \
                          again",
-                        "{here:#}之前已提交过订单 {transaction:#}，却没有按订单号去重，又执行一次",
+                        "{here:#}之前已提交过订单 {transaction:#}，却没有按订单号去重，又执行了一次",
                     ),
                     (false, _) if self.moment.effects().is_empty() => say!(
                         "Order {transaction:#} waits at {here} behind an earlier order for the same product",
@@ -187,7 +187,10 @@ impl Narrator<'_> {
             Table::Poll => match self.rows_sent()? {
                 0 => say!("{from} polls the outbox and finds nothing to send", "{from:#}轮询消息表，没有待发送的行",),
                 new => {
-                    say!("{from} polls the outbox and finds {new} to send", "{from:#}轮询消息表，有 {new} 行待发送",)
+                    say!(
+                        "{from} polls the outbox and finds pending messages ({new} in total)",
+                        "{from:#}轮询消息表，有 {new} 行待发送",
+                    )
                 }
             },
             Table::Capture => say!(
@@ -195,18 +198,18 @@ impl Narrator<'_> {
                 "{from:#}订阅{here:#}的 binlog（CDC），按提交顺序收到每一行",
             ),
             Table::Rows { rows } if rows.is_empty() => {
-                say!("{here} has nothing to send and will poll again later", "{here:#}没有要发送的消息，稍后再查")
+                say!("{here} has nothing to send and will poll again later", "{here:#}没有要发送的消息，稍后再次轮询")
             }
             Table::Rows { rows } => {
                 let count = rows.len();
                 match self.moment.sent().next() {
                     Some((_, Message::Table(Table::MarkSent { .. }))) => say!(
-                        "{here} marks {count} as sent before publishing: a crash in between loses the message",
+                        "{here} marks the fetched rows ({count} in total) as sent before publishing them: a crash in between loses the messages",
                         "{here:#}先把 {count} 行标记为已发送，再发送：两步之间宕机就会丢消息",
                     ),
                     _ => say!(
-                        "{here} has {count} to send and marks each row only after sending it: at-least-once delivery",
-                        "{here:#}有 {count} 行要发送，发完才标记：至少投递一次，可能重复",
+                        "{here} fetches the pending rows ({count} in total) and marks each as sent only after publishing it: at-least-once delivery",
+                        "{here:#}有 {count} 条消息要发送，发送成功后才标记：至少投递一次，可能重复",
                     ),
                 }
             }
@@ -218,8 +221,8 @@ impl Narrator<'_> {
             }
             Table::Marked { transaction, .. } => match self.moment.sends("publish") {
                 true => say!(
-                    "The row is already marked as sent, and only now does {here} publish order {transaction:#}",
-                    "消息表里已记为已发送，{here:#}这时才发送订单 {transaction:#}",
+                    "{here} publishes order {transaction:#} after its row has already been marked as sent",
+                    "消息表里已经标记为已发送，{here:#}这时才发送订单 {transaction:#} 的消息",
                 ),
                 false => say!(
                     "Order {transaction:#} is marked as sent in the outbox, so {here} is done with it",
@@ -252,7 +255,7 @@ impl Narrator<'_> {
                 let transaction = posting.transaction;
                 say!(
                     "Order {transaction:#} commits at {here}, but its message is not in the database",
-                    "订单 {transaction:#} 在{here:#}已提交，而数据库里没有它的消息",
+                    "订单 {transaction:#} 已在{here:#}提交，但对应的消息没有写入数据库",
                 )
             }
             Record::Row(Change::Sent { transaction, kept: true, .. }) => say!(
@@ -261,7 +264,7 @@ impl Narrator<'_> {
             ),
             Record::Row(Change::Sent { transaction, .. }) => say!(
                 "Order {transaction:#} is marked as sent and {here} deletes the row: the broker is now responsible for delivery",
-                "订单 {transaction:#} 已标记为已发送，{here:#}不再保留：之后由消息队列负责",
+                "订单 {transaction:#} 已标记为已发送，{here:#}删除该行，之后由消息队列负责投递",
             ),
             Record::Row(Change::Rejected { transaction }) => say!(
                 "{here} rejects order {transaction:#} as out of stock and commits nothing",
@@ -269,14 +272,14 @@ impl Narrator<'_> {
             ),
             Record::Row(Change::Refused { transaction, .. }) => say!(
                 "Order {transaction:#} is recorded as rejected by Payments: stock is deducted but nothing is charged, so it needs manual handling",
-                "订单 {transaction:#} 记为被支付服务拒绝：库存已扣，款未收到，待人工处理",
+                "订单 {transaction:#} 已标记为“支付服务拒绝”：库存已扣减，但没有收款，需要人工处理",
             ),
             Record::Row(Change::Done { transaction, .. }) => say!(
-                "{here} persists order {transaction:#} as done and won't resend its message",
+                "{here} durably marks order {transaction:#} as done and won't resend its message",
                 "订单 {transaction:#} 已完成，{here:#}的消息表已记下，不会再发送"
             ),
             Record::Row(Change::Again { transaction, .. }) => say!(
-                "The outbox row of order {transaction:#} is pending again, for a relay to pick up",
+                "The outbox row of order {transaction:#} is reset to pending, so a relay will pick it up again",
                 "订单 {transaction:#} 的消息重新标记为待发送，等待中继投递"
             ),
             Record::Row(_) => return None,
@@ -298,7 +301,7 @@ impl Narrator<'_> {
             ),
             SenderTimer::Republish(transaction) => say!(
                 "The broker hasn't acknowledged order {transaction:#}, so {here} resends it from memory",
-                "消息队列没有确认订单 {transaction:#}：{here:#}从内存中取出重发",
+                "消息队列没有确认订单 {transaction:#} 的消息，{here:#}从内存中取出该消息并重发",
             ),
         }
     }
@@ -312,7 +315,7 @@ impl Narrator<'_> {
             RelayTimer::Republish(transaction) => say!(
                 "The broker hasn't acknowledged order {transaction:#}, so {here} resends it, which may create a \
                  duplicate",
-                "消息队列没有确认订单 {transaction:#}，{here:#}重发，可能产生重复消息",
+                "消息队列没有确认订单 {transaction:#} 的消息，{here:#}重发，可能产生重复消息",
             ),
         }
     }
@@ -326,7 +329,7 @@ impl Narrator<'_> {
             let rows = disk.table.rows().count();
             return (rows > 0).then(|| {
                 say!(
-                    "{here} crashes; its outbox survives on disk, with {rows} outstanding",
+                    "{here} crashes; the outstanding messages in its outbox ({rows} in total) are safe on disk",
                     "{here:#}宕机；磁盘上的消息表还在，有 {rows} 条未完成的消息",
                 )
             });

@@ -34,19 +34,19 @@ pub enum Change {
     #[about(event)]
     Insert { row: RowId, event: Event },
     /// An outbox update: the row was sent.
-    #[word("row-sent" = "row sent", "行：已发送", "消息表的改动：这一行已发送。")]
+    #[word("row-sent" = "row sent", "消息记录：已发送", "更新消息表：这一行已发送。")]
     #[about(transaction)]
     Sent { row: RowId, transaction: Transaction, kept: bool },
     /// An outbox update: the callback timed out, so the row is pending again.
-    #[word("row-again" = "row pending", "行：待重发", "消息表的改动：这一行没有收到回执，要重发。")]
+    #[word("row-again" = "row pending", "消息记录：待重发", "更新消息表：回执超时，这一行重新置为待发送。")]
     #[about(transaction)]
     Again { row: RowId, transaction: Transaction },
     /// An outbox update: the receiver applied the order.
-    #[word("row-done" = "row done", "行：完成", "消息表的改动：接收方已执行。")]
+    #[word("row-done" = "row done", "消息记录：已完成", "更新消息表：接收方已执行。")]
     #[about(transaction)]
     Done { row: RowId, transaction: Transaction },
     /// An outbox update: the receiver refused the order.
-    #[word("row-refused" = "row refused", "行：被拒绝", "消息表的改动：接收方拒绝执行。")]
+    #[word("row-refused" = "row refused", "消息记录：被拒绝", "更新消息表：接收方拒绝执行。")]
     #[about(transaction)]
     Refused { row: RowId, transaction: Transaction },
     /// The sender refused this order, and a retry gets the same response.

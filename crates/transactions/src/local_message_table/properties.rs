@@ -13,7 +13,7 @@ use faultline_sim::sorted::SortedMap;
 /// Per-product ordering.
 pub const IN_ORDER: Claim = always(
     "in-order-for-each-product",
-    "Per-key ordering: Payments applies each product's orders in the order that Stock committed them",
+    "Per-key ordering: for each product, Payments applies orders in the same sequence as Stock committed them",
     "按 key 有序：同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
 )
 .so_far("No reordering so far", "同一商品的订单暂无乱序")

@@ -49,7 +49,7 @@ settings! {
         relays: u8 = number("relays", 1..=RELAYS_MAX as u32, 1)
             .named("Relays", "中继数量")
             .help("The number of relays that read the outbox.", "有几个中继读取消息表。")
-            .source("one preserves message order; two tolerate a crash", "单个中继能保证消息顺序，两个可容忍单点故障"),
+            .source("one relay preserves message order; two relays tolerate a crash", "单个中继能保证消息顺序，两个中继可避免单点故障"),
         locks_rows: bool = unless("row-locks", const { &[
             word("skip-locked", "skip locked", "跳过已锁的行"),
             word("none", "none", "不加锁"),
@@ -79,16 +79,16 @@ settings! {
                 "接收方执行之后是否通知发送方。开启时，没收到回执就会重发；关闭时，消息队列确认收到就算完成。",
             )
             .source(
-                "on, to detect lost messages; Debezium's outbox has none",
+                "on, to detect lost messages; Debezium's outbox has no callbacks",
                 "默认开启，消息丢了也能发现；Debezium 的 outbox 没有回执",
             ),
         rescan: Span = time("rescan", Span::millis(10)..=shared::TIME_MAX, Span::seconds(10))
-            .named("Rescan interval", "重扫间隔")
+            .named("Rescan interval", "重新扫表间隔")
             .help(
                 "How long to wait for a callback before resending a message.",
                 "等待回执的时长，超时则重发消息。",
             )
-            .source("same as dtm's branch retry: RetryInterval, 10 s", "与 dtm 重试分支相同：RetryInterval，10 s"),
+            .source("same as dtm's branch retry: RetryInterval, 10 s", "与 dtm 的分支重试间隔相同：RetryInterval，10 s"),
         publish_retry: Span = time("publish-retry", Span::millis(10)..=shared::TIME_MAX, Span::seconds(3))
             .named("Publish timeout", "发送超时")
             .help(
@@ -134,7 +134,7 @@ pub enum Mistake {
     #[mistake("mark-before-send", "还没发送就标记为已发送", messaging::claim::IN_HANDS)]
     MarkBeforeSend,
     /// send only rows above the highest ID sent so far
-    #[mistake("skip-gaps", "只发送 ID 大于上次最大值的行", messaging::claim::IN_HANDS)]
+    #[mistake("skip-gaps", "只发送 ID 大于已发送最大 ID 的行", messaging::claim::IN_HANDS)]
     SkipGaps,
     /// the sender doesn't deduplicate by order ID
     #[mistake("forgets-orders", "发送方不按订单号去重", flexible::claim::NO_EFFECT_TWICE)]
@@ -174,7 +174,7 @@ pub enum Relaying {
     #[word("polling", "轮询")]
     Polling,
     /// CDC (log tailing)
-    #[word("capture", "变更捕获")]
+    #[word("capture", "变更数据捕获（CDC）")]
     Capture,
 }
 
@@ -248,7 +248,7 @@ impl Settings {
     pub fn conflict(&self) -> Option<Text> {
         if self.relaying == Relaying::Capture && self.relays > 1 {
             return Some(Text::new(
-                "relaying=capture reads one log in order and needs relays=1",
+                "relaying=capture reads a single log in order and requires relays=1",
                 "relaying=capture 按顺序读取一份日志，只能用 relays=1",
             ));
         }
@@ -263,7 +263,7 @@ impl Settings {
         }
         matches!(self.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit).then_some(Text::new(
             "a sender without an outbox needs transport=broker",
-            "不用消息表的发送方需要 transport=broker",
+            "发送方不用消息表时，需要设置 transport=broker",
         ))
     }
 

@@ -21,11 +21,11 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "A broker with a durable log, redelivery and per-key ordering; or direct calls with callbacks and rescans.",
-        "消息队列支持持久化、重投和按 key 保序；也可以直接调用，依靠回执与重扫。",
+        "消息队列支持持久化、重投和按 key 保序；也可以直接调用接收方，靠回执和定时扫表保证送达。",
     ),
     Text::new(
         "A globally unique order ID: clients retry with it, and services deduplicate on it.",
-        "每个订单有一个全局唯一的订单号：客户端重发时用它，各服务凭它识别重复。",
+        "每个订单有一个全局唯一的订单号：客户端重试时订单号不变，各服务据此去重。",
     ),
 ];
 
@@ -36,7 +36,7 @@ pub static NOT_MODELLED: &[Text] = &[
     ),
     Text::new(
         "Backoff and a retry limit: the outbox is rescanned forever at a fixed interval.",
-        "逐次递增的重扫间隔与最大次数：这里按固定间隔一直重扫。",
+        "退避重试与最大重试次数：这里按固定间隔一直重扫消息表。",
     ),
     Text::new(
         "Multiple partitions and consumers, rebalancing, and CDC batching (Debezium: up to 500 ms).",

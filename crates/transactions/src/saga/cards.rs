@@ -88,7 +88,7 @@ fn client_card(settings: &Settings, client: Option<&Client>, is_undone: &dyn Fn(
     if !texted.is_some_and(is_undone) {
         return card;
     }
-    let label = Text::new("told “shipped”, but rolled back", "被告知已发货，订单却已撤销");
+    let label = Text::new("told “shipped”, but rolled back", "已通知发货，订单却已撤销");
     card.band(Some(Band::new(BandKind::FalseBelief, label, Text::new("misled", "通知有误"))))
         .alert(Some(Text::new("Misled", "通知有误")))
 }

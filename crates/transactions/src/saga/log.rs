@@ -9,24 +9,24 @@ use faultline_sim::sorted::SortedMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {
     /// A log record: a saga begins.
-    #[word("opened", "已开启（opened）", "日志记录：一个 Saga 开始。")]
+    #[word("opened", "已开启", "日志记录：一个 Saga 开始。")]
     Opened { transaction: Transaction, order: Order },
     /// A log record: the step has committed.
-    #[word("step-done", "步骤完成（step-done）", "日志记录：这一步已提交。")]
+    #[word("step-done", "步骤完成", "日志记录：这一步已提交。")]
     StepDone { transaction: Transaction, step: u8 },
     /// A log record: the saga starts compensating.
-    #[abort("turned", "开始补偿（turned）", "日志记录：Saga 开始补偿，不再向前执行。")]
+    #[abort("turned", "开始补偿", "日志记录：Saga 开始补偿，不再向前执行。")]
     Turned { transaction: Transaction, step: u8 },
     /// A log record: the step is compensated.
-    #[word("step-undone", "步骤已补偿（step-undone）", "日志记录：这一步已补偿。")]
+    #[word("step-undone", "步骤已补偿", "日志记录：这一步已补偿。")]
     StepUndone { transaction: Transaction, step: u8 },
-    /// A log record: all steps are done, or all that were begun are compensated.
-    #[decision("ended", "结束（ended）", "日志记录：所有步骤已完成，或开始过的步骤都已补偿。")]
+    /// A log record: all steps have completed, or all started steps have been compensated.
+    #[decision("ended", "结束", "日志记录：所有步骤已完成，或已开始的步骤都已补偿。")]
     Ended { transaction: Transaction, outcome: Outcome },
     /// A log record: all semantic locks are released.
     ///
     /// Never forced.
-    #[word("closed", "关闭（closed）", "日志记录：语义锁已全部释放。")]
+    #[word("closed", "已关闭", "日志记录：语义锁已全部释放。")]
     Closed { transaction: Transaction },
 }
 

@@ -15,7 +15,7 @@ pub const LAST_FIRST: Claim =
     always("last-step-is-undone-first", "Steps are compensated in reverse order", "按步骤的逆序补偿")
         .so_far("Compensation order is correct so far", "目前补偿顺序正确")
         .broken("Steps were compensated out of order", "补偿顺序错误")
-        .held("Steps were compensated in reverse", "均按逆序补偿")
+        .held("Steps were compensated in reverse order", "均按逆序补偿")
         .source("Garcia-Molina, Salem 1987: T1 … Tj, Cj … C1");
 pub const NO_WAY_BACK: Claim = always(
     "no-way-back-after-the-pivot",

@@ -27,7 +27,7 @@ settings! {
                  previous service’s event.",
                 "编排式（orchestration）：由一个节点调用每一步并记日志。协同式（choreography）：各服务由前一个服务的事件触发。",
             )
-            .source("dtm and Seata orchestrate", "dtm 与 Seata 都是编排式"),
+            .source("dtm and Seata use orchestration", "dtm 与 Seata 都是编排式"),
         /// Whether a failed step is retried instead of starting compensation.
         forward: bool = either("recovery", const { &[
             word("backward", "backward", "向后恢复"),
@@ -61,7 +61,7 @@ settings! {
         ] })
             .named("Order of steps", "步骤顺序")
             .help(
-                "Run the services in listed order, or move steps that credit money or points to the end.",
+                "Run the services in the listed order, or move steps that credit money or points to the end.",
                 "按服务列出的顺序执行，或把钱、积分等入账步骤放到最后。",
             )
             .source("Richardson 2018, §4.3: reordering the steps", "Richardson 2018，§4.3：调整步骤的顺序"),
@@ -69,10 +69,10 @@ settings! {
             word("barrier", "barrier (dtm)", "子事务屏障（dtm）"),
             wrong("off", "none", "无", claim::NO_EFFECT_TWICE),
         ] })
-            .named("Guard", "防护")
+            .named("Guard", "防护机制")
             .help(
                 "How a service handles duplicate calls, null compensations and steps that arrive after their compensation.",
-                "服务如何处理幂等、空补偿和悬挂。",
+                "服务如何保证幂等，以及如何处理空补偿和悬挂。",
             )
             .source("dtm: client/dtmcli/barrier.go", "dtm：client/dtmcli/barrier.go"),
         isolation: Isolation = choice("isolation")
@@ -91,7 +91,7 @@ settings! {
             .named("SMS", "短信")
             .help(
                 "An SMS to the customer cannot be recalled. It is sent with the first step, or when the saga ends.",
-                "发给顾客的短信无法收回：随第一步发出，或在 Saga 结束时发出。",
+                "何时给顾客发短信：随第一步发出，或在 Saga 结束时发出。短信发出后无法撤回。",
             )
             .source(
                 "Richardson 2018, §4.3: non-compensatable steps come after the pivot",
@@ -100,8 +100,8 @@ settings! {
         saga_timeout: Span = time("saga-timeout", Span::millis(1)..=Span::seconds(7_200), Span::seconds(1_800))
             .named("Saga timeout", "Saga 超时")
             .help(
-                "How long the orchestrator runs steps before it starts compensating, even if a step’s outcome is unknown.",
-                "编排器向前执行的时限，超时就开始补偿，即使某一步的结果未知。",
+                "How long the orchestrator waits for the saga to complete before it starts compensating, even if a step’s outcome is unknown.",
+                "编排器执行正向操作的时限；一旦超时就开始补偿，即使某一步的结果未知。",
             )
             .source(
                 "Seata saga: transOperationTimeout, 30 min (dtm: none)",

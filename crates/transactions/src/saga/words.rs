@@ -35,7 +35,7 @@ pub static NOT_MODELLED: &[Text] = &[
         "并行步骤、嵌套 Saga，以及不是原步骤逆操作的补偿。",
     ),
     Text::new(
-        "A message broker: events go directly between services. See transactional messages for a broker.",
+        "A message broker: here events go directly between services. For a model with a broker, see the transactional message scenarios.",
         "消息中间件：这里事件在服务之间直接传递。使用中间件的方案见事务消息。",
     ),
     Text::new(
@@ -51,7 +51,7 @@ pub static TERMS: &[Term] =
 const OTHERS: &[Term] = &[
     term(
         "step",
-        Text::new("step", "步骤（step）"),
+        Text::new("step", "步骤"),
         Text::new(
             "A local transaction that applies the step and writes its barrier row.",
             "本地事务：执行这一步，并写入屏障记录。",
@@ -59,12 +59,12 @@ const OTHERS: &[Term] = &[
     ),
     term(
         "step-taken-back",
-        Text::new("step-taken-back", "补偿（step-taken-back）"),
+        Text::new("step-taken-back", "补偿"),
         Text::new("A local transaction that compensates the step.", "本地事务：补偿这一步。"),
     ),
     term(
         "nothing-to-undo",
-        Text::new("nothing-to-undo", "空补偿（nothing-to-undo）"),
+        Text::new("nothing-to-undo", "空补偿"),
         Text::new(
             "A null compensation: there is no step to undo, so it is only recorded.",
             "没有可补偿的步骤，只写入屏障记录。",
@@ -72,7 +72,7 @@ const OTHERS: &[Term] = &[
     ),
     term(
         "refusal",
-        Text::new("refusal", "拒绝记录（refusal）"),
+        Text::new("rejection", "拒绝记录"),
         Text::new(
             "A local transaction that rejects the step and starts the rollback.",
             "本地事务：记录本步骤失败，Saga 开始回滚。",
@@ -80,17 +80,17 @@ const OTHERS: &[Term] = &[
     ),
     term(
         "published",
-        Text::new("published", "已发布（published）"),
+        Text::new("published", "已发布"),
         Text::new("A log record: the event is acknowledged.", "日志记录：事件已被确认。"),
     ),
     term(
         "unflagged",
-        Text::new("unflagged", "解锁（unflagged）"),
+        Text::new("unflagged", "解锁"),
         Text::new("The row’s semantic lock is released.", "释放该行的语义锁。"),
     ),
     term(
         "spent",
-        Text::new("spent", "花掉（spent）"),
+        Text::new("spent", "资金支出"),
         Text::new(
             "An unrelated local transaction spends the funds credited by orders.",
             "另一个本地事务花掉了订单入账的钱。",

@@ -40,7 +40,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         cards.push(if card.alert.is_some() {
             card
         } else if cancelled.is_some_and(|posting| is_confirmed(posting.transaction)) {
-            let detail = Text::new("cancelled, but confirmed elsewhere", "已取消，别处却已确认");
+            let detail = Text::new("cancelled, but confirmed elsewhere", "已取消，其他分支已确认");
             flagged(card, Text::new("Inconsistent", "不一致"), detail)
         } else if table.reserved().any(|transaction| fails(transaction) && is_retried(transaction)) {
             let detail = Text::new("Confirm fails: still reserved", "Confirm 失败，资源仍被预留");
@@ -71,7 +71,7 @@ fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
     let announcing = coordinator.and_then(|coordinator| coordinator.announcing(transaction));
     let is_tentative = announcing.is_none() && coordinator.is_some_and(|first| first.awaits_stand_by(transaction));
     let phase = match entry.decided {
-        Some(_) => Text::new("logging the decision", "正在写入决定"),
+        Some(_) => Text::new("logging the decision", "正在记录决定"),
         None if coordinator.map(Coordinator::rank) == Some(Rank::StandBy) => {
             Text::new("replica of the log", "保存日志副本")
         }

@@ -11,23 +11,23 @@ pub enum Record {
     /// A log record: the transaction is open.
     ///
     /// Seata: Begin; dtm: prepared. Also records which results the initiator has received.
-    #[word("opened", "已开启记录（opened）", "日志记录：事务已开启。")]
+    #[word("opened", "事务开启记录", "日志记录：事务已开启。")]
     Opened { transaction: Transaction, order: Order, answered_below: Transaction },
     /// A log record: this branch is registered.
-    #[word("branch", "分支记录（branch）", "日志记录：分支已注册。")]
+    #[word("branch", "分支记录", "日志记录：分支已注册。")]
     Branch { transaction: Transaction, branch: NodeId },
     /// A log record: the decision to commit, which is final.
     ///
     /// A log record: the decision to roll back, which is final.
     ///
     /// Seata: Committing, Rollbacking; dtm: submitted, aborting.
-    #[commit("decided-commit", "提交决定（decided-commit）", "日志记录：决定全局提交，不再更改。")]
-    #[abort("decided-abort", "回滚决定（decided-abort）", "日志记录：决定全局回滚，不再更改。")]
+    #[commit("decided-commit", "提交决定", "日志记录：决定全局提交，不再更改。")]
+    #[abort("decided-abort", "回滚决定", "日志记录：决定全局回滚，不再更改。")]
     Decided { transaction: Transaction, outcome: Outcome },
     /// A log record: every branch has completed the second phase.
     ///
     /// Seata: Committed, Rollbacked; dtm: succeed, failed. Never forced.
-    #[word("ended", "结束（ended）", "日志记录：所有分支都已执行完毕。")]
+    #[word("ended", "结束", "日志记录：所有分支都已执行完毕。")]
     Ended { transaction: Transaction },
 }
 

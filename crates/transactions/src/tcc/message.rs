@@ -8,34 +8,34 @@ use faultline_protocol::prelude::*;
 /// A message. The initiator and the coordinators use connections; everything else uses datagrams.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Message {
-    /// Begins a global transaction, whose ID goes with every later call.
+    /// Begins a global transaction. Every later call carries its ID.
     ///
     /// The initiator has the results of all orders below `answered_below`.
-    #[request("begin", "开启（begin）", "开启全局事务，后续调用都携带事务 ID。")]
+    #[request("begin", "开启", "开启全局事务，后续调用都携带事务 ID。")]
     Begin { transaction: Transaction, order: Order, answered_below: Transaction },
     /// The transaction is open, and its global timeout is running.
-    #[word("begun", "已开启（begun）", "事务已开启，全局超时开始计时。")]
+    #[word("begun", "已开启", "事务已开启，全局超时开始计时。")]
     Begun { transaction: Transaction },
-    /// Registers a branch before its Try, so that it always gets the second phase.
-    #[request("register", "注册分支（register）", "在 Try 之前注册分支，保证它一定收到二阶段调用。")]
+    /// Registers a branch before its Try, so that it always receives the second-phase call.
+    #[request("register", "注册分支", "在 Try 之前注册分支，保证它一定收到二阶段调用。")]
     Register { transaction: Transaction, branch: NodeId },
     /// The branch is in the coordinator’s log.
-    #[word("registered", "已注册（registered）", "分支已进入协调者的日志，不会再被遗漏。")]
+    #[word("registered", "已注册", "分支已进入协调者的日志，不会再被遗漏。")]
     Registered { transaction: Transaction, branch: NodeId },
     /// Checks the order and reserves its resources.
     #[request("try", "尝试（Try）", "检查能否满足订单，并预留所需资源。")]
     Try { transaction: Transaction, order: Order },
     /// The resources are reserved: a later Confirm must succeed.
-    #[word("tried", "Try 成功（tried）", "资源已预留：之后的 confirm 必须成功。")]
+    #[word("tried", "Try 成功", "资源已预留：之后的 Confirm 必须成功。")]
     Tried { transaction: Transaction },
     /// Nothing is reserved: a business check failed, or the fence rejected the Try.
-    #[word("refused", "拒绝（refused）", "没有预留：业务检查失败，或被事务控制表拦截。")]
+    #[word("refused", "拒绝", "未预留资源：业务检查失败，或 Try 被事务控制表拦截。")]
     Refused { transaction: Transaction },
     /// Every Try succeeded: requests a global commit.
-    #[request("submit", "提交（submit）", "Try 全部成功，请求全局提交。")]
+    #[request("submit", "提交", "Try 全部成功，请求全局提交。")]
     Submit { transaction: Transaction },
     /// A Try failed or timed out: requests a global rollback.
-    #[request("give-up", "回滚（give-up）", "有 Try 失败或超时，请求全局回滚。")]
+    #[request("give-up", "回滚", "有 Try 失败或超时，请求全局回滚。")]
     GiveUp { transaction: Transaction },
     /// Consumes the reservation.
     #[commit("confirm", "确认（Confirm）", "使用已预留的资源。")]
@@ -44,22 +44,22 @@ pub enum Message {
     #[abort("cancel", "取消（Cancel）", "释放已预留的资源（如果有）。")]
     Cancel { transaction: Transaction, order: Order },
     /// The branch has committed.
-    #[word("confirmed", "已确认（confirmed）", "分支已提交。")]
+    #[word("confirmed", "已确认", "分支已提交。")]
     Confirmed { transaction: Transaction },
     /// The reservation is released, or there was none.
-    #[word("cancelled", "已取消（cancelled）", "已释放，或本来就没有可释放的。")]
+    #[word("cancelled", "已取消", "预留的资源已释放，或从未预留过资源。")]
     Cancelled { transaction: Transaction },
     /// The second phase threw an exception and will be retried.
-    #[word("failed", "失败（failed）", "第二阶段在这里抛出异常，之后会重试。")]
+    #[word("failed", "失败", "二阶段调用抛出异常，之后会重试。")]
     Failed { transaction: Transaction },
     /// The order’s outcome.
-    #[decision("result", "结果（result）", "订单的最终决定。")]
+    #[decision("result", "结果", "订单的最终结果。")]
     Result { transaction: Transaction, outcome: Outcome },
     /// Replicates a log record to the standby.
-    #[request("replicate", "复制（replicate）", "把日志记录复制给备用协调者。")]
+    #[request("replicate", "复制", "把日志记录复制给备用协调者。")]
     Replicate { record: log::Record },
     /// The standby acknowledges the record, or returns its own decision.
-    #[word("replicated", "已复制（replicated）", "备用协调者已保存，或告知它已作出的决定。")]
+    #[word("replicated", "已复制", "备用协调者确认已保存该记录，或返回自己已作出的决定。")]
     Replicated { record: log::Record, decided: Option<Outcome> },
 }
 
@@ -82,11 +82,11 @@ pub enum Timer {
     /// The initiator has not ended the transaction in time.
     #[word("global" = "global timeout", "全局超时", "发起方没有在时限内结束事务。")]
     Global(Transaction),
-    /// Retries an unacknowledged second phase or replication.
-    #[word("retry", "重试", "重试尚未执行或尚未复制的操作。")]
+    /// Retries an unacknowledged second-phase call or replication request.
+    #[word("retry", "重试", "重试尚未确认的二阶段调用或日志复制。")]
     Retry(Transaction),
     /// An order has been idle at the standby for too long.
-    #[word("take-over", "接管超时", "备用协调者太久没有收到某个订单的消息。")]
+    #[word("take-over", "接管超时", "备用协调者长时间未收到某个订单的消息。")]
     TakeOver(Transaction),
     /// A fence row is due for deletion.
     #[word("clean", "清理控制记录", "控制记录到了清理时间。")]

@@ -81,8 +81,8 @@ static INTERVENTIONS: &[Intervention] = &[
     },
     Intervention {
         key: "mend",
-        name: Text::new("The service is fixed", "Confirm 恢复正常"),
-        help: Text::new("The service can confirm this order again.", "该服务又能确认这个订单了。"),
+        name: Text::new("Service recovers", "Confirm 恢复正常"),
+        help: Text::new("The service can confirm this order again.", "该服务恢复正常，可以确认这个订单。"),
         applies: is_participant,
         arguments: TRANSACTION,
     },

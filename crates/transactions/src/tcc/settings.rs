@@ -18,7 +18,7 @@ settings! {
         rows: u16 = shared::ROWS,
         refuse: Refuser = flexible::REFUSE,
         guard: Guard = choice("guard")
-            .named("Guard", "防护")
+            .named("Guard", "防护机制")
             .help(
                 "How a branch handles duplicate calls, empty rollbacks and late Try calls: Seata’s fence table, dtm’s \
                  barrier, or only its own reservations.",
@@ -103,18 +103,18 @@ pub enum Mistake {
     #[mistake("decide-alone", "不等备用协调者就作决定", claim::ONE_WAY)]
     DecideAlone,
     /// respond to Try before fsync
-    #[mistake("reply-before-fsync", "预留尚未落盘就返回成功", claim::NEVER_BELOW_ZERO)]
+    #[mistake("reply-before-fsync", "预留记录尚未落盘就返回成功", claim::NEVER_BELOW_ZERO)]
     ReplyBeforeFsync,
     /// write the fence row in a separate transaction
-    #[mistake("fence-apart", "控制记录与业务不在同一个本地事务", claim::UNDOES_WHAT_WAS_DONE)]
+    #[mistake("fence-apart", "控制记录与业务数据不在同一个本地事务中", claim::UNDOES_WHAT_WAS_DONE)]
     FenceApart,
     /// act outside the local transaction, then throw
     #[mistake("act-outside", "Try 在本地事务之外做了操作，然后抛异常", claim::NOTHING_RESERVED)]
     ActOutside,
     /// delete the fence row on a duplicate Try (as Seata does)
-    #[mistake("delete-on-duplicate", "Try 重复时删除控制记录（Seata 即如此）", claim::NO_LATE_EFFECT)]
+    #[mistake("delete-on-duplicate", "Try 重复时删除控制记录（Seata 的做法）", claim::NO_LATE_EFFECT)]
     DeleteOnDuplicate,
-    /// clean the fence after a second
+    /// purge fence rows after 1 s
     #[mistake("clean-early", "一秒后就清理事务控制表", claim::NO_LATE_EFFECT)]
     CleanEarly,
 }

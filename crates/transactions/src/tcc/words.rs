@@ -7,7 +7,7 @@ pub const SUMMARY: Text = Text::new(
      (Try). If every Try succeeds, the coordinator has each service consume its reservation (Confirm); otherwise each \
      releases it (Cancel). Confirm and Cancel are retried until they succeed, and a fence table in each service’s \
      database makes duplicate and late calls harmless.",
-    "各服务不持锁等待决定，而是先预留资源并立即提交（Try）。全部成功，协调者就让各服务使用预留（Confirm），否则全部释放（Cancel）。调用可能丢失、重复、迟到，所以二阶段会重试到成功，由各服务的事务控制表保证幂等，并处理空回滚和悬挂。",
+    "各服务不必持锁等待协调者的决定，而是先预留资源并立即提交（Try）。全部成功，协调者就让各服务使用预留的资源（Confirm），否则全部释放（Cancel）。调用可能丢失、重复、迟到，所以二阶段会重试到成功，由各服务的事务控制表保证幂等，并处理空回滚和悬挂。",
 );
 
 pub static MODELLED: &[Text] = &[
@@ -48,7 +48,7 @@ pub static TERMS: &[Term] =
 const OTHERS: &[Term] = &[
     term(
         "reserved",
-        Text::new("reserved", "预留（reserved）"),
+        Text::new("reserved", "预留资源"),
         Text::new(
             "A local transaction that writes the reservation and its fence row.",
             "本地事务：预留资源，并写入控制记录。",
@@ -56,30 +56,30 @@ const OTHERS: &[Term] = &[
     ),
     term(
         "used",
-        Text::new("used", "使用（used）"),
+        Text::new("used", "使用资源"),
         Text::new("A local transaction that consumes the reservation.", "本地事务：使用预留的资源。"),
     ),
     term(
         "released",
-        Text::new("released", "释放（released）"),
+        Text::new("released", "释放资源"),
         Text::new("A local transaction that releases the reservation.", "本地事务：释放预留的资源。"),
     ),
     term(
         "empty-rollback",
-        Text::new("empty-rollback", "空回滚（empty-rollback）"),
+        Text::new("empty-rollback", "空回滚"),
         Text::new(
-            "A Cancel with nothing to release. A guard records it.",
+            "A Cancel with nothing to release. If a guard is enabled, it records the Cancel.",
             "没有资源可释放的 Cancel；有防护时会写入控制记录。",
         ),
     ),
     term(
         "fence-row",
-        Text::new("fence-row", "控制记录（fence-row）"),
+        Text::new("fence-row", "控制记录"),
         Text::new("The fence row, written in a separate transaction: a mistake.", "控制记录单独提交：这是错误写法。"),
     ),
     term(
         "cleaned",
-        Text::new("cleaned", "清理（cleaned）"),
+        Text::new("cleaned", "清理记录"),
         Text::new("An order’s fence rows are deleted.", "删除订单的控制记录。"),
     ),
 ];

@@ -61,7 +61,7 @@ fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &Coordi
         Phase::Ending { .. } | Phase::Unsure { .. } => {
             (Text::new("termination protocol", "终止协议"), Text::new("states", "各方状态"))
         }
-        Phase::Decided { missing, .. } => (Text::new("logging the decision", "正在写入决定"), acks(missing.len())),
+        Phase::Decided { missing, .. } => (Text::new("logging the decision", "正在记录决定"), acks(missing.len())),
     };
     Progress {
         transaction: Some(*transaction),
@@ -74,7 +74,7 @@ fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &Coordi
 pub(super) fn label(message: &Message, to: NodeId, business: &Business) -> MessageLabel {
     let (name, content) = match message.body {
         Body::Order { order, .. } => return business.order_label(message.transaction, order),
-        Body::Inquire => (Text::new("decision?", "询问决定"), None),
+        Body::Inquire => (Text::new("decision?", "查询决定"), None),
         Body::Result { outcome } => (applied(outcome), None),
         Body::CanCommit { order, .. } => {
             (Text::same("canCommit"), participant_number(to).map(|number| Business::request(number, order)))

@@ -20,13 +20,13 @@ pub enum Body {
     /// The client's request to apply an order at every database or at none.
     ///
     /// The client has the result of every order below `answered_below`.
-    #[request("order", "下单（order）", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
+    #[request("order", "下单", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
     Order { order: Order, answered_below: Transaction },
     /// The client's query for the order's result.
-    #[request("inquire", "询问（inquire）", "客户端查询订单结果。")]
+    #[request("inquire", "询问", "客户端查询订单结果。")]
     Inquire,
     /// The order's result: committed or aborted.
-    #[word("result", "结果（result）", "订单的结果：已提交或已回滚。")]
+    #[word("result", "结果", "订单的结果：已提交或已回滚。")]
     Result { outcome: Outcome },
     /// Phase 1: check the order and vote. Nothing is executed or locked yet.
     ///
@@ -34,10 +34,10 @@ pub enum Body {
     #[request("can-commit" = "canCommit", "询问能否提交（canCommit）", "阶段 1：检查并投票，不执行也不加锁。")]
     CanCommit { order: Order, ended_below: Transaction },
     /// A vote to commit. The sender is in READY; without a termination protocol it aborts on timeout.
-    #[word("yes", "赞成（yes）", "同意提交。发送方进入 READY；没有终止协议时，超时就回滚。")]
+    #[word("yes", "赞成", "同意提交。发送方进入 READY；没有终止协议时，超时就回滚。")]
     Yes,
     /// A vote to abort. There is nothing to roll back.
-    #[word("no", "反对（no）", "不能提交，也没有需要回滚的写入。")]
+    #[word("no", "反对", "投反对票，此时没有需要回滚的写入。")]
     No,
     /// Phase 2: all voted yes, so execute, lock the row, and log undo and redo.
     ///
@@ -51,7 +51,7 @@ pub enum Body {
     #[word("ack", "确认（ack）", "发送方已进入要求的状态并落盘。")]
     Ack { attempt: Attempt, state: LocalState },
     /// The sender voted yes but cannot execute the order.
-    #[word("refuse", "拒绝执行（refuse）", "投过赞成票，执行时却失败了。")]
+    #[word("refuse", "拒绝执行", "发送方已投赞成票，但执行失败。")]
     Refuse { attempt: Attempt },
     /// Phase 3: the decision is to commit.
     #[commit("commit" = "doCommit", "提交（doCommit）", "阶段 3：决定提交。")]
@@ -60,7 +60,7 @@ pub enum Body {
     #[abort("abort", "回滚（abort）", "决定回滚。")]
     Abort,
     /// The decision is durable at the sender and need not be resent.
-    #[word("done", "完成（done）", "决定已在本库落盘，不必再重发。")]
+    #[word("done", "完成", "决定已在本库落盘，不必再重发。")]
     Done { outcome: Outcome },
     /// A request for the receiver's state. From a backup coordinator, it also supersedes lower attempts.
     ///
@@ -70,7 +70,7 @@ pub enum Body {
     /// The sender's state: INIT, READY, PRECOMMIT, PREABORT, COMMIT or ABORT.
     ///
     /// `promised` is the highest attempt that the sender has seen. If it exceeds `attempt`, the request was superseded.
-    #[word("state", "状态（state）", "INIT、READY、PRECOMMIT、PREABORT、COMMIT 或 ABORT 之一。")]
+    #[word("state", "状态", "发送方的状态：INIT、READY、PRECOMMIT、PREABORT、COMMIT 或 ABORT。")]
     State { attempt: Attempt, report: Report, promised: Attempt },
 }
 
@@ -140,25 +140,25 @@ pub enum CoordinatorRecord {
     /// The coordinator's start record.
     ///
     /// It is not fsynced: without a record, no participant can be in PRECOMMIT, so recovery aborts.
-    #[word("start", "开始（start）", "协调者的日志记录：事务已开始。")]
+    #[word("start", "开始", "协调者的日志记录：事务已开始。")]
     Started { transaction: Transaction, answered_below: Transaction },
     /// The coordinator's record of phase 2. From now on, a participant may be in PRECOMMIT.
     ///
     /// It is fsynced before the first preCommit is sent.
-    #[word("pre-committing" = "precommit", "进入阶段 2（precommit）", "协调者的日志记录，先于第一条 preCommit：从此可能有参与者处于 PRECOMMIT。")]
+    #[word("pre-committing" = "precommit", "进入阶段 2（precommit）", "协调者发送 preCommit 前写入的日志，此后可能有参与者处于 PRECOMMIT。")]
     PreCommitting { transaction: Transaction },
     /// The coordinator's commit record.
     ///
     /// The coordinator's abort record.
     ///
     /// Either is fsynced before the decision is sent.
-    #[commit("decided-commit", "决定提交（decided-commit）", "协调者决定提交的日志记录。")]
-    #[abort("decided-abort", "决定回滚（decided-abort）", "协调者决定回滚的日志记录。")]
+    #[commit("decided-commit", "决定提交", "协调者决定提交的日志记录。")]
+    #[abort("decided-abort", "决定回滚", "协调者决定回滚的日志记录。")]
     Decided { transaction: Transaction, outcome: Outcome },
     /// The coordinator's end record: all participants have acknowledged the decision.
     ///
     /// It is not fsynced.
-    #[word("end", "结束（end）", "协调者的日志记录：所有参与者都已执行决定。")]
+    #[word("end", "结束", "协调者的日志记录：所有参与者都已执行决定。")]
     Ended { transaction: Transaction },
 }
 
@@ -176,7 +176,7 @@ pub enum TimerKind {
     /// The coordinator stops waiting for votes and aborts.
     #[word("votes" = "vote timeout", "投票超时", "协调者不再等待投票，决定回滚。")]
     Votes,
-    /// The coordinator stops waiting for the acks of preCommit.
+    /// The coordinator stops waiting for preCommit acks.
     #[word("acks" = "ack timeout", "确认超时", "协调者不再等待 preCommit 的 ack。")]
     Acks,
     /// The coordinator resends its decision to participants that have not acknowledged it.

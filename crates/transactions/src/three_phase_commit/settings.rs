@@ -21,8 +21,8 @@ settings! {
                 "协调者无响应时参与者怎么办：各自决定；选出新协调者收集所有状态；或者在此基础上还要求 Quorum。",
             )
             .source(
-                "off: the variant that most introductions show; Skeen 1981 and 1982 for the others",
-                "关闭时是多数入门文章介绍的变体；其余见 Skeen 1981、1982",
+                "off is the variant in most introductions; the other options follow Skeen 1981 and 1982",
+                "“关闭”对应多数入门文章介绍的变体；其余选项见 Skeen 1981、1982",
             ),
         participants: u8 = shared::PARTICIPANTS,
         orders: u32 = shared::ORDERS,
@@ -34,7 +34,7 @@ settings! {
             word("can-commit", "phase 1 (canCommit)", "阶段 1（canCommit）"),
             word("pre-commit", "phase 2 (preCommit)", "阶段 2（preCommit）"),
         ] })
-            .named("Rejects in", "拒绝阶段")
+            .named("Rejection phase", "拒绝时机")
             .help(
                 "Whether the rejecting database votes no on canCommit, or votes yes and then fails to execute \
                  preCommit.",
@@ -65,7 +65,7 @@ settings! {
             .help(
                 "How much longer each participant waits than the previous one, so that usually only one becomes \
                  backup coordinator. With 0, all compete at once.",
-                "每个参与者比前一个多等多久，这样通常只有一个成为新协调者。0 表示同时竞选。",
+                "每个参与者的超时时间比前一个长多少，这样通常只有一个参与者成为新协调者。0 表示同时竞选。",
             )
             .source(
                 "like Raft's randomized election timeouts, spread over 150 ms (Ongaro, Ousterhout 2014)",
@@ -87,7 +87,7 @@ settings! {
             )
             .cited("Skeen 1982: Vc + Va > N"),
         decision_retry: Span = time("decision-retry", TIMEOUT_MIN..=TIMEOUT_MAX, Span::seconds(1))
-            .named("Decision retry interval", "决定重发间隔")
+            .named("Decision retry interval", "决定的重发间隔")
             .help(
                 "How often the coordinator resends an unacknowledged decision, and how often a restarted node \
                  queries the others.",
@@ -141,7 +141,7 @@ pub enum Mistake {
     #[mistake("ready-decides-alone", "重启后处于 READY 就自行回滚", claim::AGREEMENT)]
     ReadyDecidesAlone,
     /// commit as soon as one participant is in PRECOMMIT
-    #[mistake("commit-without-moving", "看到一个 PRECOMMIT 就直接提交", NOBODY_LAGS)]
+    #[mistake("commit-without-moving", "有一个参与者处于 PRECOMMIT 就直接提交", NOBODY_LAGS)]
     CommitWithoutMoving,
     /// quorums of half the databases
     #[mistake("small-quorums", "一半数据库就算 Quorum", claim::AGREEMENT)]
@@ -153,10 +153,10 @@ pub enum Mistake {
     #[mistake("takes-back", "迟到的消息推翻已作的决定", claim::IRREVOCABLE)]
     TakesBack,
     /// treat an undecided order as aborted
-    #[mistake("presumes-abort", "还没有决定就当作回滚", claim::ABORT_HAS_A_REASON)]
+    #[mistake("presumes-abort", "把尚未决定的事务当作已回滚", claim::ABORT_HAS_A_REASON)]
     PresumesAbort,
     /// forget the decision without waiting for acks
-    #[mistake("forgets-early", "不等 ack 就清除决定", claim::FORGETTING)]
+    #[mistake("forgets-early", "未收齐 ack 就清除事务记录", claim::FORGETTING)]
     ForgetsEarly,
     /// release locks after acknowledging preCommit
     #[mistake("release-after-pre-commit", "确认 preCommit 后就释放锁", claim::LOCKS)]

@@ -41,7 +41,7 @@ pub static MODELLED: &[Text] = &[
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
         "A perfect failure detector. Here a timeout is treated as a crash, which is what breaks the protocol.",
-        "完美的故障检测器。这里超时即视为宕机，问题正出在这里。",
+        "完美的故障检测器。模拟中把超时视为宕机，这正是协议出错的原因。",
     ),
     Text::new(
         "Finding the last node to fail after a total failure. Here recovery waits for all nodes.",
@@ -77,15 +77,15 @@ pub static TERMS: &[Term] = terms![
 const PARTICIPANT_RECORDS: &[Term] = &[
     term(
         "ready",
-        Text::new("READY", "就绪（READY）"),
+        Text::new("READY", "就绪"),
         Text::new(
             "Log record of the yes vote, written before the vote is sent.",
-            "日志记录：本库投赞成票，落盘后才发出。",
+            "表示本库投赞成票的日志记录，落盘后才发出投票。",
         ),
     ),
     term(
         "pre-committed",
-        Text::new("PRECOMMIT", "预提交（PRECOMMIT）"),
+        Text::new("PRECOMMIT", "预提交"),
         Text::new(
             "Log record with undo and redo, written before preCommit is acknowledged.",
             "日志记录，含 undo 与 redo，落盘后才确认 preCommit。",
@@ -93,17 +93,17 @@ const PARTICIPANT_RECORDS: &[Term] = &[
     ),
     term(
         "pre-aborted",
-        Text::new("PREABORT", "预回滚（PREABORT）"),
-        Text::new("Log record that the database is prepared to abort.", "日志记录：本库准备回滚。"),
+        Text::new("PREABORT", "预回滚"),
+        Text::new("Log record showing that the database is prepared to abort.", "日志记录：本库准备回滚。"),
     ),
     term(
         "committed",
-        Text::new("COMMIT", "已提交（COMMIT）"),
+        Text::new("COMMIT", "已提交"),
         Text::new("Log record of a local commit.", "日志记录：本库已提交。"),
     ),
     term(
         "aborted",
-        Text::new("ABORT", "已回滚（ABORT）"),
+        Text::new("ABORT", "已回滚"),
         Text::new("Log record of a local rollback.", "日志记录：本库已回滚。"),
     ),
 ];

@@ -24,16 +24,16 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Database {
     /// Execute this order's local transaction.
-    #[request("execute", "执行（execute）", "执行这个订单的本地事务。")]
+    #[request("execute", "执行", "执行这个订单的本地事务。")]
     Execute { transaction: Transaction, order: Order },
     /// The outcome of the local transaction.
-    #[word("executed", "执行结果（executed）", "本地事务的结果。")]
+    #[word("executed", "执行结果", "本地事务的结果。")]
     Executed { transaction: Transaction, outcome: Outcome },
     /// A query for the outcome of this order's local transaction.
-    #[request("query", "查询（query）", "这个订单的本地事务结果如何？")]
+    #[request("query", "查询", "查询该订单的本地事务结果。")]
     Query { transaction: Transaction, half: Offset },
     /// The transaction's status in the database: committed, aborted, or no row.
-    #[word("standing" = "status", "事务状态（status）", "数据库的回答：已提交、已确定不会提交，或者没有记录。")]
+    #[word("standing" = "status", "事务状态（status）", "数据库中的事务状态：已提交、已回滚或没有记录。")]
     Standing { transaction: Transaction, half: Offset, outcome: Option<Outcome> },
 }
 

@@ -29,13 +29,13 @@ settings! {
         refuse: messaging::Refuser = shared::REFUSE,
         on_refusal: consumer::Refusal = shared::ON_REFUSAL,
         producers: u8 = number("producers", 1..=2, 2)
-            .named("Producers", "生产者实例")
+            .named("Producers", "生产者实例数")
             .help(
                 "The number of instances in the producer group. They share a database, and any of them can receive a \
                  check-back.",
                 "生产者组的实例数。各实例共用一个数据库，都可能收到回查。",
             )
-            .source("two, so that one can cover for the other", "两个：一个宕机时，另一个可响应回查"),
+            .source("two, so that one can take over if the other fails", "两个：一个宕机时，另一个可响应回查"),
         check: Check = choice("check-back")
             .named("Check-back", "回查方式")
             .help(
@@ -57,7 +57,7 @@ settings! {
         message_immunity: Span = time("message-immunity", Span::ZERO..=shared::TIME_MAX, Span::ZERO)
             .named("Per-message immunity time", "消息级首次回查时间")
             .help(
-                "Overrides the broker's immunity time for each message; 0 leaves it unset. Scans within it count as check-backs. After it expires, the producer's commit is rejected until a check-back.",
+                "Overrides the broker's immunity time for each message; 0 leaves it unset. Scans during this period count as check-backs. Once it expires, the broker rejects the producer's commit until it has sent a check-back.",
                 "设置在每条消息上，覆盖 Broker 的首次回查时间；0 表示不设置。这段时间内的扫描也计入回查次数；超过这段时间后，\
                  生产者的提交会被拒绝，只能等回查。",
             )
@@ -73,7 +73,7 @@ settings! {
             .named("Max check-backs", "最大回查次数")
             .help(
                 "The number of check-backs before a half message is parked.",
-                "一条半消息最多回查几次，用完之后搁置。",
+                "一条半消息最多回查的次数，达到上限后消息被搁置。",
             )
             .cited("RocketMQ BrokerConfig: transactionCheckMax, 15"),
         flushing: Flushing = choice("flush")
@@ -121,10 +121,10 @@ settings! {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Flushing {
     /// asynchronous, busy broker (500 ms)
-    #[word("async", "异步，消息多（500 ms）")]
+    #[word("async", "异步，消息多时（500 ms）")]
     WhenBusy,
     /// asynchronous, quiet broker (10 s)
-    #[word("async-quiet", "异步，消息少（10 s）")]
+    #[word("async-quiet", "异步，消息少时（10 s）")]
     WhenQuiet,
     /// synchronous
     #[word("sync", "同步")]
@@ -135,10 +135,10 @@ pub enum Flushing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Check {
     /// answer UNKNOWN
-    #[word("unknown", "返回未知")]
+    #[word("unknown", "返回 UNKNOWN")]
     Unknown,
     /// write a tombstone, then answer rollback
-    #[word("tombstone", "先写墓碑，再返回回滚")]
+    #[word("tombstone", "先写墓碑记录，再返回回滚")]
     Tombstone,
 }
 

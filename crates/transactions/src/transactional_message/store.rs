@@ -20,10 +20,10 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Row {
     /// A record that the order was refused.
-    #[abort("order-rejected" = "order rejected", "订单：已拒绝", "业务拒绝了这个订单，并留有记录。")]
+    #[abort("order-rejected" = "order rejected", "订单：已拒绝", "订单被业务拒绝的记录。")]
     Rejected { transaction: Transaction },
     /// A row that takes a transaction's unique key, so that it can no longer commit.
-    #[abort("tombstone", "墓碑（tombstone）", "占住事务唯一键的一行记录，事务之后再也无法提交。")]
+    #[abort("tombstone", "墓碑（tombstone）", "占用事务唯一键的一行记录，使该事务无法再提交。")]
     Tombstone { transaction: Transaction },
 }
 

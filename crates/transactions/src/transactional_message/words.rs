@@ -22,10 +22,10 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "A late commit is applied regardless of earlier records, as in EndTransactionProcessor.",
-        "迟到的提交照样执行，不管之前记录了什么，与 EndTransactionProcessor 一致。",
+        "迟到的 commit 照样执行，不检查已有记录，与 EndTransactionProcessor 的行为一致。",
     ),
     Text::new(
-        "Two producers sharing a database, and what is visible to a check-back. An unacknowledged half message is resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
+        "Two producers sharing a database, and which transactions a check-back query can see. An unacknowledged half message is resent after 3 s, as the Java gRPC client does since 5.0.8; the classic client fails instead.",
         "共用一个数据库的两个生产者，以及回查时本地事务的可见性。半消息 3 秒未获确认就重发，与 5.0.8 起的 Java gRPC 客户端一致；经典客户端此时直接报错，不重发。",
     ),
     Text::new(
@@ -37,7 +37,7 @@ pub static MODELLED: &[Text] = &[
 pub static NOT_MODELLED: &[Text] = &[
     Text::new(
         "Replicas, and sends that are stored but reported as timed out (FLUSH_DISK_TIMEOUT, SLAVE_NOT_AVAILABLE).",
-        "从节点，以及已存储但返回超时状态的发送（FLUSH_DISK_TIMEOUT、SLAVE_NOT_AVAILABLE）。",
+        "从节点，以及消息已存储、发送却返回超时的情况（FLUSH_DISK_TIMEOUT、SLAVE_NOT_AVAILABLE）。",
     ),
     Text::new(
         "Multiple queues per topic, consumer pulls, batched op records, and log expiry after 72 h.",

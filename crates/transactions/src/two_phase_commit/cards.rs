@@ -94,7 +94,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
             (Text::new("collecting votes", "收集投票"), votes(missing))
         }
         Stage::Announcing { unacknowledged, .. } => {
-            (Text::new("logging the decision", "正在写入决定"), acks(unacknowledged.len()))
+            (Text::new("logging the decision", "正在记录决定"), acks(unacknowledged.len()))
         }
     };
     let card = business.coordinator_card(Progress {
@@ -105,7 +105,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     });
     match (stage, logged) {
         (Stage::Announcing { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
-            let detail = Text::new("logged commit, sends abort", "日志记录提交，却发出回滚");
+            let detail = Text::new("logged commit, sends abort", "已记录提交，却发出回滚");
             flagged(card, Text::new("Reversed", "决定被推翻"), detail)
         }
         _ => card,
@@ -131,7 +131,7 @@ pub(super) fn label(message: &Message, to: NodeId, moment: &Moment, business: &B
             (Text::same("abort"), is_presumed.then_some(Text::new("no record", "没有记录")))
         }
         Message::Ack { .. } => (Text::same("ack"), None),
-        Message::Inquire { .. } => (Text::new("decision?", "询问决定"), None),
+        Message::Inquire { .. } => (Text::new("decision?", "查询决定"), None),
         Message::Heuristic { .. } => (Text::new("heuristic", "启发式决定"), Some(Text::new("too late", "已无法更改"))),
         Message::Result { outcome, .. } => (applied(outcome), None),
     };

@@ -10,12 +10,12 @@ pub enum Message {
     /// The client's request to apply an order at every database or at none.
     ///
     /// The client has the result of every order below `answered_below`.
-    #[request("order", "下单（order）", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
+    #[request("order", "下单", "客户端的请求：所有数据库要么都执行，要么都不执行。")]
     Order { transaction: Transaction, order: Order, answered_below: Transaction },
     /// The first participant has prepared, and asks the coordinator to prepare the others.
     ///
     /// Only with `initiator=participant`. It implies the sender's yes vote.
-    #[request("begin-commit", "发起提交（begin-commit）", "第一个参与者已准备好，请协调者向其余参与者发送 prepare。")]
+    #[request("begin-commit", "发起提交", "第一个参与者已准备好，请协调者向其余参与者发送 prepare。")]
     BeginCommit { transaction: Transaction, order: Order, answered_below: Transaction },
     /// Phase 1: execute the writes, log undo and redo, and vote.
     ///
@@ -23,10 +23,10 @@ pub enum Message {
     #[request("prepare", "准备（prepare）", "阶段 1：执行写入，记录 undo 与 redo，然后投票。")]
     Prepare { transaction: Transaction, order: Order, ended_below: Transaction },
     /// A vote to commit. The sender can no longer decide unilaterally.
-    #[word("yes", "赞成（yes）", "同意提交，此后不能自行决定。")]
+    #[word("yes", "赞成", "投赞成票，此后发送方不能再单方面提交或回滚。")]
     Yes { transaction: Transaction },
     /// A vote to abort. The sender has already rolled back.
-    #[word("no", "反对（no）", "不能提交，本库已回滚。")]
+    #[word("no", "反对", "投反对票，发送方已回滚。")]
     No { transaction: Transaction },
     /// Phase 2: the decision is to commit.
     #[commit("commit", "提交（commit）", "阶段 2：决定提交。")]
@@ -38,18 +38,18 @@ pub enum Message {
     #[word("ack", "确认（ack）", "决定已在本库落盘，不必再重发。")]
     Ack { transaction: Transaction },
     /// A request for the decision.
-    #[request("inquire", "询问（inquire）", "查询事务的决定。")]
+    #[request("inquire", "询问", "查询事务的决定。")]
     Inquire { transaction: Transaction },
     /// The sender has already made the opposite decision, and cannot undo it.
     ///
     /// XA's `XA_HEURCOM` and `XA_HEURRB`.
-    #[word("heuristic", "启发式（heuristic）", "本库已作出相反的决定，无法撤销。")]
+    #[word("heuristic", "启发式决定（heuristic）", "本库已作出相反的决定，无法撤销。")]
     Heuristic { transaction: Transaction },
     /// The order's result: committed or aborted.
-    #[word("result", "结果（result）", "订单的结果：已提交或已回滚。")]
+    #[word("result", "结果", "订单的结果：已提交或已回滚。")]
     Result { transaction: Transaction, outcome: Outcome },
     /// The restarted coordinator asks for in-doubt transactions (XA: xa_recover).
-    #[request("recover", "恢复（recover）", "协调者重启后查询未决事务（XA 的 xa_recover）。")]
+    #[request("recover", "恢复", "协调者重启后查询未决事务（XA 的 xa_recover）。")]
     Recover,
 }
 
@@ -73,7 +73,7 @@ pub enum Timer {
     #[word("retry", "重发", "协调者向尚未确认的参与者重发决定。")]
     Retry(Transaction),
     /// An in-doubt participant asks for the decision again.
-    #[word("inquiry", "再次询问", "结果未知的参与者再次询问决定。")]
+    #[word("inquiry", "再次询问", "事务未决的参与者再次查询决定。")]
     Inquiry(Transaction),
     /// A database stops waiting for a row lock and votes no.
     #[word("lock-wait" = "lock wait", "等锁超时", "数据库不再等待行锁，投反对票。")]

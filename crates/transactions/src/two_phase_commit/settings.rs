@@ -31,7 +31,7 @@ settings! {
                 "基本 2PC 回滚时要写日志并等待 ack，推定回滚省去这两步。两种模式下，没有记录都视为回滚。",
             )
             .source(
-                "Mohan, Lindsay, Obermarck 1986; the basic protocol has none",
+                "Mohan, Lindsay, Obermarck 1986; basic 2PC makes no presumption",
                 "Mohan、Lindsay、Obermarck 1986；基本协议没有推定",
             ),
         /// The first participant initiates the transaction instead of the coordinator.

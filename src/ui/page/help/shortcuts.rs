@@ -20,10 +20,10 @@ const KEYS: [(&[&str], Text); 14] = [
     (&["u", "Ctrl Z"], Text::new("undo", "撤销")),
     (&["r", "Ctrl Y"], Text::new("redo", "重做")),
     (&["Ctrl wheel"], Text::new("zoom", "缩放")),
-    (&["drag"], Text::new("along a lifeline: a pause or an outage", "沿生命线：停顿或宕机一段时间")),
-    (&["drag"], Text::new("across lifelines: a partition", "横跨生命线：网络分区")),
+    (&["drag"], Text::new("along a lifeline: a pause or an outage", "沿生命线拖动：注入一段时间的停顿或宕机")),
+    (&["drag"], Text::new("across lifelines: a partition", "横跨生命线拖动：注入网络分区")),
     (&["f"], Text::new("present full screen, step by step", "全屏逐步讲解")),
-    (&["?"], Text::new("this help", "本帮助")),
+    (&["?"], Text::new("this help", "显示帮助")),
 ];
 
 const TOUCHES: [(&[&str], Text); 5] = [
@@ -34,10 +34,13 @@ const TOUCHES: [(&[&str], Text); 5] = [
         &["drag"],
         Text::new(
             "along a lifeline, with Break on: a pause or an outage",
-            "打开“注入故障”后沿生命线：停顿或宕机一段时间",
+            "打开“注入故障”后沿生命线拖动：注入一段时间的停顿或宕机",
         ),
     ),
-    (&["drag"], Text::new("across lifelines, with Break on: a partition", "打开“注入故障”后横跨生命线：网络分区")),
+    (
+        &["drag"],
+        Text::new("across lifelines, with Break on: a partition", "打开“注入故障”后横跨生命线拖动：注入网络分区"),
+    ),
 ];
 
 /// The localised name of a key or gesture.

@@ -326,7 +326,7 @@ fn text_filter(ctx: &ViewContext, filter: &UseStateHandle<Filter>) -> Html {
     let on_input = change(filter, |filter, event: InputEvent| {
         filter.text = event.target_unchecked_into::<HtmlInputElement>().value();
     });
-    let label = ctx.text(&Text::new("Text", "文字"));
+    let label = ctx.text(&Text::new("Text", "关键词"));
     html! {
         <input class="field" type="search" value={filter.text.clone()} oninput={on_input} placeholder={label.clone()}
             aria-label={label} autocomplete="off" spellcheck="false" />

@@ -92,7 +92,7 @@ fn draw_database(ctx: &ViewContext, database: &Database) -> Html {
                         <th scope="col" class="number">{ head("frozen", "冻结") }</th>
                         <th scope="col" class="number">{ head("pending", "待入账") }</th>
                     } else {
-                        <th scope="col">{ head("locked by", "持锁") }</th>
+                        <th scope="col">{ head("locked by", "锁持有者") }</th>
                         <th scope="col">{ head("waiting", "等待") }</th>
                     }
                 </tr>

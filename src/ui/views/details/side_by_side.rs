@@ -89,10 +89,19 @@ fn choose(ctx: &ViewContext) -> Html {
     let seed = ctx.run.scenario.seed;
     let faults = ctx.run.scenario.faults.len();
     let same = match faults {
-        0 => say!("Same seed ({seed}), no faults, with:", "相同种子（{seed}）、无故障，换用："),
-        1 => say!("Same seed ({seed}), same fault, with:", "相同种子（{seed}）、相同故障，换用："),
+        0 => say!(
+            "Rerun with the same seed ({seed}) and no faults, using:",
+            "保持种子（{seed}）不变、不注入故障，改用以下协议运行："
+        ),
+        1 => say!(
+            "Rerun with the same seed ({seed}) and the same fault, using:",
+            "保持种子（{seed}）和故障不变，改用以下协议运行："
+        ),
         count => {
-            say!("Same seed ({seed}), same {count} faults, with:", "相同种子（{seed}）、相同的 {count} 个故障，换用：")
+            say!(
+                "Rerun with the same seed ({seed}) and {count} faults, using:",
+                "保持种子（{seed}）和 {count} 个故障不变，改用以下协议运行："
+            )
         }
     };
     html! { <p class="choose"><span>{ ctx.text(&same) }</span>{ for others }</p> }
@@ -108,12 +117,15 @@ fn draw_difference(ctx: &ViewContext, other: &Run, difference: Option<Difference
     let press = ctx.dispatcher.on(move |_: MouseEvent| Action::Go(event));
     let content = match difference.only_in_time {
         false => say!("They diverge at {at}.", "两者从 {at} 起出现差异。"),
-        true => say!("They take the same steps, but their timing diverges at {at}.", "步骤相同，从 {at} 起时间不同。"),
+        true => say!(
+            "They take the same steps, but their timing diverges at {at}.",
+            "两者步骤相同，但从 {at} 起各步骤的发生时间不同。"
+        ),
     };
     html! {
         <p class="first">
             <span>{ ctx.text(&content) }</span>
-            <button type="button" class="button" onclick={press}>{ ctx.text(&Text::new("Go there", "跳到该处")) }</button>
+            <button type="button" class="button" onclick={press}>{ ctx.text(&Text::new("Go to the divergence", "跳到差异处")) }</button>
         </p>
     }
 }

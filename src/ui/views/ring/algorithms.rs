@@ -130,7 +130,7 @@ fn table(ctx: &ViewContext, algorithms: Algorithms, ring: &HashRing, names: &[St
             <tbody>{ for names.iter().enumerate().map(row) }</tbody>
             <tfoot>
                 { foot(translate("busiest", "最多"), |placement, ring| placement.evenness_of_keys(ring).map(|even| format!("×{}", multiple(even.most)))) }
-                { foot(translate("moved", "迁移"), |placement, ring| placement.moved(ring).map(|moved| moved.keys.to_string())) }
+                { foot(translate("moved", "迁移量"), |placement, ring| placement.moved(ring).map(|moved| moved.keys.to_string())) }
                 { foot(translate("ideal", "理想迁移量"), |placement, ring| placement.moved(ring).map(|moved| moved.ideal.to_string())) }
             </tfoot>
         </table>

@@ -126,7 +126,10 @@ fn describe_balance(ring: Option<Evenness>, keys: Option<Evenness>) -> Text {
     match keys {
         Some(keys) => {
             let (most, least) = (multiple(keys.most), multiple(keys.least));
-            say!("{of_ring}; by key count, {most} and {least}", "{of_ring:#}；按 key 数算，是 {most} 倍和 {least} 倍")
+            say!(
+                "{of_ring}; by key count, the ratios are {most} and {least}",
+                "{of_ring:#}；按 key 数算，是 {most} 倍和 {least} 倍"
+            )
         }
         None => of_ring,
     }
@@ -167,7 +170,7 @@ fn curve(ctx: &ViewContext, stops: &[u32], known: &[(u32, Evenness)], index: usi
             </svg>
             <p class="ends muted">
                 <span>{ stops.first() }</span>
-                <span>{ translate("top: most loaded node; bottom: least loaded; straight line: ideal", "上：负载最高的节点；下：最低的；直线：理想值") }</span>
+                <span>{ translate("top: most loaded node; bottom: least loaded; straight line: ideal", "上方：负载最高的节点；下方：负载最低的节点；直线：理想值") }</span>
                 <span>{ stops.last() }</span>
             </p>
         </div>

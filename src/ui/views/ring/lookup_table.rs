@@ -22,7 +22,7 @@ pub fn lookup(ctx: &ViewContext, names: &[String], table: &Lookup) -> Html {
     if table.before.is_some() {
         description = say!(
             "{description}; the last change reassigned {changed} of them (outlined)",
-            "{description:#}；最近一次变动使其中 {changed} 项重新分配（加框）"
+            "{description:#}；最近一次变动重新分配了其中 {changed} 项（已用边框标出）"
         );
     }
     let entry = |(entry, owner): (usize, &u16)| {

@@ -30,10 +30,10 @@ pub enum Refusal {
     #[word("unknown-member" = "unknown member", "已不在组内", "UNKNOWN_MEMBER_ID：这个消费者已被移出消费组。")]
     UnknownMember,
     /// ILLEGAL_GENERATION: the consumer's generation is stale.
-    #[word("illegal-generation" = "old generation", "generation 过期", "ILLEGAL_GENERATION：这一代已经结束。")]
+    #[word("illegal-generation" = "stale generation", "generation 过期", "ILLEGAL_GENERATION：generation 已过期。")]
     IllegalGeneration,
     /// REBALANCE_IN_PROGRESS: release the partitions and rejoin.
-    #[word("rebalancing", "重平衡中", "REBALANCE_IN_PROGRESS：请交出分区，重新加入。")]
+    #[word("rebalancing", "重平衡中", "REBALANCE_IN_PROGRESS：需要释放分区并重新加入消费组。")]
     Rebalancing,
 }
 

@@ -12,14 +12,14 @@ pub enum Record<B: Body> {
     #[word("append", "追加消息", "把消息追加到分区末尾。")]
     Append { body: B, partition: Partition, producer: NodeId, batch: Option<Batch> },
     /// The committed offset, where the partition's next consumer starts.
-    #[word("offset", "消费位移", "分区的下一个消费者从这里开始读。")]
+    #[word("offset", "消费位移", "已提交的位移，该分区的下一个消费者从这里开始消费。")]
     #[about]
     Offset { partition: Partition, offset: u32 },
     /// The group's new generation.
-    #[word("generation", "新 generation", "消费组的新一代。")]
+    #[word("generation", "新 generation", "消费组新的 generation。")]
     Generation(u32),
     /// The topic's new partition count.
-    #[word("partitions", "分区数", "主题现在的分区数量。")]
+    #[word("partitions", "分区数", "主题变更后的分区数。")]
     Partitions(u32),
 }
 

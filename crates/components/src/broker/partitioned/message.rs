@@ -16,10 +16,10 @@ pub enum Message<B: Body + Named> {
     #[word("stored", "已保存", "消息已写入分区并落盘。")]
     Stored { body: B },
     /// Rejected: the sequence number leaves a gap.
-    #[word("out-of-sequence" = "out of sequence", "序号不连续", "序号接不上，拒绝写入。")]
+    #[word("out-of-sequence" = "out of sequence", "序号不连续", "序号不连续，拒绝写入。")]
     OutOfSequence { body: B },
     /// Tells a producer the current partition count.
-    #[word("metadata", "元数据", "告诉生产者现在有多少个分区。")]
+    #[word("metadata", "元数据", "通知生产者当前的分区数。")]
     #[about]
     Metadata { partitions: u32 },
     /// A consumer requests a partition assignment.
@@ -30,7 +30,7 @@ pub enum Message<B: Body + Named> {
     #[about]
     Assigned { generation: u32, partitions: Range<Partition> },
     /// The consumer is alive.
-    #[request("heartbeat", "心跳", "消费者还活着。")]
+    #[request("heartbeat", "心跳", "消费者报告自己仍然存活。")]
     #[about]
     Heartbeat { generation: u32 },
     /// The error response to a heartbeat or a commit. Successes get no response.
@@ -43,22 +43,22 @@ pub enum Message<B: Body + Named> {
     #[about]
     Commit { partition: Partition, offset: u32, generation: Option<u32> },
     /// Acquires queue locks and renews those already held.
-    #[request("lock", "锁队列", "申请队列锁，并为已有的锁续期。")]
+    #[request("lock", "锁定队列", "申请队列锁，并为已有的锁续期。")]
     #[about]
     Lock { acquire: Vec<Partition>, renew: Vec<Partition> },
     /// The requested locks that the consumer now holds.
-    #[word("locked", "加锁结果", "消费者现在持有其中哪些锁。")]
+    #[word("locked", "加锁结果", "所申请的锁中，消费者当前持有的部分。")]
     #[about]
     Locked { acquired: Vec<Partition>, renewed: Vec<Partition> },
     /// Releases queue locks.
-    #[request("unlock", "解锁队列", "归还队列锁。")]
+    #[request("unlock", "解锁队列", "释放队列锁。")]
     #[about]
     Unlock { queues: Vec<Partition> },
 }
 
 /// A consumer's session has timed out.
 #[derive(Clone, Copy, Debug, Serialize, Named)]
-#[word("session", "会话超时", "消费者太久没有消息。")]
+#[word("session", "会话超时", "消费者的会话已超时。")]
 pub struct Session(Subject, pub NodeId);
 
 impl Session {

@@ -85,7 +85,7 @@ impl<B: Body + Named> Message<B> {
             Message::Assigned { partitions, .. } => of("assigned", "分配", &partitions.clone().collect::<Vec<_>>()),
             Message::Heartbeat { .. } => MessageLabel::routine(Text::new("heartbeat", "心跳")),
             Message::Refused(Refusal::UnknownMember) => word("unknown member", "已不在组内"),
-            Message::Refused(Refusal::IllegalGeneration) => word("old generation", "generation 过期"),
+            Message::Refused(Refusal::IllegalGeneration) => word("stale generation", "generation 过期"),
             Message::Refused(Refusal::Rebalancing) => word("rebalancing", "重平衡中"),
             Message::Commit { offset, .. } => MessageLabel::new(
                 say!("commit offset {offset}", "提交位移 {offset}"),
@@ -94,7 +94,7 @@ impl<B: Body + Named> Message<B> {
             Message::Lock { acquire, .. } if acquire.is_empty() => MessageLabel::routine(Text::new("renew", "续期")),
             Message::Lock { acquire, .. } => of("lock", "加锁", acquire),
             Message::Locked { acquired, .. } if acquired.is_empty() => {
-                MessageLabel::routine(Text::new("no new lock", "没有新锁"))
+                MessageLabel::routine(Text::new("no new lock", "未获得新锁"))
             }
             Message::Locked { acquired, .. } => of("locked", "已锁定", acquired),
             Message::Unlock { queues } => of("unlock", "解锁", queues),

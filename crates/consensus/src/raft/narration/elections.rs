@@ -15,7 +15,7 @@ pub fn pre_vote(moment: &Moment, from: &Text, term: u32, last: EntryId, before: 
         Some(_) => Some(say!("{me} denies {from}'s PreVote", "{me:#}拒绝{from:#}的 PreVote")),
         None if term < before.term() && before.leader.is_none() => Some(say!(
             "{me} ignores a PreVote with a stale term, so {from} never learns the current term",
-            "{me:#}忽略了携带旧任期的 PreVote，{from:#}无从得知当前任期"
+            "{me:#}忽略了携带旧任期的 PreVote，导致{from:#}无法得知当前任期"
         )),
         None => Some(ignored(me, from)),
     }
@@ -41,8 +41,8 @@ pub fn request_vote(
         (Some(kept), None) if before.term() < term => {
             let kept = moment.display_name(kept);
             Some(say!(
-                "{me} denies the vote: it still has its vote for {kept} from an earlier term",
-                "{me:#}拒绝投票：它仍保留着旧任期投给{kept:#}的记录"
+                "{me} denies the vote: it never cleared its vote for {kept} from an earlier term",
+                "{me:#}拒绝投票：它仍保留着在旧任期投票给{kept:#}的记录"
             ))
         }
         (_, Some(other)) if other == moment.step().node => Some(say!(
@@ -80,7 +80,7 @@ pub fn vote_response(me: &Text, from: &Text, granted: bool, before: &Server, aft
             say!("{me} wins the PreVote and becomes a candidate", "{me:#}通过 PreVote，成为 Candidate")
         }
         (true, _, RaftState::Leader(_)) => {
-            say!("{me} is already the leader when {from}'s vote arrives", "{me:#}收到{from:#}的选票时已经当选")
+            say!("{me} is already the leader when {from}'s vote arrives", "{me:#}收到{from:#}的选票，但此时它已经当选")
         }
         (true, ..) => say!("{me} receives {from}'s vote", "{me:#}收到{from:#}的赞成票"),
         (false, ..) => say!("{me} learns that {from} denied the vote", "{me:#}得知{from:#}拒绝投票"),

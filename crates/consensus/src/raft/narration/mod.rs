@@ -73,7 +73,7 @@ fn server(moment: &Moment) -> Option<Text> {
         return Some(match after.term() > before.term() {
             true => say!(
                 "{me} discovers the higher term {term} and steps down",
-                "{me:#}发现更高的任期 {term}，退为 Follower"
+                "{me:#}发现更高的任期 {term}，转为 Follower"
             ),
             false if !matches!(step.kind, StepKind::Fire(_)) && !after.has_vote(step.node) => {
                 say!("{me} has been removed from the cluster and steps down", "{me:#}已被移出集群，于是退位")
@@ -170,7 +170,7 @@ fn unsafe_commit(moment: &Moment, before: &Server, after: &Server) -> Option<Tex
     (id.term < after.term()).then(|| {
         say!(
             "{me} commits entry {index} by counting replicas, although it is from an older term",
-            "日志 {index} 属于旧任期，{me:#}却按副本数提交了它"
+            "日志 {index} 属于旧任期，{me:#}却仅凭副本数过半就提交了它"
         )
     })
 }
@@ -235,10 +235,10 @@ fn durable(moment: &Moment, after: &Server) -> Option<Text> {
             match sent {
                 Some(Message::Appended { .. }) => Some(say!(
                     "{me} has persisted entry {last}, and acknowledges it",
-                    "{me:#}的日志 {last} 已落盘，向 Leader 确认"
+                    "{me:#}的日志 {last} 已落盘，向 Leader 返回确认"
                 )),
                 None if after.leadership().is_some() => Some(say!(
-                    "{me} has persisted entry {last}, so it now counts towards the majority",
+                    "{me} has persisted entry {last}, so its own copy now counts towards the majority",
                     "{me:#}的日志 {last} 已落盘，自己的副本开始计入多数派"
                 )),
                 _ => Some(say!("{me} has persisted entry {last}", "{me:#}的日志 {last} 已落盘")),
@@ -294,7 +294,7 @@ fn append_entries(moment: &Moment, from: &Text, append: &Append, before: &Server
                 let term = after.term();
                 say!(
                     "{me} is in term {term} and rejects {from}'s stale AppendEntries",
-                    "{me:#}已在任期 {term}，拒绝{from:#}旧任期的 AppendEntries"
+                    "{me:#}的当前任期是 {term}，拒绝{from:#}发来的旧任期 AppendEntries"
                 )
             }
             false => say!(
@@ -308,7 +308,7 @@ fn append_entries(moment: &Moment, from: &Text, append: &Append, before: &Server
         let first = before.written.log.agrees_up_to(&after.written.log) + 1;
         return Some(say!(
             "{me} truncates its log from index {first} to match {from}'s",
-            "{me:#}从索引 {first} 起截断日志，以{from:#}的为准"
+            "{me:#}从索引 {first} 起截断日志，以{from:#}的日志为准"
         ));
     }
     if last != old_last {
@@ -318,7 +318,7 @@ fn append_entries(moment: &Moment, from: &Text, append: &Append, before: &Server
     Some(match commit > before.commit {
         true => say!(
             "{me} advances commitIndex to {commit} and applies the committed entries",
-            "{me:#}把 commitIndex 推进到 {commit}，并应用到状态机"
+            "{me:#}把 commitIndex 推进到 {commit}，并将已提交的日志应用到状态机"
         ),
         false => say!(
             "{me} hears from the leader, {from}, and resets its election timer",
@@ -334,7 +334,7 @@ fn stored(me: &Text, last: EntryId, after: &Server) -> Option<Text> {
     Some(match is_no_op && is_first {
         true => say!(
             "{me} appends entry {index}, the no-op that starts term {term}",
-            "{me:#}追加日志 {index}：任期 {term} 开头的空日志"
+            "{me:#}追加日志 {index}：这是任期 {term} 开始时写入的空日志"
         ),
         false => say!("{me} appends entry {index} from term {term}", "{me:#}追加任期 {term} 的日志 {index}"),
     })
@@ -373,9 +373,10 @@ fn client_request(moment: &Moment, from: &Text, before: &Server, after: &Server)
         Some(Message::Elsewhere { .. }) if after.leadership().is_some() => {
             Some(say!("{me} is transferring leadership and rejects the request", "{me:#}正在转移 Leader，拒绝请求"))
         }
-        Some(Message::Elsewhere { .. }) => {
-            Some(say!("{me} is not the leader and has no known leader", "{me:#}不是 Leader，也不知道 Leader 是谁"))
-        }
+        Some(Message::Elsewhere { .. }) => Some(say!(
+            "{me} is not the leader and doesn't know which server is",
+            "{me:#}不是 Leader，也不知道 Leader 是谁"
+        )),
         Some(Message::AskIndex { .. }) => Some(say!(
             "{me} asks the leader for a read index before responding to {from}",
             "{me:#}先向 Leader 获取 ReadIndex，再响应{from:#}"

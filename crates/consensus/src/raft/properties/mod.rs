@@ -50,7 +50,7 @@ pub const LOG_MATCHING: Claim = always(
     "日志匹配：两份日志若有索引和任期相同的条目，此前的内容完全相同",
 )
 .so_far("Log Matching holds so far", "目前满足日志匹配特性")
-.broken("Two logs differ before a shared entry", "两份日志在相同条目之前不一致")
+.broken("Two logs differ before a shared entry", "相同条目之前的日志不一致")
 .held("Log Matching held", "满足日志匹配特性")
 .source(PAPER);
 pub const LEADER_STABILITY: Claim = always(
@@ -136,7 +136,7 @@ fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Judgem
             let (voter, one, other) = (voter.0, other.0, candidate.0);
             Judgement::Broken(say!(
                 "Server {voter} voted for Server {one} and for Server {other} in term {term}",
-                "服务器 {voter} 在任期 {term} 既投了服务器 {one}，又投了服务器 {other}"
+                "服务器 {voter} 在任期 {term} 既投票给服务器 {one}，又投票给服务器 {other}"
             ))
         }
         _ => Judgement::Unchanged,

@@ -78,7 +78,7 @@ impl ElectionState {
         let sender = sender.0;
         Some(say!(
             "Server {me} resets its election timer for Server {sender}, whose log is less up to date",
-            "服务器 {sender} 的日志更旧，服务器 {me} 却因它重置了选举计时器"
+            "服务器 {sender} 的日志更旧，服务器 {me} 却因它的请求重置了选举计时器"
         ))
     }
 }

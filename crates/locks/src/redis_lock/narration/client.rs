@@ -30,10 +30,9 @@ impl Event<'_> {
             Redis::Everything { .. } => {
                 say!("{node} completes a full sync from {sender}", "{node:#}完成全量同步")
             }
-            Redis::Changed { .. } => say!(
-                "{node} applies the change, which until now was only on {sender}",
-                "{node:#}应用了这次改动；此前它只存在于{sender:#}"
-            ),
+            Redis::Changed { .. } => {
+                say!("{node} applies the write replicated from {sender}", "{node:#}应用了从{sender:#}复制来的写入")
+            }
             Redis::Follow => say!(
                 "{node} is demoted to a replica; a full sync will replace its data",
                 "{node:#}降为从库，原有数据将被全量同步覆盖"
@@ -51,10 +50,7 @@ impl Event<'_> {
         let node = self.name();
         let (before, after) = (self.before()?, self.after()?);
         if !before.recipe().awaits(number) {
-            return Some(say!(
-                "{node} ignores a response that it no longer expects",
-                "{node:#}不再等待这个响应，将其忽略"
-            ));
+            return Some(say!("{node} ignores a response that it no longer expects", "{node:#}忽略了已不再需要的响应"));
         }
         Some(match (before.stage(), after.stage()) {
             (Stage::Asking, Stage::Holding(Holding { fencing_token: Some(token), .. })) => say!(
@@ -84,8 +80,8 @@ impl Event<'_> {
                 let Reply::Integer(left) = reply else { return self.progressed() };
                 let left = Span::millis(u64::try_from(*left).unwrap_or(0)).short();
                 say!(
-                    "{node} waits for a release notification, at most the remaining TTL of {left}",
-                    "{node:#}等待释放通知，最多等到 {left} 后锁过期"
+                    "{node} waits up to the remaining TTL ({left}) for a release notification",
+                    "{node:#}等待释放通知，锁将在 {left} 后过期"
                 )
             }
             (Stage::Asking, Stage::Asking) if self.moment.sends("pexpire") => {
@@ -95,7 +91,7 @@ impl Event<'_> {
                 )
             }
             (Stage::Asking, Stage::Asking) if self.moment.sends("subscribe") => {
-                say!("{node} fails to get the lock and subscribes to releases", "{node:#}加锁失败，订阅释放通知")
+                say!("{node} is rejected and subscribes to release events", "{node:#}加锁失败，订阅释放通知")
             }
             (Stage::Asking, Stage::Asking) if !self.moment.sends("get") => {
                 say!("{node} retries, in case it missed the release", "{node:#}再试一次，以防错过释放通知")
@@ -107,7 +103,7 @@ impl Event<'_> {
                     "{node:#}解锁失败，只能等锁过期"
                 ),
                 Reply::Integer(0) if before.recipe().is_re_entrant() => {
-                    say!("{node} still owns the lock: its hold count is above zero", "重入计数未归零，锁仍归{node:#}")
+                    say!("{node} still owns the lock: its hold count is above zero", "{node:#}仍持锁：重入计数未归零")
                 }
                 _ => self.nothing_released(before.recipe().repeats()),
             },
@@ -135,8 +131,8 @@ impl Event<'_> {
                     "{node:#}续期超时，Redisson 稍后重发"
                 ),
                 false => say!(
-                    "{node}'s last retry times out; the next renewal is in a third of the TTL",
-                    "{node:#}续期重试用尽，1/3 租期后才会再续期"
+                    "{node}'s last retry times out; it renews again after a third of the TTL",
+                    "{node:#}重试次数耗尽，1/3 租期后再续期"
                 ),
             },
             Timer::Reply(_) => self.unanswered(),
@@ -154,7 +150,7 @@ impl Event<'_> {
         let node = self.name();
         is_late.then(|| {
             say!(
-                "{node} retries: it was not notified, but the lock should have expired",
+                "{node} got no notification, but the TTL has elapsed, so it retries",
                 "没收到释放通知，但锁应已过期，{node:#}重试"
             )
         })

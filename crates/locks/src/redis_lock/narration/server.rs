@@ -24,7 +24,7 @@ impl Event<'_> {
                 self.acquire(from, command)
             }
             Command::Pexpire { .. } => {
-                say!("{client}'s lock now has a TTL", "{client:#}的锁此时才有过期时间")
+                say!("{client}'s lock now has a TTL", "{client:#}的锁已设置过期时间")
             }
             Command::Get { key } if **key == *LOCK => {
                 say!("{client} reads the lock's owner ID", "{client:#}查询锁的持有者标识")
@@ -81,10 +81,10 @@ impl Event<'_> {
             ),
             (false, Some((other, _))) => say!(
                 "{other} holds the lock, and Redis keeps no queue, so {client} must retry",
-                "锁被{other:#}持有；Redis 不排队，{client:#}只能重试"
+                "{other:#}持有锁；Redis 无等待队列，{client:#}需重试"
             ),
             (false, None) if self.hold_count() > 1 => say!(
-                "{client} already owns the lock, so its retry re-enters it and needs an extra release",
+                "{client} already owns the lock; the retry re-enters it, requiring an extra release",
                 "锁已归{client:#}，这次重试算作重入，需要多释放一次"
             ),
             (false, None) => say!(
@@ -145,7 +145,7 @@ impl Event<'_> {
         match (was.filter(|hold| hold.client != from).map(|hold| self.client_name(hold)), was, is) {
             (Some(other), ..) => say!("The renewal fails: {other} now holds the lock", "续期失败：锁已归{other:#}"),
             (None, _, Some(_)) => {
-                say!("The TTL of {client}'s lock is reset", "{client:#}的锁重置了 TTL")
+                say!("The TTL of {client}'s lock is reset", "{client:#}的锁已重置 TTL")
             }
             (None, Some(_), None) => {
                 say!("The renewal fails: {client}'s lock has expired", "续期失败：{client:#}的锁已过期")

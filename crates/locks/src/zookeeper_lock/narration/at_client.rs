@@ -32,12 +32,12 @@ impl Event<'_> {
                 )
             }
             ToClient::Expired if holds => say!(
-                "{here} only now learns that its session has expired and the lock is lost",
+                "{here} finally learns that its session has expired and it has lost the lock",
                 "{here:#}此时才得知会话已过期，锁已丢失"
             ),
             ToClient::Expired => say!(
                 "{here}'s session has expired, and it has lost its place in the queue",
-                "{here:#}的会话已过期，排队的节点随之删除"
+                "{here:#}的会话已过期，它在队列中的节点随之被删除"
             ),
             ToClient::Closed if holds => say!(
                 "{server} closes the connection: {here} cannot tell whether it still holds the lock",
@@ -55,8 +55,8 @@ impl Event<'_> {
             ToClient::Happened { event, .. } => {
                 let number = sequence(&event.path).unwrap_or_default();
                 say!(
-                    "Znode {number} is deleted, but may have belonged to a waiter, so {here} lists the children again",
-                    "{number} 号节点已删除，但它可能只属于某个等待者，{here:#}重新查询子节点"
+                    "Znode {number} is deleted, but it may have belonged to a waiter, not the holder, so {here} lists the children again",
+                    "{number} 号节点已删除，但它可能属于等待者而非持有者，{here:#}重新查询子节点"
                 )
             }
             ToClient::Reply { answer, .. } => return self.on_response(answer),
@@ -71,21 +71,24 @@ impl Event<'_> {
                 let number = sequence(path).unwrap_or_default();
                 say!(
                     "{here} has znode {number} and lists the children to find its predecessor",
-                    "{here:#}得到 {number} 号节点，查询子节点以确定前驱节点"
+                    "{here:#}创建了 {number} 号节点，接着查询子节点以确定前驱节点"
                 )
             }
             (Ok(Answer::Children(_)), Stage::Asking, Stage::Holding(holding)) => match holding.fencing_token {
                 Some(token) => say!(
-                    "{here} is first and believes it holds the lock, with fencing token {token}",
+                    "{here} is first in the queue and believes it holds the lock, with fencing token {token}",
                     "{here:#}序号最小，认为自己持有锁，fencing token 为 {token}"
                 ),
-                None => say!("{here} is first and believes it holds the lock", "{here:#}序号最小，认为自己持有锁"),
+                None => say!(
+                    "{here} is first in the queue and believes it holds the lock",
+                    "{here:#}序号最小，认为自己持有锁"
+                ),
             },
             (Ok(Answer::Children(_)), ..) if self.moment.sends("get-data") => {
                 let watched = after.recipe().watched().and_then(|watched| sequence(&watched.path)).unwrap_or_default();
                 say!(
-                    "{here} is not first, so it watches znode {watched} instead of polling",
-                    "{here:#}序号不是最小，于是监听 {watched} 号节点，无需轮询"
+                    "{here} is not first in the queue, so it watches znode {watched} instead of polling",
+                    "{here:#}的序号不是最小的，于是监听 {watched} 号节点，无需轮询"
                 )
             }
             (Ok(Answer::Children(_)), ..) if self.moment.sends("exists") => say!(
@@ -94,7 +97,7 @@ impl Event<'_> {
             ),
             (Ok(Answer::Children(_)), ..) if self.moment.sends("create") => say!(
                 "No znode has {here}'s GUID: the create failed and is safe to retry",
-                "没有节点带{here:#}的 GUID：create 未成功，可以安全重试"
+                "没有哪个节点带有{here:#}的 GUID：create 未成功，可以安全重试"
             ),
             (Ok(Answer::Children(_)), ..) => {
                 say!("{here} assumes that the first znode is its own", "{here:#}把序号最小的节点当成了自己的")
@@ -118,7 +121,7 @@ impl Event<'_> {
                 say!("{here} has released the lock: its znode is deleted", "{here:#}已释放锁：它的节点已删除")
             }
             (Err(Error::NoNode), Stage::Releasing, _) => {
-                say!("The znode no longer exists: there is nothing to release", "节点已不存在：没有锁可释放")
+                say!("The znode no longer exists: there is nothing to release", "节点已不存在，无需释放锁")
             }
             (Ok(Answer::Stat(_)), ..) => say!(
                 "{here} recovers its znode's czxid, which was in the lost response",
@@ -162,7 +165,7 @@ impl Event<'_> {
             }
             LibraryTimer::Silence => say!(
                 "No response for 2/3 of the session timeout: {here} drops the connection and will reconnect",
-                "已过会话超时的 2/3 仍无响应：{here:#}断开连接，准备重连"
+                "已过会话超时时间的 2/3，仍未收到响应：{here:#}断开连接，准备重连"
             ),
             LibraryTimer::Reconnect => {
                 let server = self

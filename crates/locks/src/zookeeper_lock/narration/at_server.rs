@@ -13,19 +13,19 @@ impl Event<'_> {
         let (here, client) = (self.name(), self.moment.display_name(from));
         Some(match said {
             FromClient::Connect { .. } if self.moment.sends("closed") => say!(
-                "{here} has no leader or is behind {client}'s last zxid, so it closes the connection",
-                "{here:#}没有 Leader，或落后于{client:#}见过的 zxid，于是断开连接"
+                "{here} closes the connection: it either has no leader or lags behind {client}'s last zxid",
+                "{here:#}当前没有 Leader，或数据落后于{client:#}见过的 zxid，于是断开连接"
             ),
             FromClient::Connect { session: None, timeout, .. } => {
                 let timeout = format_timeout(*timeout);
                 say!(
                     "{client} requests a session timeout of {timeout}; the server clamps it to between 2 and 20 \
                      ticks",
-                    "{client:#}请求 {timeout} 的会话超时；服务器将其限制在 2 到 20 个 tick"
+                    "{client:#}请求将会话超时设为 {timeout}；服务器会将其限制在 2 到 20 个 tick 之间"
                 )
             }
             FromClient::Connect { .. } => say!(
-                "{client} reconnects with its session, which the leader must validate",
+                "{client} reconnects with its existing session, which the leader must validate",
                 "{client:#}带着原会话重连，由 Leader 校验是否有效"
             ),
             FromClient::Ping => {
@@ -43,7 +43,7 @@ impl Event<'_> {
         let here = self.name();
         Some(match request {
             Request::Create { .. } if self.moment.sends("forward") => say!(
-                "{here} forwards {client}'s create to the leader, which assigns sequence numbers",
+                "{here} forwards {client}'s create request to the leader, which assigns sequence numbers",
                 "{here:#}把{client:#}的 create 转发给 Leader，由它分配序号"
             ),
             Request::Create { .. } => say!(
@@ -76,7 +76,7 @@ impl Event<'_> {
                 };
                 let (count, owner, number) = (entries.len(), self.owner(first), number(first));
                 say!(
-                    "{client} lists the children: {count} in total, with {owner}'s znode {number} first",
+                    "{client} lists the children: there are {count}, and {owner}'s znode {number} is first",
                     "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点序号最小"
                 )
             }
@@ -91,7 +91,7 @@ impl Event<'_> {
                 match watching {
                     0 | 1 => say!(
                         "{here} sets a one-shot watch on znode {number} for {client}, its only watcher",
-                        "{here:#}为{client:#}在 {number} 号节点上注册一次性 watch，只有它在监听"
+                        "{here:#}为{client:#}在 {number} 号节点上注册一次性 watch，没有其他客户端监听该节点"
                     ),
                     _ => say!(
                         "Znode {number} now has {watching} watchers, and deleting it wakes them all: the herd \
@@ -116,7 +116,7 @@ impl Event<'_> {
         match timer {
             Timer::Expiry if self.moment.effects().iter().any(|effect| self.is_write(effect.kind)) => say!(
                 "A session times out: {here} expires it and deletes its ephemeral znodes",
-                "有会话超时：{here:#}判定它过期，并删除其临时节点"
+                "{here:#}发现有会话超时，将其判定为过期，并删除该会话的临时节点"
             ),
             Timer::Expiry => {
                 say!("{here} checks for expired sessions and finds none", "{here:#}检查会话，未发现过期会话")
@@ -124,12 +124,12 @@ impl Event<'_> {
             Timer::Vote => say!("{here} resends its vote", "{here:#}重发选票"),
             Timer::Elected if self.moment.sends("follow") => {
                 say!(
-                    "A quorum agrees and no better vote arrives: {here} becomes a follower",
+                    "A quorum agrees on a leader and no better candidate appears, so {here} becomes a follower",
                     "多数派达成一致，也没有更优的选票：{here:#}成为 Follower"
                 )
             }
             Timer::Elected => say!(
-                "{here} is elected, but must establish a new epoch and sync a quorum before serving",
+                "{here} is elected, but must establish a new epoch and sync with a quorum before serving clients",
                 "{here:#}当选，但要先确立新 epoch 并与多数派同步，才能提供服务"
             ),
             Timer::Join => say!(
@@ -138,10 +138,10 @@ impl Event<'_> {
             ),
             Timer::HalfTick if self.moment.sends("vote") => say!(
                 "{here} loses contact with the quorum, disconnects its clients and starts an election",
-                "{here:#}与多数派失联，断开客户端并发起选举"
+                "{here:#}与多数派失联，断开客户端连接并发起选举"
             ),
             Timer::HalfTick if self.moment.sends("heartbeat") => say!(
-                "{here} pings its followers and collects their active sessions",
+                "{here} pings its followers and collects their lists of active sessions",
                 "{here:#}向 Follower 发送心跳，收集活跃会话"
             ),
             Timer::HalfTick => {
@@ -165,7 +165,7 @@ impl Event<'_> {
             )
         } else if ["new-epoch", "promised", "new-leader", "loaded"].iter().any(|kind| self.moment.sends(kind)) {
             say!(
-                "{here} persists the epoch before sending it, so that it survives a crash",
+                "{here} persists the epoch before sending it, so the epoch survives a crash",
                 "{here:#}先持久化 epoch 再发消息，宕机也不会丢失"
             )
         } else {
@@ -183,7 +183,7 @@ impl Event<'_> {
             return match before.stage() {
                 Stage::Holding(_) => Some(say!(
                     "{here} crashes holding the lock: its znode stays until the session expires",
-                    "{here:#}持锁宕机：会话过期后，它的节点才会删除"
+                    "{here:#}持锁时宕机：会话过期后，它的节点才会删除"
                 )),
                 Stage::Waiting => Some(say!(
                     "{here} crashes while waiting: its znode stays queued until the session expires",
@@ -200,7 +200,7 @@ impl Event<'_> {
         let leads = before.is_leader();
         Some(match holder.map(|hold| self.moment.display_name(hold.client)) {
             Some(holder) if leads => say!(
-                "{here} crashes, leaving no leader; {holder}'s lock is already persisted",
+                "{here} crashes, leaving the ensemble without a leader; {holder}'s lock is already persisted",
                 "{here:#}宕机，暂时没有 Leader；{holder:#}的锁已经落盘"
             ),
             _ => say!(

@@ -24,7 +24,7 @@ impl Event<'_> {
             }
             Between::NewEpoch { epoch } => say!(
                 "{sender} proposes epoch {epoch}: a follower that accepts it rejects older leaders",
-                "{sender:#}提议 epoch {epoch}：接受之后不再跟随旧 Leader"
+                "{sender:#}提议 epoch {epoch}：Follower 接受后会拒绝旧 Leader"
             ),
             Between::Promised { epoch, .. } => {
                 say!("{sender} has accepted and persisted epoch {epoch}", "{sender:#}已接受 epoch {epoch} 并落盘")
@@ -75,7 +75,7 @@ impl Event<'_> {
             }
             Between::Touched { .. } => say!(
                 "{sender} reports its active sessions, which resets their timeouts",
-                "{sender:#}上报活跃会话，其超时重新计时"
+                "{sender:#}上报活跃会话，这些会话的超时重新计时"
             ),
         })
     }

@@ -95,12 +95,12 @@ impl Event<'_> {
                     "{owner:#}创建了 {number} 号节点，排在自己的孤儿节点之后，形成死锁"
                 ),
                 Some(ahead) => say!(
-                    "{owner} gets znode {number}, behind {ahead}",
+                    "{owner} gets znode {number} and queues behind {ahead}",
                     "{owner:#}创建了 {number} 号节点，排在{ahead:#}之后"
                 ),
                 None => say!(
-                    "{owner} gets znode {number}, the lowest: it owns the lock, but may not know yet",
-                    "{owner:#}的 {number} 号节点序号最小：锁归它，但它可能还不知道"
+                    "{owner} gets znode {number}, the lowest in the queue: it owns the lock, but may not know it yet",
+                    "{owner:#}的 {number} 号节点序号最小：该客户端已获得锁，但可能尚未得知"
                 ),
             });
         }
@@ -119,7 +119,7 @@ impl Event<'_> {
             ),
             (false, _) => say!(
                 "{owner}'s znode {number} is deleted from the middle of the queue: the lock does not change hands",
-                "{owner:#}的 {number} 号节点从队列中间删除：锁没有易主"
+                "{owner:#}的 {number} 号节点从队列中间删除：锁的持有者不变"
             ),
         })
     }

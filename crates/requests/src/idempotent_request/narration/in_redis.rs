@@ -37,7 +37,7 @@ pub(super) fn executes(moment: &Moment, command: &Command, here: &Text) -> Optio
         (Command::Get { .. }, Reply::Nil, _) => say!("{here} no longer has the key", "{here:#}上已不存在该键"),
         (Command::Eval(_), Reply::Integer(0), _) => say!(
             "This request no longer owns the claim, so {here} deletes nothing",
-            "占位已不属于这个请求，{here:#}不做删除"
+            "占位已不属于这个请求，{here:#}不删除这个键"
         ),
         (_, Reply::Integer(1), _) => {
             say!("{here} deletes the key, so a retry will start over", "{here:#}删除这个键，重试将从头执行")

@@ -76,11 +76,11 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
         let list = listed(application.list()?);
         Some(match application.misses() {
             Some(_) => say!(
-                "The list shows {list}: the saved change is missing",
+                "The search returns {list}: the saved change is missing",
                 "列表显示：{}。刚保存的内容不在其中",
                 list.zh
             ),
-            None => say!("The list shows {list}", "列表显示：{}", list.zh),
+            None => say!("The search returns {list}", "列表显示：{}", list.zh),
         })
     };
     match moment.delivered()? {
@@ -108,11 +108,11 @@ fn at_application(moment: &Moment, application: &Application) -> Option<Text> {
             _ => None,
         },
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("scan") => Some(Text::new(
-            "The application scans the rows to compare them with the documents",
-            "应用再读数据库记录，准备比较",
+            "The application scans the database rows to compare them with the indexed documents",
+            "应用接着扫描数据库记录，准备与文档比对",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } if moment.sends("read-rows") => Some(Text::new(
-            "The application takes only the IDs and reads the rows from the database",
+            "The application takes only the IDs from the search results and reads the rows from the database",
             "应用只取搜到的 ID，再回数据库查记录",
         )),
         Message::Reply { reply: Reply::Hits(_), .. } => list(),
@@ -151,7 +151,7 @@ fn action_started(message: &Message) -> Option<Text> {
             "The application saves product {id}: price {price}, stock {stock}, version {version}",
             "应用保存商品 {id}：价格 {price}，库存 {stock}，版本 {version}"
         ),
-        _ => Text::new("The application renames the category, updating one row", "应用修改分类名称，只改一行"),
+        _ => Text::new("The application renames the category, updating one row", "应用修改分类名称，只更新一行记录"),
     })
 }
 
@@ -200,7 +200,7 @@ fn at_follower(moment: &Moment, follower: &Follower) -> Option<Text> {
             true => {
                 say!("Change {number} is still pending, so the indexer retries", "变更 {number} 还没完成，同步程序重发")
             }
-            false => say!("The last retry of change {number} fails", "变更 {number} 的最后一次尝试也失败了"),
+            false => say!("The last retry of change {number} fails", "变更 {number} 的最后一次同步尝试也失败了"),
         });
     }
     let (before, _) = moment.ran::<Follower>()?;

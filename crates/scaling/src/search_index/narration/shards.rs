@@ -17,7 +17,9 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
     let acknowledges = moment.sends("written");
     if let Some(Record::Operation(_)) = moment.durable() {
         return Some(match (acknowledges, moment.sends("replicate")) {
-            (true, _) => say!("The translog is fsynced, and {here} acknowledges", "translog 已落盘，{here:#}确认写入"),
+            (true, _) => {
+                say!("The translog is fsynced, and {here} acknowledges the write", "translog 已落盘，{here:#}确认写入")
+            }
             (_, true) => say!(
                 "The translog is fsynced, and {here} replicates the write",
                 "translog 已落盘，{here:#}把写入发给副本"
@@ -30,7 +32,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
             let found = listed(&index.shard().hits());
             return Some(match acknowledges {
                 true => say!(
-                    "{here} refreshes and only then acknowledges. Searches now find {found}",
+                    "{here} refreshes before acknowledging the write. Searches now find {found}",
                     "{here:#}刷新之后才确认写入。此后的搜索结果：{}",
                     found.zh
                 ),
@@ -56,7 +58,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
     let (before, _) = moment.ran::<Index>()?;
     match *moment.delivered()? {
         Message::Request { .. } if !index.is_primary() => Some(say!(
-            "{here} doesn't consider itself the primary, so it queries the master",
+            "{here} is not the primary according to its local state, so it queries the master",
             "{here:#}认为自己不是主分片，向主节点查询"
         )),
         Message::Request { request: Request::Write { id, body, condition }, .. } => {
@@ -72,7 +74,11 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                         );
                     }
                     Some(match acknowledges {
-                        true => say!("{said}. It acknowledges before any fsync", "{}。还没落盘就确认了写入", said.zh),
+                        true => say!(
+                            "{said}. The write is acknowledged before any fsync",
+                            "{}。还没落盘就确认了写入",
+                            said.zh
+                        ),
                         false => said,
                     })
                 }
@@ -81,7 +87,7 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
         }
         Message::Request { request: Request::Search, .. } if !index.shard().shows(index.shard().sequence()) => {
             Some(say!(
-                "{here} searches as of its last refresh and misses later writes",
+                "{here} searches only the data as of its last refresh, so later writes are not visible",
                 "{here:#}返回上一次刷新时的数据，不含之后的写入"
             ))
         }
@@ -89,13 +95,13 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
             Some(say!("{here} returns the matching documents", "{here:#}返回搜索结果"))
         }
         Message::Request { request: Request::Fetch(_), .. } => {
-            Some(Text::new("A GET by ID is real-time: it needs no refresh", "按 ID 查是实时的，不用等刷新"))
+            Some(Text::new("A GET by ID is real-time: it needs no refresh", "按 ID 查询是实时的，无需等待刷新"))
         }
         Message::Replicate(_) if moment.sends("stale-term") => {
             Some(say!("{here} rejects a write from a stale primary term", "{here:#}拒绝了旧任期的写入"))
         }
         Message::Replicated(_) if acknowledges => Some(say!(
-            "All in-sync copies have the write, so {here} acknowledges",
+            "All in-sync copies have the write, so {here} acknowledges it",
             "所有同步副本均已写入，{here:#}返回确认"
         )),
         Message::Routing(Routing { term, .. }) | Message::StaleTerm(Routing { term, .. })
@@ -112,9 +118,9 @@ pub(super) fn at_index(moment: &Moment, index: &Index, here: &Text) -> Option<Te
                 }
                 (true, true) => say!(
                     "The replica has left the in-sync set, so {here} can acknowledge without it",
-                    "副本已被移除，{here:#}可以独自确认写入"
+                    "副本已移出同步集合，{here:#}无需等待它即可确认写入"
                 ),
-                _ => say!("{here} learns that another node is the primary", "{here:#}得知主分片是另一个节点"),
+                _ => say!("{here} learns that another node is the primary", "{here:#}发现主分片在另一个节点上"),
             })
         }
         _ => None,
@@ -150,8 +156,8 @@ fn accepted(operation: &Operation, last: Option<&Operation>, body: Body, conditi
     };
     match last.map(|last| (last.content, last.version)) {
         Some((Content::Deleted(_), deleted)) if deleted > version => say!(
-            "The version {deleted} tombstone has expired on {here}, so version {version} resurrects product {id}",
-            "{here:#}上版本 {deleted} 的墓碑已过期，版本 {version} 让商品 {id} 复活了"
+            "The tombstone for version {deleted} has expired on {here}, so version {version} resurrects product {id}",
+            "{here:#}上版本 {deleted} 的墓碑已过期，版本 {version} 的写入使商品 {id} 复活"
         ),
         Some((Content::Deleted(_) | Content::Marked, _)) => {
             say!(

@@ -76,7 +76,7 @@ impl Event<'_> {
                 None => say!("{here} rejects the unsigned token", "令牌没有签名，{here:#}拒绝接受"),
                 Some(key) => say!(
                     "{here} rejects the token: it has expired, or key {key} is not accepted",
-                    "{here:#}拒绝这个令牌：它已过期，或者密钥 {key} 不被接受"
+                    "{here:#}拒绝这个令牌：令牌已过期，或者不接受密钥 {key} 的签名"
                 ),
             },
             (Page::PleaseLogIn, None) => {
@@ -100,7 +100,7 @@ impl Event<'_> {
         let here = self.here;
         let ServerTimer::Work(number) = timer else {
             return Some(say!(
-                "{here} times out on Redis and returns an error page",
+                "{here}'s call to Redis times out, so it returns an error page",
                 "{here:#}等待 Redis 超时，返回错误页"
             ));
         };
@@ -116,10 +116,13 @@ impl Event<'_> {
                     "{here:#}处理完{request:#}，写入前先确认会话还在"
                 ),
                 Command::Hset { .. } => {
-                    say!("{here} writes the new session to Redis as a hash", "{here:#}把新会话写入 Redis，存成哈希")
+                    say!("{here} writes the new session to Redis as a hash", "{here:#}把新会话以 Hash 结构写入 Redis")
                 }
                 _ => {
-                    say!("The request is read-only, so {here} only renews the TTL", "请求没有修改会话，{here:#}只续期")
+                    say!(
+                        "The request is read-only, so {here} only renews the TTL",
+                        "请求没有修改会话，{here:#}只给会话续期"
+                    )
                 }
             });
         }
@@ -148,12 +151,12 @@ impl Event<'_> {
             (None, Storage::Backup, 1..) => {
                 say!(
                     "{here} replicates the session to its backup before responding",
-                    "{here:#}先把会话复制给备份，确认后再响应"
+                    "{here:#}先把会话复制到备份节点，收到确认后再响应"
                 )
             }
             (None, _, 1..) => say!(
                 "{here} replicates the change to {peers} before responding",
-                "{here:#}把改动复制到{peers:#}，都确认后再响应"
+                "{here:#}把改动复制到{peers:#}，收到全部确认后再响应"
             ),
             _ => say!(
                 "{here} finishes {request} and keeps the session in memory",

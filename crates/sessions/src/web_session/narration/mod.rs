@@ -143,7 +143,7 @@ impl Event<'_> {
             ),
             Storage::Above => Text::new(
                 "Sessions are Redis hashes, and each request writes only the attributes that it changes",
-                "会话以哈希保存在 Redis 里，每个请求只写自己修改过的属性",
+                "会话以 Hash 结构保存在 Redis 里，每个请求只写入自己修改过的属性",
             ),
             Storage::Token => Text::new(
                 "The session is a signed token in the cookie, so servers store no sessions",
@@ -180,7 +180,7 @@ impl Event<'_> {
             Action::LogOut => say!("{here} logs out", "{here:#}请求登出"),
             _ if tabs > 1 => say!(
                 "{here} sends requests from {tabs} tabs at once, with the same cookie",
-                "{here:#}从 {tabs} 个标签页并发请求，带着同一个 Cookie"
+                "{here:#}从 {tabs} 个标签页并发发起请求，携带同一个 Cookie"
             ),
             _ => say!(
                 "{here} adds an item to the cart, sending the session cookie",
@@ -205,7 +205,7 @@ impl Event<'_> {
                         let bytes = cookie.bytes();
                         say!(
                             "The new {bytes}-byte cookie is too large, so {here}'s browser keeps the old one",
-                            "新 Cookie 有 {bytes} 字节，超过上限：{here:#}的浏览器继续使用旧的"
+                            "新 Cookie 有 {bytes} 字节，超过上限：{here:#}的浏览器继续使用旧 Cookie"
                         )
                     }
                     _ if missing > 0 => say!(
@@ -266,12 +266,12 @@ impl Event<'_> {
         match self.settings.routing {
             Routing::Cookie if route.is_some() && route == self.settings.place(to) => {
                 say!(
-                    "{here} routes {request} to {server} by its cookie",
+                    "{here} routes {request} to {server} based on its cookie",
                     "{here:#}按 Cookie 把{request:#}转发给{server:#}"
                 )
             }
             Routing::Cookie if route.is_some() => say!(
-                "The cookie's server is unavailable, so {here} routes {request} to {server}",
+                "The server named in the cookie is unavailable, so {here} routes {request} to {server}",
                 "Cookie 指定的服务器不可用，{request:#}被转发给{server:#}"
             ),
             Routing::IpHash => {
@@ -296,10 +296,10 @@ impl Event<'_> {
         Some(match (self.server(), self.replications()) {
             (None, _) if self.response().is_some() => say!(
                 "{here} loses its connection to {peer} with a write in flight, and returns an error without retrying",
-                "{peer:#}不可用时仍有写请求未响应：{here:#}不重试，直接返回错误页"
+                "{peer:#}不可用，且仍有写请求未得到响应：{here:#}不重试，直接返回错误页"
             ),
             (None, _) if retries => say!(
-                "{here} detects that {peer} is unavailable and retries its reads on another server",
+                "{here} detects that {peer} is unavailable and retries the pending read requests on another server",
                 "{here:#}发现{peer:#}不可用，把未完成的读请求转发给其他服务器"
             ),
             (Some(_), count @ 1..) => {
@@ -343,7 +343,7 @@ impl Event<'_> {
             Message::Leave => {
                 say!("{here} starts draining, with {sessions} in memory", "{here:#}开始摘除流量，内存里有{sessions:#}")
             }
-            Message::Join => say!("{here} joins and is ready immediately", "{here:#}加入，立即可以接收请求"),
+            Message::Join => say!("{here} joins and is ready immediately", "{here:#}加入集群，可以立即接收请求"),
             _ => say!("{here} requests a state transfer before joining", "{here:#}先从其他服务器拉取会话，再加入集群"),
         })
     }

@@ -14,19 +14,19 @@ impl Narrator<'_> {
         let (confirmation_en, confirmation_zh) = (confirmation.en, confirmation.zh);
         let Some(row) = notifier.table().row(transaction) else {
             return Some(say!(
-                "{here} never notified {from} of order {transaction:#} and ignores the response",
+                "{here} ignores the response from {from}: it never sent a notification for order {transaction:#}",
                 "{here:#}从未发出订单 {transaction:#} 的通知，忽略{from:#}的响应"
             ));
         };
         Some(match (row.status, confirms) {
             (Status::Confirmed, true) => say!(
-                "{from} responds with {confirmation_en}, so {here} stops notifying it of order {transaction:#}",
+                "{from} responds with {confirmation_en}, so {here} stops sending notifications for order {transaction:#}",
                 "{from:#}返回{confirmation_zh}，{here:#}停止发送订单 {transaction:#} 的通知",
             ),
             (_, true) => say!(
                 "The response for order {transaction:#} arrives after the timeout; {here} has already counted the \
                  attempt as failed",
-                "订单 {transaction:#} 的响应超时后才到：{here:#}已把这次通知算作失败",
+                "订单 {transaction:#} 的响应在超时后才到达，{here:#}已把这次通知记为失败",
             ),
             (Status::Confirmed, false) => say!(
                 "{here} treats any response as success and stops notifying {from} of order {transaction:#}, although the response was not {confirmation_en}",
@@ -34,7 +34,7 @@ impl Narrator<'_> {
             ),
             (Status::GivenUp, false) => say!(
                 "The last attempt fails, so {here} records order {transaction:#} as abandoned",
-                "最后一次通知也没有得到确认：{here:#}放弃订单 {transaction:#}，并留下记录",
+                "最后一次通知也没有得到确认：{here:#}不再发送订单 {transaction:#} 的通知，并记为已放弃",
             ),
             (Status::Due(_), false) => say!(
                 "{from} responds, but not with {confirmation_en}, so {here} counts the attempt as failed",
@@ -48,12 +48,12 @@ impl Narrator<'_> {
         let (transaction, attempts) = (row.event.transaction, row.attempts);
         Some(match row.status {
             Status::Due(_) if attempts == 0 => say!(
-                "{here} persists the notification for order {transaction:#}, so it survives a crash",
+                "{here} persists the notification for order {transaction:#} so that it isn't lost in a crash",
                 "订单 {transaction:#} 已写入{here:#}的通知表，宕机也不会丢失",
             ),
             Status::Due(_) => match self.notifier()?.next_after(attempts).map(Span::short) {
                 Some(gap) => say!(
-                    "This is attempt {attempts} for order {transaction:#}; if it fails, the next follows in {gap}",
+                    "This is attempt {attempts} for order {transaction:#}; if it fails, the next attempt is in {gap}",
                     "订单 {transaction:#} 的第 {attempts} 次通知；若失败，{gap} 后重试",
                 ),
                 None => say!(
@@ -78,7 +78,7 @@ impl Narrator<'_> {
         match timer {
             NotifierTimer::NoAnswer(transaction) if self.has_given_up(transaction) => say!(
                 "The last attempt for order {transaction:#} times out, so {here} gives up",
-                "订单 {transaction:#} 的最后一次通知超时，{here:#}放弃",
+                "订单 {transaction:#} 的最后一次通知超时，{here:#}不再重试",
             ),
             NotifierTimer::NoAnswer(transaction) => say!(
                 "The notification for order {transaction:#} times out: Payments may be down, slow or already done. \

@@ -81,8 +81,8 @@ impl Narrator<'_> {
         }
         if self.moment.runs::<Receiver>().is_some() {
             return Some(say!(
-                "{here} restarts; it can learn of missed orders only from a retry or by querying",
-                "{here:#}重启；宕机期间漏掉的通知，只能等对方重发，或者自己去查询",
+                "{here} restarts; it can find missed orders only through a retried notification or a query",
+                "{here:#}重启；宕机期间漏掉的通知，只能靠对方重发或主动查询来补齐",
             ));
         }
         shared::narrate::<Message>(self.moment)
@@ -102,7 +102,7 @@ impl Narrator<'_> {
                     (false, true) if self.moment.sends("notify") => say!(
                         "{here} acknowledges order {transaction:#} to the broker but keeps it only in memory, so a \
                          crash would lose it",
-                        "{here:#}向消息队列确认了订单 {transaction:#}，却只放在内存里：一旦宕机就丢了",
+                        "{here:#}向消息队列确认了订单 {transaction:#}，却只把它保存在内存中，一旦宕机就会丢失",
                     ),
                     _ => say!(
                         "{here} already has order {transaction:#} and just acknowledges the duplicate",
@@ -114,7 +114,7 @@ impl Narrator<'_> {
                 let transaction = Transaction(subject.0);
                 let here = self.here;
                 Some(say!(
-                    "The broker has stored order {transaction:#}: {here} is done, and the notifier takes over",
+                    "The broker has stored order {transaction:#}, so the notifier takes over delivery from {here}",
                     "消息队列已保存订单 {transaction:#}：{here:#}的任务完成，之后由通知服务负责",
                 ))
             }
@@ -141,7 +141,7 @@ impl Narrator<'_> {
                     ),
                     _ => say!(
                         "{here} recognises order {transaction:#} by its ID and returns the stored result",
-                        "{here:#}凭订单号认出订单 {transaction:#}，直接返回已有的结果",
+                        "{here:#}根据订单号识别出订单 {transaction:#} 是重复请求，直接返回已有的结果",
                     ),
                 })
             }
@@ -163,11 +163,11 @@ impl Narrator<'_> {
                 let count = events.len();
                 match self.moment.writes("local-commit") {
                     true => say!(
-                        "The statement lists {count} as committed; {here} applies the ones that it missed",
+                        "The reconciliation statement lists committed orders ({count} in total); {here} applies the ones that it missed",
                         "账单上有 {count} 笔已提交的订单；{here:#}发现遗漏并补单",
                     ),
                     false => say!(
-                        "The statement lists {count} as committed; {here} has missed nothing",
+                        "The reconciliation statement lists committed orders ({count} in total); {here} hasn't missed any",
                         "账单上有 {count} 笔已提交的订单；{here:#}没有遗漏",
                     ),
                 }
@@ -188,7 +188,7 @@ impl Narrator<'_> {
                 "{here:#}已为订单 {transaction:#} 收过款，却没有识别出重复，再次收款",
             ),
             (false, true, _) => say!(
-                "The notification is authentic and new, so {here} charges for order {transaction:#} ({en})",
+                "The notification is authentic and not a duplicate, so {here} charges for order {transaction:#} ({en})",
                 "通知验签通过且不是重复通知，{here:#}为订单 {transaction:#} 收款（{zh}）",
             ),
             (_, _, true) => say!(
@@ -201,7 +201,7 @@ impl Narrator<'_> {
             ),
             _ if is_known => say!(
                 "{here} recognises order {transaction:#} as a duplicate and returns the same response",
-                "{here:#}识别出订单 {transaction:#} 是重复通知，只返回响应",
+                "{here:#}识别出订单 {transaction:#} 的通知是重复的，直接返回响应",
             ),
             // It crashed before doing anything.
             _ => return None,
@@ -223,7 +223,7 @@ impl Narrator<'_> {
             }
             Record::Row(Row::HandedOver { transaction }) => say!(
                 "{here} records that the broker has stored order {transaction:#}",
-                "{here:#}记录订单 {transaction:#} 的消息已存入消息队列"
+                "{here:#}把订单 {transaction:#} 的消息标记为已存入消息队列"
             ),
             Record::Row(_) => return None,
         })
@@ -248,7 +248,7 @@ impl Narrator<'_> {
         let here = self.here;
         say!(
             "The broker hasn't acknowledged order {transaction:#}, so {here} resends it from its order table",
-            "消息队列没有确认订单 {transaction:#}：{here:#}从订单表中取出并重发",
+            "消息队列没有确认订单 {transaction:#} 的消息，{here:#}根据订单表重发",
         )
     }
 
@@ -272,7 +272,7 @@ impl Narrator<'_> {
         if rows_before > 0 && disk.table.rows().next().is_none() && receiver.is_some() {
             return Some(say!(
                 "The dedup table at {here} is cleared, so duplicates will go undetected",
-                "{here:#}的去重表被清空：重复的通知会被当成新的",
+                "{here:#}的去重表被清空，之后无法识别重复的通知",
             ));
         }
         if self.moment.sends("failure") && receiver?.checks_signatures() {

@@ -32,7 +32,7 @@ impl Event<'_> {
                 ),
                 (Some(_), Some(step)) => say!(
                     "{from} has committed its step; {here} logs that and moves on to step {step}",
-                    "{from:#}已提交；{here:#}写入日志，继续第 {step} 步"
+                    "{from:#}已提交；{here:#}写入日志，继续执行第 {step} 步"
                 ),
                 _ => say!("{here} ignores a late response from {from}", "{here:#}忽略{from:#}迟到的响应"),
             },
@@ -47,7 +47,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "The rejection from {from} is stale: order {transaction:#} has moved past that step",
-                    "{from:#}的失败响应已无影响：订单 {transaction:#} 不再等待这一步"
+                    "{from:#}的失败响应已过期：订单 {transaction:#} 不再等待这一步的结果"
                 ),
             },
             Message::Busy { .. } => say!(
@@ -62,14 +62,14 @@ impl Event<'_> {
                 ),
                 (Some(_), Some(step)) => {
                     say!(
-                        "{from} has compensated its step; step {step} is next",
+                        "{from} has compensated its step; step {step} is compensated next",
                         "{from:#}已补偿；接下来补偿第 {step} 步"
                     )
                 }
                 _ => say!("{here} ignores a duplicate response from {from}", "{here:#}忽略{from:#}的重复响应"),
             },
             Message::Failed { .. } => say!(
-                "{from} fails to compensate. A compensation must eventually succeed, so {here} keeps retrying",
+                "The compensation at {from} fails. A compensation must eventually succeed, so {here} keeps retrying",
                 "{from:#}补偿失败。补偿最终必须成功，所以{here:#}会一直重试"
             ),
             Message::Finished { .. } => say!("{from} has released its semantic lock", "{from:#}已释放语义锁"),
@@ -84,11 +84,14 @@ impl Event<'_> {
                 Some((first, _)) => {
                     let first = self.moment.display_name(first);
                     say!(
-                        "The start of order {transaction:#} is durable, so {here} calls {first}",
+                        "The start record for order {transaction:#} is on disk, so {here} calls {first}",
                         "订单 {transaction:#} 的开始记录已落盘，{here:#}调用{first:#}"
                     )
                 }
-                None => say!("The start of order {transaction:#} is durable", "订单 {transaction:#} 的开始记录已落盘"),
+                None => say!(
+                    "The start record for order {transaction:#} is on disk",
+                    "订单 {transaction:#} 的开始记录已落盘"
+                ),
             },
             Record::Turned { .. } => say!(
                 "The decision to compensate order {transaction:#} is durable: {here} will not go forward again, even \
@@ -96,16 +99,16 @@ impl Event<'_> {
                 "补偿订单 {transaction:#} 的决定已落盘：{here:#}即使重启也不会再向前执行"
             ),
             Record::Ended { outcome: Outcome::Commit, .. } => say!(
-                "The completion of order {transaction:#} is durable, so {here} responds to Client",
+                "The completion record for order {transaction:#} is on disk, so {here} responds to the client",
                 "订单 {transaction:#} 的完成记录已落盘，{here:#}向客户端返回结果"
             ),
             Record::Ended { outcome: Outcome::Abort, .. } => say!(
-                "The rollback of order {transaction:#} is durable, so {here} responds to Client",
+                "The rollback record for order {transaction:#} is on disk, so {here} responds to the client",
                 "订单 {transaction:#} 的回滚记录已落盘，{here:#}向客户端返回结果"
             ),
             Record::StepDone { step, .. } => say!(
                 "{here} has logged step {step} of order {transaction:#} and will not call it again after a crash",
-                "订单 {transaction:#} 第 {step} 步的完成记录已落盘，{here:#}重启后不会再调用"
+                "订单 {transaction:#} 第 {step} 步的完成记录已落盘，{here:#}重启后不会再调用这一步"
             ),
             Record::StepUndone { step, .. } => say!(
                 "{here} has logged that step {step} of order {transaction:#} is compensated",

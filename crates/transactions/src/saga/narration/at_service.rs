@@ -51,7 +51,7 @@ impl Event<'_> {
                     "{here:#}用新的本地事务补偿订单 {transaction:#} 的步骤"
                 ),
                 Some(_) => say!(
-                    "{here} never ran its step of order {transaction:#}: it records a null compensation, which blocks the step if it arrives late",
+                    "{here} never ran its step of order {transaction:#}, so it records a null compensation to prevent the step from running if its request arrives late",
                     "{here:#}没有执行过订单 {transaction:#} 的步骤：执行空补偿，并写入记录防止悬挂"
                 ),
                 None if before.failing().contains(&transaction) => say!(
@@ -129,8 +129,8 @@ impl Event<'_> {
         let Record::Spent { row, amount } = record else { return None };
         let (here, row) = (&self.here, row + 1);
         Some(say!(
-            "The {amount} credited to row {row} at {here} is spent, so a compensation cannot refund it",
-            "{here:#}第 {row} 行入账的 {amount} 已被花掉，补偿无法退回"
+            "The {amount} credited to row {row} at {here} has been spent, so a compensation cannot reverse the credit",
+            "记入{here:#}第 {row} 行的 {amount} 已被花掉，补偿时无法退回"
         ))
     }
 }

@@ -71,7 +71,7 @@ impl Event<'_> {
                     "{here:#}重启，发现订单 {transaction:#} 的事件还没被确认，重新发布"
                 ),
                 None => say!(
-                    "{here} restarts: each local transaction has committed or rolled back",
+                    "{here} restarts: every local transaction has either committed or rolled back",
                     "{here:#}重启：本地事务要么已提交，要么已回滚"
                 ),
             });
@@ -106,11 +106,11 @@ impl Event<'_> {
         };
         Some(match outcome {
             Outcome::Commit => say!(
-                "Client learns that every step of order {transaction:#} has committed",
+                "The client learns that every step of order {transaction:#} has committed",
                 "客户端得知订单 {transaction:#} 的所有步骤都已提交"
             ),
             Outcome::Abort => say!(
-                "Client learns that order {transaction:#} was rolled back",
+                "The client learns that order {transaction:#} was rolled back",
                 "客户端得知订单 {transaction:#} 已回滚"
             ),
         })
@@ -120,7 +120,7 @@ impl Event<'_> {
         let (here, transaction) = (&self.here, Transaction::of(&timer));
         Some(match timer {
             Timer::Answer(_) => say!(
-                "Client times out waiting for order {transaction:#} and retries with the same ID",
+                "The client times out waiting for order {transaction:#} and retries with the same ID",
                 "客户端等待订单 {transaction:#} 超时，用同一个 ID 重试"
             ),
             Timer::Global(_) if self.writes() == Some("turned") => say!(

@@ -20,11 +20,11 @@ impl Event<'_> {
             Message::Try { .. } if self.moment.sends("tried") && self.writes() => say!(
                 "{here} reports success for order {transaction:#} before the reservation is on disk: a power failure \
                  now would lose it",
-                "{here:#}在预留落盘之前就返回订单 {transaction:#} 的 Try 成功：此刻断电就会丢失预留"
+                "订单 {transaction:#} 的预留记录还没落盘，{here:#}就返回 Try 成功：此时断电会丢失这条记录"
             ),
             Message::Try { .. } if self.writes() && !before.allows_try(message) => say!(
-                "{here} makes a reservation outside its local transaction and then throws: the fence row rolls back, but the side effect remains",
-                "{here:#}在本地事务之外做了预留，随后抛出异常：控制记录回滚了，副作用还在"
+                "{here} makes a reservation outside its local transaction and then throws an exception: the fence row rolls back, but the side effect remains",
+                "{here:#}在本地事务之外预留了资源，随后抛出异常：控制记录回滚了，副作用还在"
             ),
             Message::Try { .. } if self.writes() && self.was_cancelled(transaction) => say!(
                 "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves resources for a finished order",
@@ -58,11 +58,11 @@ impl Event<'_> {
             ),
             Message::Confirm { .. } if self.moment.sends("failed") => say!(
                 "{here} has no reservation to confirm for order {transaction:#} and returns an error",
-                "{here:#}找不到订单 {transaction:#} 的预留，Confirm 返回失败"
+                "{here:#}找不到订单 {transaction:#} 的预留记录，Confirm 返回失败"
             ),
             Message::Confirm { .. } if self.writes() && !had_reserved => say!(
-                "{here} consumes a reservation that order {transaction:#} doesn’t hold: no guard stops it",
-                "{here:#}没有订单 {transaction:#} 的预留，却照样执行 Confirm：没有防护拦截"
+                "Without a guard, {here} consumes a reservation that order {transaction:#} doesn’t hold",
+                "由于没有防护，{here:#}在没有为订单 {transaction:#} 预留资源的情况下执行了 Confirm"
             ),
             Message::Confirm { .. } if self.writes() => say!(
                 "{here} consumes the reservation for order {transaction:#}",
@@ -82,16 +82,16 @@ impl Event<'_> {
             ),
             Message::Cancel { .. } if self.moment.writes("released") => say!(
                 "{here} releases what it never reserved for order {transaction:#}: no guard stops it",
-                "{here:#}释放了从未为订单 {transaction:#} 预留的资源：没有防护拦截"
+                "由于没有防护，{here:#}释放了从未为订单 {transaction:#} 预留的资源"
             ),
             Message::Cancel { .. } if self.writes() && self.has_guard_row(transaction) => say!(
                 "{here} has no reservation for order {transaction:#}: it records an empty rollback, which blocks a \
                  late Try",
-                "{here:#}没有订单 {transaction:#} 的预留：执行空回滚，并写入控制记录防止悬挂"
+                "{here:#}没有为订单 {transaction:#} 预留过资源：执行空回滚，并写入控制记录防止悬挂"
             ),
             Message::Cancel { .. } if self.writes() => say!(
                 "{here} has no reservation for order {transaction:#} and keeps no record of the Cancel",
-                "{here:#}没有订单 {transaction:#} 的预留，也不记录这次 Cancel"
+                "{here:#}没有为订单 {transaction:#} 预留过资源，也不记录这次 Cancel"
             ),
             Message::Cancel { .. } => say!(
                 "{here} has already cancelled order {transaction:#} and just returns success",
@@ -142,12 +142,12 @@ impl Event<'_> {
                     (_, true) => say!(
                         "Row {row} at {here} goes negative ({available} available, {frozen} frozen, {pending} \
                          pending): more was consumed or released than reserved",
-                        "{here:#}第 {row} 行出现负数（可用 {available}，冻结 {frozen}，待入账 {pending}）：使用或释放的比预留的多"
+                        "{here:#}的第 {row} 行出现负数（可用 {available}，冻结 {frozen}，待入账 {pending}）：使用或释放的数量超过了预留量"
                     ),
                     (Operation::Try, _) => say!(
                         "{here} commits the reservation and holds no lock: row {row} has {available} available, \
                          {frozen} frozen, {pending} pending",
-                        "{here:#}的预留生效，不持有锁：第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}"
+                        "{here:#}已预留资源，不持有锁：第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}"
                     ),
                     (Operation::Confirm, _) => say!(
                         "{here} has confirmed order {transaction:#}: row {row} has {available} available",

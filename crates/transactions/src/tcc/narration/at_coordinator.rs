@@ -35,7 +35,7 @@ impl Event<'_> {
                 ),
                 _ => say!(
                     "{here} logs the decision to roll back order {transaction:#}",
-                    "{here:#}记录回滚订单 {transaction:#} 的决定"
+                    "{here:#}记录订单 {transaction:#} 的回滚决定"
                 ),
             },
             Message::Begin { .. } | Message::Register { .. } | Message::Submit { .. } | Message::GiveUp { .. } => {
@@ -86,7 +86,7 @@ impl Event<'_> {
                 }
             }
             Message::Failed { .. } if self.writes() => say!(
-                "{from} fails to confirm, and {here} switches to Cancel, but confirmed branches cannot roll back",
+                "The Confirm at {from} fails, and {here} switches to Cancel, but confirmed branches cannot roll back",
                 "{from:#}确认失败，{here:#}改发 Cancel，但已确认的分支无法回滚"
             ),
             Message::Failed { .. } => say!(
@@ -118,12 +118,12 @@ impl Event<'_> {
                 ),
                 _ => match record {
                     Record::Decided { .. } => say!(
-                        "The decision is on both disks, so it takes effect and the second phase can start",
+                        "Both coordinators have the decision on disk, so it takes effect and the second phase can start",
                         "决定已在两个协调者落盘，正式生效，可以进入二阶段"
                     ),
                     _ => say!(
-                        "Both coordinators have the record, so order {transaction:#} survives the loss of either",
-                        "两个协调者都有这条记录，任何一个故障都不会丢失订单 {transaction:#}"
+                        "Both coordinators have the record, so order {transaction:#} can finish even if one of them fails",
+                        "两个协调者都有这条记录，其中任何一个发生故障，都不会丢失订单 {transaction:#}"
                     ),
                 },
             },
@@ -154,7 +154,7 @@ impl Event<'_> {
                 )
             }
             _ if self.moment.sends("replicate") => say!(
-                "{here} has the record for order {transaction:#} on disk and replicates it to Standby",
+                "{here} has the record for order {transaction:#} on disk and replicates it to the standby",
                 "{here:#}已持久化订单 {transaction:#} 的记录，接着复制给备用协调者"
             ),
             _ if self.moment.sends("replicated") => say!(
@@ -184,12 +184,12 @@ impl Event<'_> {
                 let left = self.moment.names(announcing.left.iter());
                 Some(match announcing.outcome {
                     Outcome::Commit => say!(
-                        "{here} retries Confirm at {left}: it may retry forever, but must never switch to Cancel",
-                        "{here:#}向{left:#}重试 Confirm：可以一直重试，不能改为 Cancel"
+                        "{here} retries Confirm on {left}: it may retry forever, but must never switch to Cancel",
+                        "{here:#}向{left:#}重发 Confirm：只能一直重试，不能改为 Cancel"
                     ),
                     Outcome::Abort => say!(
                         "{here} retries Cancel on {left} to avoid leaking reservations",
-                        "{here:#}向{left:#}重试 Cancel，确保预留被释放"
+                        "{here:#}向{left:#}重发 Cancel，确保预留的资源得到释放"
                     ),
                 })
             }
@@ -213,7 +213,7 @@ impl Event<'_> {
             None => say!(
                 "{here} times out and takes over order {transaction:#}: it is undecided, so {here} rolls it back, and \
                  that decision is final",
-                "{here:#}等待超时，接管订单 {transaction:#}：尚无决定，于是回滚，主协调者不能再改"
+                "{here:#}等待超时，接管订单 {transaction:#}：该订单尚无决定，于是决定回滚，主协调者不能再更改"
             ),
         })
     }

@@ -59,7 +59,7 @@ impl Event<'_> {
         if self.moment.step().at == Instant::START {
             return (self.node == INITIATOR).then(|| {
                 Text::new(
-                    "An order spans several services. Instead of holding locks, each will first reserve its resources",
+                    "An order spans several services. Instead of holding locks, each service first reserves its resources",
                     "一个订单涉及多个服务；各服务不持锁，而是先预留资源",
                 )
             });
@@ -70,10 +70,10 @@ impl Event<'_> {
                 Some(transaction) => say!(
                     "{here} restarts with its reservation for order {transaction:#} intact and waits for the second \
                      phase",
-                    "{here:#}重启；订单 {transaction:#} 的预留还在数据库里，等待二阶段调用"
+                    "{here:#}重启；订单 {transaction:#} 的预留记录还在数据库里，等待二阶段调用"
                 ),
                 None => say!(
-                    "{here} restarts: each local transaction has committed or rolled back, and no locks remain",
+                    "{here} restarts: every local transaction has either committed or rolled back, and no locks remain",
                     "{here:#}重启：本地事务要么已提交，要么已回滚，没有遗留的锁"
                 ),
             });
@@ -91,7 +91,7 @@ impl Event<'_> {
                 ),
                 Some((transaction, None)) => say!(
                     "{here} restarts: order {transaction:#} is undecided, and its timeout starts again",
-                    "{here:#}重启：订单 {transaction:#} 尚未决定，重新计时"
+                    "{here:#}重启：订单 {transaction:#} 尚无决定，全局超时重新计时"
                 ),
                 None => say!("{here} restarts with no open transactions", "{here:#}重启，没有未完成的事务"),
             });
@@ -117,7 +117,7 @@ impl Event<'_> {
             Message::Registered { branch, .. } => {
                 let branch = self.moment.display_name(*branch);
                 say!(
-                    "{branch} is registered, so Initiator can send its Try",
+                    "{branch} is registered, so the initiator can send its Try",
                     "{branch:#}已注册，发起方可以调用它的 Try"
                 )
             }
@@ -125,24 +125,27 @@ impl Event<'_> {
                 Some(Stage::Trying { tried, .. }) => {
                     let tried = tried.len();
                     say!(
-                        "The Try at {from} has succeeded ({tried} so far): no row is locked, and order {transaction:#} can still be cancelled",
-                        "{from:#}已预留（目前共 {tried} 个）：没有行锁，订单 {transaction:#} 仍可回滚"
+                        "The Try at {from} has succeeded (successful branches so far: {tried}). No row is locked, and order {transaction:#} can still be cancelled",
+                        "{from:#}的 Try 成功（目前已有 {tried} 个分支成功）：不持有行锁，订单 {transaction:#} 仍可回滚"
                     )
                 }
                 Some(Stage::Ending { wants: Outcome::Commit }) if self.moment.sends("submit") => say!(
-                    "Every Try has succeeded, so Initiator asks to commit order {transaction:#}",
+                    "Every Try has succeeded, so the initiator asks the coordinator to commit order {transaction:#}",
                     "Try 全部成功，发起方请求提交订单 {transaction:#}"
                 ),
                 None => say!(
-                    "{from} responds too late: Initiator has finished order {transaction:#}",
+                    "{from} responds too late: the initiator has already finished order {transaction:#}",
                     "{from:#}的响应迟到了：发起方已结束订单 {transaction:#}"
                 ),
                 Some(Stage::Ending { wants: Outcome::Commit }) => {
-                    say!("Initiator ignores a duplicate Try response from {from}", "发起方忽略{from:#}重复的 Try 响应")
+                    say!(
+                        "The initiator ignores a duplicate Try response from {from}",
+                        "发起方忽略{from:#}重复的 Try 响应"
+                    )
                 }
                 _ => say!(
                     "{from} responds too late: order {transaction:#} is rolling back, and {from} gets a Cancel too",
-                    "{from:#}的响应迟到了：订单 {transaction:#} 正在回滚，它也会收到 Cancel"
+                    "{from:#}的响应迟到了：订单 {transaction:#} 正在回滚，该分支也会收到 Cancel"
                 ),
             },
             Message::Refused { .. } if self.moment.sends("give-up") => say!(
@@ -151,7 +154,7 @@ impl Event<'_> {
                 "一个 Try 失败就要全局回滚：订单 {transaction:#} 的所有分支都会收到 Cancel，包括{from:#}"
             ),
             Message::Refused { .. } => {
-                say!("Initiator ignores a late rejection from {from}", "发起方忽略{from:#}迟到的失败响应")
+                say!("The initiator ignores a late rejection from {from}", "发起方忽略{from:#}迟到的失败响应")
             }
             Message::Result { outcome: Outcome::Commit, .. } if before.stage(transaction).is_some() => say!(
                 "Initiator learns that order {transaction:#} is committed, although some branches may not have \
@@ -159,10 +162,10 @@ impl Event<'_> {
                 "发起方得知订单 {transaction:#} 已提交，但各分支可能还没确认完"
             ),
             Message::Result { outcome: Outcome::Abort, .. } if before.stage(transaction).is_some() => say!(
-                "Initiator learns that order {transaction:#} is rolled back",
+                "The initiator learns that order {transaction:#} is rolled back",
                 "发起方得知订单 {transaction:#} 已回滚"
             ),
-            Message::Result { .. } => say!("Initiator ignores a duplicate result", "发起方忽略重复的结果"),
+            Message::Result { .. } => say!("The initiator ignores a duplicate result", "发起方忽略重复的结果"),
             _ => return None,
         })
     }
@@ -176,7 +179,7 @@ impl Event<'_> {
                 "Try 调用超时，发起方不知道是否已预留，于是请求回滚订单 {transaction:#}"
             ),
             Timer::Call(_) => say!(
-                "The request to the coordinator for order {transaction:#} times out, so Initiator retries",
+                "The request to the coordinator for order {transaction:#} times out, so the initiator retries",
                 "协调者没有响应订单 {transaction:#} 的请求，发起方超时重试"
             ),
             Timer::Global(_) => say!(
@@ -204,20 +207,20 @@ impl Event<'_> {
                 Some(_) => say!(
                     "{here} crashes after deciding order {transaction:#}: the reservations remain until recovery, but \
                      block no other order",
-                    "{here:#}宕机，订单 {transaction:#} 已有决定：预留会保留到恢复之后，但不阻塞其他订单"
+                    "{here:#}在对订单 {transaction:#} 作出决定之后宕机：预留的资源在恢复之前不会释放，但不阻塞其他订单"
                 ),
                 None => say!(
                     "{here} crashes before deciding order {transaction:#}: the reservations remain until a restart or \
                      takeover",
-                    "{here:#}在对订单 {transaction:#} 作出决定之前宕机：预留会保留到重启或被接管"
+                    "{here:#}在对订单 {transaction:#} 作出决定之前宕机：在重启或被接管之前，预留的资源不会释放"
                 ),
             });
         }
         if let (Some((before, _)), None) = (self.moment.ran::<Initiator>(), self.moment.runs::<Initiator>()) {
             let waiting = before.unanswered()??;
             return Some(say!(
-                "Initiator crashes while processing order {waiting:#}: unless it has asked to commit, only the global timeout releases the reservations",
-                "发起方在处理订单 {waiting:#} 时宕机：若还没请求提交，预留要等全局超时才释放"
+                "The initiator crashes while processing order {waiting:#}: unless it has already requested a commit, the reservations remain until the global timeout",
+                "发起方在处理订单 {waiting:#} 时宕机：若还没请求提交，预留的资源要等全局超时后才会释放"
             ));
         }
         let ((before, _), (after, _)) = (self.moment.ran::<Branch>()?, self.moment.runs::<Branch>()?);

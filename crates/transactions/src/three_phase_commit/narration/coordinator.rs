@@ -43,7 +43,7 @@ impl Event<'_> {
             ),
             (Body::No, Some(Phase::Voting { .. }), _) => say!(
                 "{from} votes no, but the coordinator wrongly keeps waiting for a majority",
-                "{from:#}投了反对票，协调者却继续等待多数赞成"
+                "{from:#}投了反对票，协调者却继续等待，想凑够多数赞成票"
             ),
             (Body::Yes | Body::No, ..) => say!(
                 "The vote from {from} arrives too late to affect order {transaction:#}",
@@ -84,7 +84,7 @@ impl Event<'_> {
             ) => say!(
                 "{from} cannot commit, so the coordinator aborts order {transaction:#}; the abort must reach \
                  participants in PRECOMMIT before they time out and commit",
-                "{from:#}无法提交，协调者回滚订单 {transaction:#}；abort 必须在 PRECOMMIT 的参与者超时提交之前送达"
+                "{from:#}无法提交，协调者回滚订单 {transaction:#}；abort 必须赶在 PRECOMMIT 状态的参与者超时提交之前送达"
             ),
             (_, Some(Phase::Ending { .. }), Some(Phase::Ending { .. })) => say!(
                 "{from} responds; the coordinator can abort only when no participant is left in PRECOMMIT",
@@ -105,7 +105,7 @@ impl Event<'_> {
             ) => say!(
                 "The participants' states require a commit, so the coordinator commits order {transaction:#} and \
                  notifies the rest",
-                "按参与者的状态只能提交，协调者提交订单 {transaction:#} 并通知其余参与者"
+                "根据各参与者的状态，订单 {transaction:#} 必须提交，协调者提交后通知其余参与者"
             ),
             (Body::StateRequest { .. }, ..) => say!(
                 "{from} has restarted and asks the coordinator for the state of order {transaction:#}",
@@ -144,20 +144,20 @@ impl Event<'_> {
             ),
             CoordinatorRecord::Decided { transaction, outcome: Outcome::Commit } => say!(
                 "The decision to commit order {transaction:#} is durable, and the coordinator sends doCommit",
-                "提交订单 {transaction:#} 的决定已落盘，协调者发送 doCommit"
+                "订单 {transaction:#} 的提交决定已落盘，协调者发送 doCommit"
             ),
             CoordinatorRecord::Decided { transaction, outcome: Outcome::Abort }
                 if self.participants_in(*transaction, |state| state == LocalState::PreCommitted).is_empty() =>
             {
                 say!(
                     "The decision to abort order {transaction:#} is durable, and no participant is in PRECOMMIT",
-                    "回滚订单 {transaction:#} 的决定已落盘，没有参与者处于 PRECOMMIT"
+                    "订单 {transaction:#} 的回滚决定已落盘，没有参与者处于 PRECOMMIT"
                 )
             }
             CoordinatorRecord::Decided { transaction, outcome: Outcome::Abort } => say!(
                 "The decision to abort order {transaction:#} is durable; it must reach participants in PRECOMMIT \
                  before they time out",
-                "回滚订单 {transaction:#} 的决定已落盘，必须在 PRECOMMIT 的参与者超时之前送达"
+                "订单 {transaction:#} 的回滚决定已落盘，必须赶在 PRECOMMIT 状态的参与者超时之前送达"
             ),
             CoordinatorRecord::Started { .. } | CoordinatorRecord::Ended { .. } => return None,
         })
@@ -179,7 +179,7 @@ impl Event<'_> {
             (None, false, _) => say!(
                 "The coordinator restarts and aborts order {transaction:#}: phase 2 was never logged, so no \
                  participant can be in PRECOMMIT",
-                "协调者重启并回滚订单 {transaction:#}：日志中没有阶段 2，不可能有参与者处于 PRECOMMIT"
+                "协调者重启并回滚订单 {transaction:#}：日志中没有阶段 2 的记录，不可能有参与者处于 PRECOMMIT"
             ),
             (None, true, Some(Phase::PreCommitting { .. })) => say!(
                 "The coordinator restarts and reruns phase 2 of order {transaction:#}, which is too late if a \
@@ -189,7 +189,7 @@ impl Event<'_> {
             _ => say!(
                 "The coordinator restarts and queries the participants, which may have decided order {transaction:#} \
                  without it",
-                "协调者重启；参与者可能已自行决定订单 {transaction:#}，所以它先询问"
+                "协调者重启；参与者可能已自行对订单 {transaction:#} 作出决定，所以协调者先询问它们的状态"
             ),
         })
     }

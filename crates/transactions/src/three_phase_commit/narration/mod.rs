@@ -135,12 +135,12 @@ impl Event<'_> {
             (_, Some(_)) => say!(
                 "{here} restarts with order {transaction:#} in {state} and decides unilaterally, ignoring what \
                  happened while it was down",
-                "{here:#}重启，订单 {transaction:#} 处于 {state}；它未确认宕机期间的进展就自行决定"
+                "{here:#}重启，订单 {transaction:#} 处于 {state}；它没有查询宕机期间的事务进展，就自行作出决定"
             ),
             (true, None) => say!(
                 "{here} restarts with order {transaction:#} in {state}. The others may have decided in the meantime, \
                  so it queries them",
-                "{here:#}重启，订单 {transaction:#} 处于 {state}。其他参与者可能已有决定，所以它先询问"
+                "{here:#}重启，订单 {transaction:#} 处于 {state}。其他参与者可能已作出决定，所以先向它们询问"
             ),
             (false, None) => say!(
                 "{here} restarts with order {transaction:#} in {state}, resets its timeout, and waits for the \
@@ -205,7 +205,7 @@ impl Event<'_> {
                 "协调者宕机，但 preCommit 已发给{precommitted:#}，没有参与者停在 READY，不会阻塞"
             ),
             (true, false) => say!(
-                "The coordinator crashes with no participant in PRECOMMIT, leaving {ready} in READY with no locks held",
+                "The coordinator crashes before any participant reaches PRECOMMIT, leaving {ready} in READY with no locks held",
                 "协调者宕机，还没有参与者进入 PRECOMMIT：{ready:#}处于 READY，没有持锁"
             ),
             (true, true) => return None,

@@ -76,7 +76,7 @@ impl Event<'_> {
                 "{here:#}应{leader:#}的要求从 PREABORT 进入 PRECOMMIT；此时还没有参与者作出决定"
             ),
             (Some(_), Some((LocalState::PreAborted, _)), _) => say!(
-                "{here} is in PREABORT, so it cannot count towards a commit",
+                "{here} is in PREABORT, so it cannot count towards a commit quorum",
                 "{here:#}处于 PREABORT，不能计入提交票数"
             ),
             (None, None, _) | (Some(LocalState::Decided(_)), ..) => say!(
@@ -85,7 +85,7 @@ impl Event<'_> {
             ),
             _ => say!(
                 "{here} ignores this preCommit: it has restarted, or has seen a higher attempt number",
-                "{here:#}忽略这条 preCommit：它重启过，或已见到更大的尝试编号"
+                "{here:#}忽略这条 preCommit：本节点重启过，或已收到更大的尝试编号"
             ),
         })
     }
@@ -98,17 +98,17 @@ impl Event<'_> {
             (Some(LocalState::PreCommitted), Some(LocalState::PreAborted)) => say!(
                 "{here} moves from PRECOMMIT to PREABORT and keeps its lock; no participant may abort while another \
                  is in PRECOMMIT",
-                "{here:#}从 PRECOMMIT 退到 PREABORT，继续持锁；全部退出 PRECOMMIT 后才能回滚"
+                "{here:#}从 PRECOMMIT 转为 PREABORT，继续持锁；所有参与者都退出 PRECOMMIT 后才能回滚"
             ),
             (Some(LocalState::PreAborted), _) => {
                 say!("{here} is already in PREABORT and acknowledges again", "{here:#}已处于 PREABORT，再次返回 ack")
             }
             (Some(_), Some(LocalState::PreAborted)) => say!(
-                "{here} enters PREABORT and no longer counts towards a commit",
+                "{here} enters PREABORT and no longer counts towards a commit quorum",
                 "{here:#}进入 PREABORT，不再计入提交票数"
             ),
             (Some(_), Some(LocalState::PreCommitted)) => say!(
-                "{here} is in PRECOMMIT, so it cannot count towards an abort",
+                "{here} is in PRECOMMIT, so it cannot count towards an abort quorum",
                 "{here:#}处于 PRECOMMIT，不能计入回滚票数"
             ),
             _ => say!(
@@ -148,7 +148,7 @@ impl Event<'_> {
             }
             (_, Some(LocalState::Decided(_)), _) => say!(
                 "{here} is already logging its decision on order {transaction:#}, so this message has no effect",
-                "{here:#}正在写入订单 {transaction:#} 的决定，这条消息没有影响"
+                "{here:#}正在记录订单 {transaction:#} 的决定，这条消息没有影响"
             ),
             (Outcome::Commit, Some(LocalState::PreCommitted), _) => say!(
                 "{here} receives doCommit for order {transaction:#}, and will release its lock once the commit is \

@@ -70,7 +70,7 @@ impl Event<'_> {
                 ),
                 (None, Outcome::Commit) => say!(
                     "{here} counts enough participants in PRECOMMIT and decides to commit order {transaction:#}",
-                    "{here:#}统计到足够多的 PRECOMMIT，决定提交订单 {transaction:#}"
+                    "{here:#}确认已有足够的参与者处于 PRECOMMIT，决定提交订单 {transaction:#}"
                 ),
                 (None, Outcome::Abort) => say!(
                     "{here} concludes that no participant can have committed order {transaction:#}, and decides to \
@@ -101,7 +101,7 @@ impl Event<'_> {
         Some(match (body, moves) {
             (_, true) => say!(
                 "{from} reports {state}. {here} has all responses, and brings the participants to the same state before deciding",
-                "{from:#}报告 {state}，响应已齐：{here:#}先统一参与者的状态，再作决定"
+                "{from:#}报告 {state}。{here:#}已收到全部响应，先统一参与者的状态，再作决定"
             ),
             (Body::Refuse { .. }, false) => say!(
                 "{from} rejects preCommit, so {here} will abort if that is still possible",
@@ -120,7 +120,7 @@ impl Event<'_> {
             ParticipantRecord::Ready { transaction, .. } if self.terminates() => say!(
                 "{here} enters READY and votes yes. It holds no locks, but can no longer decide order \
                  {transaction:#} alone",
-                "{here:#}进入 READY，投出赞成票。它没有加锁，但不能再单独决定订单 {transaction:#}"
+                "{here:#}进入 READY，投出赞成票。它没有加锁，但不能再单方面决定订单 {transaction:#} 的结果"
             ),
             ParticipantRecord::Ready { transaction, .. } => say!(
                 "{here} enters READY and votes yes. It holds no locks, and will abort order {transaction:#} on a \
@@ -128,7 +128,7 @@ impl Event<'_> {
                 "{here:#}进入 READY，投出赞成票。它没有加锁，超时就回滚订单 {transaction:#}"
             ),
             ParticipantRecord::PreAborted { transaction } => say!(
-                "{here} has persisted PREABORT and counts towards aborting order {transaction:#}",
+                "{here} has persisted PREABORT and counts towards the abort quorum for order {transaction:#}",
                 "{here:#}的 PREABORT 已落盘，计入订单 {transaction:#} 的回滚票数"
             ),
             ParticipantRecord::Database(Record::Prepared { transaction, .. }) => {
@@ -137,7 +137,7 @@ impl Event<'_> {
                 let count = precommitted.len();
                 if self.terminates() {
                     say!(
-                        "{here} has persisted PRECOMMIT ({count} of {all}), which tells a backup coordinator that all voted yes on order {transaction:#}",
+                        "{here} has persisted PRECOMMIT ({count} of {all}), so a backup coordinator can tell that all participants voted yes on order {transaction:#}",
                         "{here:#}的 PRECOMMIT 已落盘（{count}/{all}），新协调者可据此得知订单 {transaction:#} 全票赞成"
                     )
                 } else {

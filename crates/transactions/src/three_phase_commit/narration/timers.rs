@@ -22,7 +22,7 @@ impl Event<'_> {
                 _ => say!(
                     "The ack timeout expires, so the coordinator aborts order {transaction:#}; the abort must reach \
                      participants in PRECOMMIT before they time out",
-                    "等待 ack 超时，协调者回滚订单 {transaction:#}；abort 必须在 PRECOMMIT 的参与者超时之前送达"
+                    "等待 ack 超时，协调者回滚订单 {transaction:#}；abort 必须赶在 PRECOMMIT 状态的参与者超时之前送达"
                 ),
             },
             TimerKind::Retry => {
@@ -68,11 +68,11 @@ impl Event<'_> {
                 match (after, self.site_after(transaction).is_some_and(|s| s.termination.is_some())) {
                     (Some(LocalState::Decided(Outcome::Commit)), _) => say!(
                         "{here} times out and commits order {transaction:#} based on the responses so far",
-                        "{here:#}等待超时，凭已有的响应提交订单 {transaction:#}"
+                        "{here:#}等待超时，根据已有响应提交订单 {transaction:#}"
                     ),
                     (Some(LocalState::Decided(Outcome::Abort)) | None, _) => say!(
                         "{here} times out and aborts order {transaction:#} based on the responses so far",
-                        "{here:#}等待超时，凭已有的响应回滚订单 {transaction:#}"
+                        "{here:#}等待超时，根据已有响应回滚订单 {transaction:#}"
                     ),
                     (Some(_), true) => say!(
                         "{here} times out, and brings the responding participants to the same state before deciding",

@@ -15,7 +15,7 @@ impl Narrator<'_> {
                 let cannot_commit = store()?.desk().table().rules_out(transaction);
                 match (cannot_commit, store()?.desk().tables().has(transaction)) {
                     (true, _) => say!(
-                        "Order {transaction:#} arrives too late: its unique key is taken, so it can't commit",
+                        "Order {transaction:#} arrives too late: a row with its unique key already exists, so it can't commit",
                         "订单 {transaction:#} 到达过晚：唯一键已被占用，无法提交",
                     ),
                     (false, true) => say!(
@@ -25,7 +25,7 @@ impl Narrator<'_> {
                     (false, false) if store()?.has_open(transaction) => say!(
                         "Order {transaction:#} already has an open transaction at {here}, so {from} waits for its \
                          result",
-                        "订单 {transaction:#} 的本地事务已在{here:#}执行：{from:#}等待它的结果"
+                        "订单 {transaction:#} 的本地事务正在{here:#}执行，{from:#}等待它的结果"
                     ),
                     (false, false) => say!(
                         "{here} begins the local transaction for order {transaction:#}, invisible to other \
@@ -49,7 +49,7 @@ impl Narrator<'_> {
                 false => say!(
                     "Order {transaction:#} has committed, but {here} has no half message to commit, so the broker \
                      never learns of it",
-                    "订单 {transaction:#} 已提交，但{here:#}没有半消息可以提交，消息队列不会得知",
+                    "订单 {transaction:#} 已提交，但{here:#}没有对应的半消息可提交，消息队列无法得知结果",
                 ),
             },
             Database::Executed { transaction, .. } => say!(
@@ -61,13 +61,13 @@ impl Narrator<'_> {
                 let (before, open) = (store()?.desk().tables(), store()?.has_open(transaction));
                 if before.has(transaction) {
                     say!(
-                        "{here} finds the row for order {transaction:#}: it has committed, regardless of which producer ran it",
-                        "{here:#}查到了订单 {transaction:#} 的记录：不管由谁执行，它已经提交",
+                        "{here} finds the row for order {transaction:#}: the order has committed, regardless of which producer ran it",
+                        "{here:#}查到了订单 {transaction:#} 的记录：无论由哪个生产者执行，该订单都已提交",
                     )
                 } else if before.table.rules_out(transaction) {
                     say!(
                         "{here} has a record that order {transaction:#} will never commit",
-                        "{here:#}有记录表明订单 {transaction:#} 不会提交",
+                        "{here:#}的记录表明，订单 {transaction:#} 不会提交",
                     )
                 } else if self.moment.writes("tombstone") {
                     say!(
@@ -77,7 +77,7 @@ impl Narrator<'_> {
                     )
                 } else if open && !self.moment.sends("standing") {
                     say!(
-                        "Order {transaction:#} is uncommitted and holds its unique key, so {from} waits",
+                        "The transaction for order {transaction:#} is uncommitted and holds the lock on its unique key, so {from} waits",
                         "订单 {transaction:#} 尚未提交，仍占用唯一键，{from:#}需等待它结束",
                     )
                 } else if open {
@@ -88,8 +88,8 @@ impl Narrator<'_> {
                     )
                 } else {
                     say!(
-                        "Order {transaction:#} has no row: it may or may not commit later",
-                        "没有订单 {transaction:#} 的记录：之后可能提交，也可能不会",
+                        "Order {transaction:#} has no row yet, so its outcome is unknown",
+                        "暂时查不到订单 {transaction:#} 的记录，事务结果未知",
                     )
                 }
             }

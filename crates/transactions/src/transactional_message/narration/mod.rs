@@ -98,7 +98,7 @@ impl Narrator<'_> {
                 let here = self.here;
                 Some(say!(
                     "{here} registers {from} and can send it check-backs for any transaction of the group",
-                    "{here:#}得知{from:#}在线，可以向它回查组里的任何事务",
+                    "{here:#}完成{from:#}的注册，此后可以向它回查生产者组内的任何事务",
                 ))
             }
             Message::Broker(message) => shared::at_broker::<Message>(self.moment, from, message),
@@ -154,13 +154,13 @@ impl Narrator<'_> {
         } else if self.moment.sends("execute") {
             say!(
                 "The half message for order {transaction:#} is stored, so {here} runs the local transaction",
-                "订单 {transaction:#} 的半消息已存好：{here:#}开始执行本地事务",
+                "订单 {transaction:#} 的半消息已写入成功，{here:#}开始执行本地事务",
             )
         } else {
             say!(
                 "The broker acknowledges a duplicate half message for order {transaction:#}; {here} runs the local \
                  transaction only once",
-                "消息队列确认了订单 {transaction:#} 的重复半消息；{here:#}只执行一次本地事务",
+                "消息队列再次确认了订单 {transaction:#} 的半消息；{here:#}只执行一次本地事务",
             )
         }
     }
@@ -194,7 +194,7 @@ impl Narrator<'_> {
             (Some(Outcome::Commit), Some(End::Reappended)) => say!(
                 "{from} commits an older copy of the half message for order {transaction:#}: {here} delivers it, and \
                  will still check back on the re-appended copy",
-                "{from:#}提交了订单 {transaction:#} 半消息的旧副本：{here:#}仍然投递，之后还会回查重新追加的副本",
+                "{from:#}提交的是订单 {transaction:#} 的旧半消息：{here:#}仍然投递，之后还会回查重新追加的那一条",
             ),
             (Some(Outcome::Commit), _) => say!(
                 "This half message for order {transaction:#} is already resolved, but {here} doesn't check and \
@@ -274,12 +274,12 @@ impl Narrator<'_> {
         match timer {
             ProducerTimer::SendTimeout(transaction) if self.moment.sends("half") => say!(
                 "{here} gets no acknowledgement for the half message of order {transaction:#} and resends it",
-                "{here:#}没有收到订单 {transaction:#} 半消息的确认，不知道是否存下，于是重发",
+                "订单 {transaction:#} 的半消息没有得到确认，{here:#}无法确定是否写入成功，于是重发",
             ),
             ProducerTimer::SendTimeout(transaction) if self.moment.sends("execute") => say!(
                 "{here} never got an acknowledgement for the half message of order {transaction:#}, but runs the \
                  local transaction anyway",
-                "{here:#}始终没有收到订单 {transaction:#} 半消息的确认，却照样执行本地事务",
+                "订单 {transaction:#} 的半消息始终没有得到确认，{here:#}却照样执行本地事务",
             ),
             ProducerTimer::SendTimeout(transaction) => say!(
                 "The half message for order {transaction:#} was never acknowledged, so {here} gives up without \
@@ -307,7 +307,7 @@ impl Narrator<'_> {
                 Some(match (parks, self.moment.sends("check-back"), self.moment.writes("append-half")) {
                     (true, ..) => say!(
                         "{here} reaches the check-back limit for an unresolved half message and parks it",
-                        "{here:#}对一条半消息的回查次数已用完，仍没有结果，于是搁置",
+                        "{here:#}对一条半消息的回查次数已达上限，仍没有结果，于是将其搁置",
                     ),
                     (_, true, _) => say!(
                         "{here} finds an unresolved half message and checks back with a producer in the group",
@@ -319,7 +319,7 @@ impl Narrator<'_> {
                         "{here:#}这次扫描没有回查生产者，但照样消耗这条消息的一次回查次数",
                     ),
                     (_, false, true) => say!(
-                        "{here} finds no live producer to check back with, but the attempt still counts",
+                        "{here} finds no live producer for the check-back, but the attempt still counts towards the limit",
                         "{here:#}发起回查时，生产者组没有在线实例，但仍计入回查次数",
                     ),
                     _ => say!(

@@ -45,7 +45,7 @@ impl Event<'_> {
                 ),
                 (Some(Stage::Collecting { .. }), _) => say!(
                     "The coordinator has enough yes votes and logs its decision to commit order {transaction:#}",
-                    "协调者收到足够的赞成票，把提交订单 {transaction:#} 的决定写入日志"
+                    "协调者收到足够的赞成票，把订单 {transaction:#} 的提交决定写入日志"
                 ),
                 (None, None) if !disk.is_committed_everywhere(transaction) => say!(
                     "{from} votes yes, but the coordinator has no record of order {transaction:#}, so it can only \
@@ -60,10 +60,10 @@ impl Event<'_> {
             Message::No { .. } => match (was, is) {
                 (Some(Stage::Collecting { .. }), Some(Stage::Collecting { .. })) => say!(
                     "{from} votes no, but the coordinator wrongly keeps waiting for a majority",
-                    "{from:#}投了反对票，协调者却继续等待多数赞成"
+                    "{from:#}投了反对票，协调者却继续等待，想凑够多数赞成票"
                 ),
                 (Some(Stage::Collecting { .. }), _) => say!(
-                    "{from} votes no, and one no is enough: the coordinator aborts order {transaction:#}",
+                    "{from} votes no, and a single no vote is enough: the coordinator aborts order {transaction:#}",
                     "{from:#}投了反对票，一票否决：协调者回滚订单 {transaction:#}"
                 ),
                 _ => say!(
@@ -121,7 +121,7 @@ impl Event<'_> {
             ),
             Record::DecidedAbort { transaction } => say!(
                 "The decision to abort order {transaction:#} is durable, and the coordinator resends it until every database acknowledges",
-                "回滚订单 {transaction:#} 的决定已落盘，协调者会重发到全部确认为止"
+                "订单 {transaction:#} 的回滚决定已落盘，协调者会不断重发，直到所有数据库都确认"
             ),
             Record::End { .. } => return None,
         })

@@ -138,7 +138,7 @@ impl Event<'_> {
         };
         let after = waits(self.moment.runs::<Participant>());
         match waits(self.moment.ran::<Participant>()).into_iter().find(|transaction| !after.contains(transaction)) {
-            Some(next) => say!("; order {next:#} acquires the lock", "；等锁的订单 {next:#} 拿到锁"),
+            Some(next) => say!("; order {next:#} acquires the lock", "；等待中的订单 {next:#} 获得行锁"),
             None => Text::new("", ""),
         }
     }

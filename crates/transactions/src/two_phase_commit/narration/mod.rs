@@ -92,11 +92,11 @@ impl Event<'_> {
                 (Some(transaction), _) => say!(
                     "{here} restarts and finds order {transaction:#} prepared in its log: it reacquires the locks \
                      and is in doubt",
-                    "{here:#}重启，日志显示订单 {transaction:#} 处于 PREPARED 状态：重新加锁，等待决议"
+                    "{here:#}重启，日志显示订单 {transaction:#} 处于 PREPARED 状态，于是重新加锁，等待协调者的决定"
                 ),
                 (None, Some(lost)) => say!(
                     "{here} restarts with no record of its yes vote on order {lost:#}, so its writes are lost",
-                    "{here:#}重启，却没有对订单 {lost:#} 投赞成票的记录，这笔写入丢失"
+                    "{here:#}重启后找不到订单 {lost:#} 的赞成票记录，这笔写入丢失"
                 ),
                 (None, None) => say!(
                     "{here} restarts with no in-doubt transactions; unprepared writes are rolled back",
@@ -177,11 +177,11 @@ impl Event<'_> {
                     ),
                     Some(Standing::Deciding(Outcome::Abort)) => say!(
                         "{here} times out and aborts order {transaction:#} unilaterally, although it voted yes",
-                        "{here:#}等待超时，投过赞成票却自行回滚订单 {transaction:#}"
+                        "{here:#}等待超时，虽已投赞成票，仍自行回滚订单 {transaction:#}"
                     ),
                     Some(Standing::Deciding(Outcome::Commit)) => say!(
                         "{here} times out and commits order {transaction:#} without knowing the decision",
-                        "{here:#}等待超时，不知道决定就自行提交订单 {transaction:#}"
+                        "{here:#}等待超时，还不知道协调者的决定就自行提交订单 {transaction:#}"
                     ),
                     _ => return None,
                 }
@@ -223,7 +223,7 @@ impl Event<'_> {
                 return Some(say!(
                     "The coordinator's disk loses the decision on order {lost:#}; after a restart, the coordinator \
                      will have no record of it",
-                    "协调者的磁盘丢失了订单 {lost:#} 的决定，重启后将查不到"
+                    "协调者的磁盘丢失了订单 {lost:#} 的决定记录，重启后将查不到该记录"
                 ));
             }
             let crashed = self.moment.ran::<Coordinator>().is_some() && self.moment.runs::<Coordinator>().is_none();
